@@ -28,6 +28,8 @@ func releasing(s *site) {
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(s.run(ctx, "helm uninstall web --namespace shop --ignore-not-found; kubectl delete appl --all --namespace shop")).To(Succeed())
 			Expect(s.StopOperator()).To(Succeed())
+			// The garbage collector may not know of Applications yet, and would leave the children for the next spec to find.
+			Expect(s.run(ctx, "kubectl delete deployments,services --all --namespace shop")).To(Succeed())
 			Expect(s.run(ctx, "kubectl delete -k deploy/default")).To(Succeed())
 		})
 	})
