@@ -197,7 +197,7 @@ func parseOne(origin string, document []byte) ([]Object, error) {
 	if err := object.UnmarshalJSON(encoded); err != nil {
 		return nil, err
 	}
-	return single(Object{object, origin, repeated}), nil
+	return single(Object{object, origin, repeated})
 }
 
 // toJSON also tells which key is there twice, if any. JSON stays as it is, since the YAML parser does not know all of its escapes.
@@ -215,16 +215,24 @@ func toJSON(document []byte) (encoded []byte, repeated, err error) {
 }
 
 // single returns the items of a List, and of all else the object itself.
-func single(object Object) []Object {
-	if !object.IsList() {
-		return []Object{object}
+func single(object Object) ([]Object, error) {
+	items, isList := object.Object["items"].([]any)
+	if !isList {
+		return []Object{object}, nil
 	}
 	var all []Object
-	_ = object.EachListItem(func(item runtime.Object) error { // an error is this function's only
-		all = append(all, single(Object{item.(*unstructured.Unstructured), object.Origin, object.Repeated})...)
-		return nil
-	})
-	return all
+	for n, item := range items {
+		content, ok := item.(map[string]any)
+		if !ok {
+			return nil, fmt.Errorf("items[%d] is not an object: correct or remove it", n)
+		}
+		found, err := single(Object{&unstructured.Unstructured{Object: content}, object.Origin, object.Repeated})
+		if err != nil {
+			return nil, fmt.Errorf("items[%d].%w", n, err)
+		}
+		all = append(all, found...)
+	}
+	return all, nil
 }
 
 func (r *Result) add(object Object, chosen string) error {
