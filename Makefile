@@ -123,7 +123,7 @@ clean: ## Remove everything that was built; a running cluster must be stopped be
 ##@ Test
 
 # Memory is cheaper than processors: whatever these start collects its garbage less often.
-test test-unit test-stories test-programs: export GOGC ?= 400
+test test-unit test-stories test-programs test-mutation fuzz: export GOGC ?= 400
 
 .PHONY: test
 test: $(ASSETS) $(TOOLS)/ginkgo ## Run all tests: unit, suites on a real API server, end to end
@@ -199,15 +199,9 @@ test-matrix: controlplane $(TOOLS)/ginkgo ## Run the suites that tell of version
 test-faults: $(ASSETS) $(TOOLS)/ginkgo ## Let each request of the operator meet each fault of the network and the API server; takes about an hour
 	FAULTS=all $(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) $(BUILD_TESTS) --timeout=8h --poll-progress-after=5m $(SUITE_FLAGS) ./test/faults
 
-# FuzzProperties is for `make test`: it makes whole histories from a seed, some hundred a second. Two others start shells each time. To make
-# each input that is new as short as can be would take them a minute for each.
 .PHONY: fuzz
-fuzz: ## Run each fuzz test FUZZ_TIME (10000000x) times, or for a time such as 1m; takes hours
-	@grep -r --include='*_test.go' '^func Fuzz' apis applyconfigs cmd controllers | grep -v FuzzProperties | sed 's|/[^/]*_test.go:func | |; s|(.*||' | sort | while read -r folder name; do \
-		echo "fuzz: $$folder $$name"; \
-		case $$name in FuzzWord | FuzzPrinted) times=100000x ;; *) times=10000000x ;; esac; \
-		$(GO) test ./$$folder -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZ_TIME),$$times) -fuzzminimizetime 10x || exit; \
-	done
+fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which may be a count such as 10000000x
+	@GO='$(GO)' test/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
 
 .PHONY: test-mutation
 test-mutation: $(TOOLS)/gremlins ## Change MUTATION_FILES (40) random files, bit by bit, and list what no unit test notices; takes up to an hour

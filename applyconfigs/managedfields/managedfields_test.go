@@ -9,6 +9,8 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+
+	"mycompany.io/application-operator/test/corpus"
 )
 
 const (
@@ -135,6 +137,7 @@ func describe(managed Entries) []string {
 }
 
 func FuzzParse(f *testing.F) {
+	corpus.Add(f)
 	for _, seed := range []string{
 		`[]`, `[{}]`, `null`, `[null]`,
 		`[{"manager":"us","operation":"Apply","apiVersion":"apps/v1","fieldsType":"FieldsV1","fieldsV1":{"f:spec":{"f:replicas":{}}}}]`,

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/test/corpus"
 )
 
 // unknownField is what is said of a field like no other.
@@ -159,6 +160,7 @@ func TestParseErrors(t *testing.T) {
 // FuzzParse: whatever is in a partial object, it is either refused with paths, or becomes a part of any object without
 // taking away from it, to the same effect if it is read once more.
 func FuzzParse(f *testing.F) {
+	corpus.Add(f)
 	for _, manifest := range []string{
 		"{}", "{spec: {replicas: 1.5}}", "{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 1}], env: [{name: A, valueFrom: {fieldRef: {fieldPath: a}}}]}]}}}}",
 		"{spec: {template: {spec: {volumes: [{name: a, emptyDir: {}}, {name: b, projected: {sources: [{serviceAccountToken: {path: a}}]}}]}}}}",

@@ -39,13 +39,23 @@ func ExplainRefusal(
 	if live == nil || len(causes) == 0 {
 		return nil, false, nil
 	}
+	r, err := newRefusal(intent, live, yielded)
+	if r == nil {
+		return nil, false, err
+	}
+	found, complete = r.explain(causes)
+	return found, complete, nil
+}
+
+// newRefusal returns nil if the apply has conflicts, so that the API server would not have validated it.
+func newRefusal(intent *ownership.Intent, live ownership.Object, yielded []ownership.Conflict) (*refusal, error) {
 	merged, conflicts, err := intent.Merge(live)
 	if err != nil || len(conflicts) > 0 {
-		return nil, false, err
+		return nil, err
 	}
 	difference, err := intent.Compare(live)
 	if err != nil {
-		return nil, false, err
+		return nil, err
 	}
 	r := &refusal{
 		intent: intent, merged: merged, set: difference.Changed.Union(difference.Omitted), near: map[string][]fieldpath.Path{}, values: map[string]map[any][]fieldpath.Path{},
@@ -53,10 +63,15 @@ func ExplainRefusal(
 	}
 	r.changed = managedfields.LeavesWithin(r.released.Union(r.set), nil)
 	r.findOthers(r.defaults(yielded))
+	return r, nil
+}
+
+// explain returns the exclusions behind the causes, and whether each cause has one.
+func (r *refusal) explain(causes []metav1.StatusCause) (found Met, complete bool) {
 	complete = true
 	told := map[string]bool{}
 	for _, cause := range causes {
-		at := merged.Locate(cause.Field)
+		at := r.merged.Locate(cause.Field)
 		if cause.Type == metav1.CauseTypeFieldValueDuplicate {
 			same := r.duplicates(at)
 			if key := fmt.Sprint(len(same), same[0]); !told[key] { // each of them may be refused
@@ -74,7 +89,7 @@ func ExplainRefusal(
 		}
 		found = append(found, e.against())
 	}
-	return found, complete, nil
+	return found, complete
 }
 
 // against returns the exclusion with holders that tell what it is against.

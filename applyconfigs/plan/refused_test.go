@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/test/corpus"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -294,6 +294,7 @@ func TestRefusedBesideWhatIsLeft(t *testing.T) {
 
 // FuzzRefused: whatever the API server holds against an apply, nobody is blamed who owns nothing that the intent has not.
 func FuzzRefused(f *testing.F) {
+	corpus.Add(f)
 	const inApp = "spec.template.spec.containers[0]."
 	for _, cause := range []metav1.StatusCause{
 		{Type: metav1.CauseTypeFieldValueInvalid, Field: inApp + "resources.requests", Message: `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`},
@@ -305,20 +306,22 @@ func FuzzRefused(f *testing.F) {
 		f.Add(string(cause.Type), cause.Field, cause.Message)
 	}
 	var once sync.Once
-	var live *appsv1.Deployment
-	var wanted *ownership.Intent
+	var explain func(...metav1.StatusCause) (plan.Met, bool)
 	f.Fuzz(func(t *testing.T, kind, field, message string) {
 		once.Do(func() {
 			s := newServer(t)
 			s.apply("application-operator", podSpec("nginx:1", "workingDir: /a", ""))
 			s.apply("other", `{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}, ports: [{containerPort: 80, name: http}],
 				volumeMounts: [{mountPath: /a, readOnly: true}]}]}}}`)
-			live = s.live()
-			wanted = intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}, ports: [{containerPort: 81, name: http}]", ""))
+			wanted := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}, ports: [{containerPort: 81, name: http}]", ""))
+			var err error
+			if explain, err = plan.Explainer(wanted, s.live()); err != nil {
+				t.Fatal(err)
+			}
 		})
-		found, complete, err := plan.ExplainRefusal(wanted, live, []metav1.StatusCause{{Type: metav1.CauseType(kind), Field: field, Message: message}}, nil)
-		if err != nil || complete != (len(found) > 0) {
-			t.Errorf("complete: %t, %+v, %v", complete, found, err)
+		found, complete := explain(metav1.StatusCause{Type: metav1.CauseType(kind), Field: field, Message: message})
+		if complete != (len(found) > 0) {
+			t.Errorf("complete: %t, %+v", complete, found)
 		}
 		for _, conflict := range found.Conflicts() {
 			if conflict.Manager != "other" {

@@ -11,7 +11,7 @@ trap 'exit 1' INT TERM
 tar -c --exclude='./.*' --exclude=./bin . | tar -x -C "$copy"
 cd "$copy"
 # A result from Go's cache would tell Gremlins that the tests take no time, and it would give up on them.
-export GOFLAGS="${GOFLAGS:-} -short -vet=off -count=1"
+export GOFLAGS="${GOFLAGS:-} -short -vet=off -count=1 -ldflags=-s"
 
 echo "mutation: seed $seed"
 find applyconfigs/*/*.go controllers -name '*.go' ! -name '*_test.go' ! -name 'zz_generated*' ! -name doc.go ! -path 'applyconfigs/internal/*' | while read -r file; do

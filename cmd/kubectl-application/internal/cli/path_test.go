@@ -7,6 +7,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/corpus"
 )
 
 const inApp = `.spec.template.spec.containers[name="app"]`
@@ -142,6 +144,7 @@ spec:
 }
 
 func FuzzParsePath(f *testing.F) {
+	corpus.Add(f)
 	for _, sample := range samplePaths {
 		f.Add(sample.text)
 	}
