@@ -40,8 +40,12 @@ func JSON(content any) ([]byte, error) {
 	return []byte(EscapeJSON(b.String())), nil
 }
 
-// text matches a string of JSON.
-var text = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+// text matches a string of JSON, and the colon after a key.
+var text = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
+
+// NeedsQuotes reports whether the YAML encoder cannot be trusted with a text. It escapes only a part of what cannot be seen, and leaves
+// "<<" without quotes, which is read as a merge of maps.
+func NeedsQuotes(s string) bool { return s == "<<" || Lines(s) != s }
 
 // YAML returns a document.
 func YAML(content any) ([]byte, error) {
@@ -56,9 +60,9 @@ func YAML(content any) ([]byte, error) {
 		mark += "-quoted"
 	}
 	var pairs []string
-	encoded = text.ReplaceAllFunc(encoded, func(quoted []byte) []byte {
+	replace := func(quoted []byte) []byte {
 		var s string
-		if err := json.Unmarshal(quoted, &s); err != nil || Lines(s) == s {
+		if err := json.Unmarshal(quoted, &s); err != nil || !NeedsQuotes(s) {
 			return quoted
 		}
 		standIn := fmt.Sprintf("%s-%08d-", mark, len(pairs)/2)
@@ -66,6 +70,13 @@ func YAML(content any) ([]byte, error) {
 		standIn += strings.Repeat("x", max(0, len(literal)-len(standIn)))
 		pairs = append(pairs, standIn, literal)
 		return []byte(`"` + standIn + `"`)
+	}
+	encoded = text.ReplaceAllFunc(encoded, func(match []byte) []byte {
+		if key, isKey := bytes.CutSuffix(match, []byte(":")); isKey {
+			// The JSON is read as YAML, which allows a key of more than 1,024 characters only after a question mark.
+			return fmt.Appendf(nil, "? %s :", replace(key))
+		}
+		return replace(match)
 	})
 	document, err := yaml.JSONToYAML(encoded)
 	if err != nil || len(pairs) == 0 {

@@ -3,28 +3,28 @@ package encode
 import (
 	"encoding/json"
 	"reflect"
-	"strconv"
 	"strings"
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/corpus"
 )
 
 // FuzzEncode: everything in the documents can be seen, and they say what they were made of.
 func FuzzEncode(f *testing.F) {
+	corpus.Add(f)
 	for _, s := range []string{
-		"", "plain", "a\nb\n", "\x1b[2J", "nel\u0085", "csi\u009b", "del\x7f", "\u202eevil", "\u2028\u2029", "\ufeffbom", "\u00a0", "tag\U000e0041 😀",
+		"", "plain", "<<", "a\nb\n", "\x1b[2J", "nel\u0085", "csi\u009b", "del\x7f", "\u202eevil", "\u2028\u2029", "\ufeffbom", "\u00a0", "tag\U000e0041 😀",
 		"nul\x00", "a\r\nb", "quoted", "quoted-00000000-", "\ufffe", "text\nwith\u202elines", ": #\u202e", "- \u200b", "\t\n \u202e", `"\"` + "\u202e",
 	} {
 		f.Add(s, s)
 		f.Add("key\u202e", s)
 		f.Add(strings.Repeat("long ", 60)+s, s)
+		f.Add(strings.Repeat("long ", 300)+s, s)
 	}
 	f.Fuzz(func(t *testing.T, key, value string) {
 		key, value = strings.ToValidUTF8(key, "?"), strings.ToValidUTF8(value, "?")
-		if len(strconv.QuoteToASCII(key)) > 900 {
-			return // no YAML has keys of more than 1,024 characters, escapes included
-		}
 		content := map[string]any{key: value, "list" + key: []any{value, map[string]any{"quoted": value, value: float64(1)}}}
 		document, err := JSON(content)
 		if err != nil {

@@ -6,15 +6,18 @@ import (
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/corpus"
 )
 
 func FuzzEscape(f *testing.F) {
+	corpus.Add(f)
 	for _, text := range []string{"", "plain", "\x1b[0m\u009b", "a\u202eb\n\tc", "\u0085\u2028\ufeff\U000e0041😀", `\u0041"`, "del\x7f nul\x00"} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		text = strings.ToValidUTF8(text, "?")
-		encoded, err := json.MarshalIndent(map[string]string{text: text}, "", "\t")
+		encoded, err := json.MarshalIndent([]string{text}, "", "\t")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -22,7 +25,7 @@ func FuzzEscape(f *testing.F) {
 			if Lines(document) != document {
 				t.Errorf("%s shows %q", as, document)
 			}
-			var got map[string]string
+			var got []string
 			if as == "YAML" {
 				// Whatever is of one line is YAML, too.
 				document = strings.NewReplacer("\n", "", "\t", "").Replace(document)
@@ -30,7 +33,7 @@ func FuzzEscape(f *testing.F) {
 			} else {
 				err = json.Unmarshal([]byte(document), &got)
 			}
-			if err != nil || len(got) != 1 || got[text] != text {
+			if err != nil || len(got) != 1 || got[0] != text {
 				t.Errorf("%s of %q is %s, which says %q, %v", as, text, document, got, err)
 			}
 		}

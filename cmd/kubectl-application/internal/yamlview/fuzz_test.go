@@ -34,7 +34,7 @@ const maxKey = 200
 
 // FuzzWrite prints any content with any manager: it is always YAML, and always the content.
 func FuzzWrite(f *testing.F) {
-	for _, text := range []string{"a", "a\nb\n", "a\n\n b\n\n", " x\ny", "\n", "tab\t\nb", "é\x01", strings.Repeat("long ", 60), "a # b", "true", "1e3", "", "\u2028a\nb", "a\r\nb", "\u0085", "---\nx", "key: value", "- item", "*a", "? b", "%x", "\ufeffbom"} {
+	for _, text := range []string{"a", "<<", "a\nb\n", "a\n\n b\n\n", " x\ny", "\n", "tab\t\nb", "é\x01", strings.Repeat("long ", 60), "a # b", "true", "1e3", "", "\u2028a\nb", "a\r\nb", "\u0085", "---\nx", "key: value", "- item", "*a", "? b", "%x", "\ufeffbom"} {
 		encoded, err := json.Marshal(map[string]any{"data": map[string]any{"a": text, text: []any{text, map[string]any{"b": text, "c": text}}}})
 		if err != nil {
 			f.Fatal(err)

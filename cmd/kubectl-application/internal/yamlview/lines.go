@@ -123,8 +123,8 @@ const blockIndent = "  "
 // scalar returns a scalar as YAML: on one line, or as a block of which all lines but the first are indented.
 func scalar(v any) string {
 	s, isText := v.(string)
-	if isText && encode.Lines(s) != s {
-		return quoted(v) // the encoder escapes a part of what cannot be seen, and no block can
+	if isText && encode.NeedsQuotes(s) {
+		return quoted(v)
 	}
 	encoded, err := yaml.Marshal(v)
 	if err != nil {
