@@ -18,7 +18,7 @@ import (
 // desire any more would stay. Conditions of other controllers are then owned by nobody, so that their next apply takes them without
 // a conflict. Live are the fields of the status. The patch is valid for the resourceVersion of app only.
 func Reclaim(app *v1alpha1.Application, live *fieldpath.Set) ([]byte, error) {
-	managed := managedfields.Recorded(app)
+	managed := managedfields.Recorded(WithoutSpec(app))
 	if len(managed) == 0 {
 		return nil, nil // the API server attributes all at the next write
 	}
@@ -26,7 +26,7 @@ func Reclaim(app *v1alpha1.Application, live *fieldpath.Set) ([]byte, error) {
 		manager := managedfields.ManagerOf(&e)
 		return manager == Status || manager == beforeFirstStatusApply
 	})
-	others := Of(&metav1.ObjectMeta{ManagedFields: left}).AllFields()
+	others := managed.Filter(func(e managedfields.Entry) bool { return e.Manager != beforeFirstStatusApply }).OtherFields(Status)
 	own := OwnStatus(live.Difference(others))
 	if managed.Fields(beforeFirstStatusApply).Empty() && own.Difference(managed.Fields(Status)).Empty() {
 		return nil, nil

@@ -2,6 +2,7 @@ package application
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -11,6 +12,38 @@ import (
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/test/fixture"
 )
+
+// TestCostOfMadeUpOwners: whoever may write an Application may fill its managedFields with anything. Decoded, that takes dozens of times
+// its size, in each worker.
+func TestCostOfMadeUpOwners(t *testing.T) {
+	madeUp := `{"v:[` + strings.Repeat(`{\"\":0},`, 20_000) + `0]":{}}`
+	for _, place := range []string{`{"f:status":%s}`, `{"f:spec":%s}`, `{"f:metadata":{"f:finalizers":%s}}`} {
+		for _, wiped := range []bool{false, true} {
+			r, s := appAtRest(t, false)
+			app := s.cached["Application"].(*v1alpha1.Application)
+			if wiped {
+				app.ManagedFields = nil
+			}
+			app.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
+			app.ManagedFields = append(app.ManagedFields, metav1.ManagedFieldsEntry{
+				Manager: "made-up", Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
+				FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fmt.Sprintf(place, madeUp)),
+			})
+			allocated, _ := fixture.Allocated(func() bool {
+				if _, err := reconcileOnce(t, r); err != nil {
+					t.Error(err)
+				}
+				return true
+			})
+			if times := allocated / float64(len(madeUp)); times > 30 || !s.asked("apply Application") {
+				t.Errorf("%s, wiped %t: %.0f times its size was allocated; requests %v", place, wiped, times, s.requests)
+			}
+			if wiped && !strings.Contains(s.patches["patch Application"], madeUp) {
+				t.Errorf("%s: the entry is lost when the status is reclaimed", place)
+			}
+		}
+	}
+}
 
 // BenchmarkWrites measures reconciles that write, without what the client and the API server add, and the first one after a
 // restart, which does not.

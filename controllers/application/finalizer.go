@@ -132,14 +132,16 @@ func (r *Reconciler) applyFinalizer(ctx context.Context, app *v1alpha1.Applicati
 	if err != nil {
 		return fmt.Errorf("finalizer of the Application: %w", err)
 	}
-	difference, err := intent.Compare(finalizersOf(app))
+	live := record.WithoutSpec(app)
+	live.Status = v1alpha1.ApplicationStatus{} // not compared either
+	difference, err := intent.Compare(live)
 	if err != nil {
 		return fmt.Errorf("comparing the finalizer of the Application: %w", err)
 	}
 	if difference.Missing.Empty() && difference.Extra.Empty() && difference.Changed.Empty() && difference.OldVersion == "" {
 		return nil
 	}
-	conflicts, err := intent.Conflicts(finalizersOf(app))
+	conflicts, err := intent.Conflicts(live)
 	if err != nil {
 		return fmt.Errorf("comparing the finalizer of the Application: %w", err)
 	}
@@ -187,10 +189,4 @@ func (r *Reconciler) patchFinalizers(ctx context.Context, app *v1alpha1.Applicat
 		return fmt.Errorf("changing the finalizers of the Application: %w", err)
 	}
 	return nil
-}
-
-// finalizersOf returns a shallow copy of app to compare intents with that hold nothing of spec and status. The partial
-// objects of a spec would have to be decoded for that.
-func finalizersOf(app *v1alpha1.Application) *v1alpha1.Application {
-	return &v1alpha1.Application{TypeMeta: app.TypeMeta, ObjectMeta: app.ObjectMeta}
 }

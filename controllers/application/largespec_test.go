@@ -176,7 +176,7 @@ func TestLargeSpecsTakeTurns(t *testing.T) {
 		_, _ = r.Children.Sync(t.Context(), one, mem.child(desired.DeploymentKind), desired.DeploymentKind, want, nil)
 		return 0
 	}
-	for next := s.clock.Now(); worked["busy"]+worked["patient"] < 40; s.clock.SetTime(s.clock.Now().Add(20 * time.Millisecond)) {
+	for next := s.clock.Now(); worked["busy"]+worked["patient"] < 40; s.clock.SetTime(s.clock.Now().Add(100 * time.Millisecond)) {
 		turnAway(t, r, app)
 		ask("busy")
 		if now := s.clock.Now(); !now.Before(next) {

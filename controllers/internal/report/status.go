@@ -76,11 +76,12 @@ func (r *Reporter) change(ctx context.Context, app *v1alpha1.Application, mem *M
 		content, err := ownership.ToContent(config)
 		return derived, &unstructured.Unstructured{Object: content}, err
 	}
-	told, intent, err := r.intent(app, derived)
+	live := record.WithoutSpec(app)
+	told, intent, err := r.intent(live, derived)
 	if err != nil {
 		return nil, nil, err
 	}
-	difference, err := intent.Compare(withoutSpec(app))
+	difference, err := intent.Compare(live)
 	switch {
 	case err != nil:
 		return nil, nil, fmt.Errorf("comparing the status of the Application: %w", err)
@@ -147,7 +148,7 @@ func (r *Reporter) intent(app *v1alpha1.Application, derived *v1alpha1.Applicati
 	if record.HasStatusAlone(app) {
 		return derived, intent, nil
 	}
-	contested, err := contestedStatus(withoutSpec(app), intent)
+	contested, err := contestedStatus(app, intent)
 	if err != nil {
 		return nil, nil, fmt.Errorf("comparing the status of the Application: %w", err)
 	}
@@ -159,7 +160,7 @@ func (r *Reporter) intent(app *v1alpha1.Application, derived *v1alpha1.Applicati
 		return nil, nil, err
 	}
 	// The report itself may meet a field that is held.
-	if contested, err = intent.Conflicts(withoutSpec(app)); err != nil {
+	if contested, err = intent.Conflicts(app); err != nil {
 		return nil, nil, fmt.Errorf("comparing the status of the Application: %w", err)
 	}
 	intent, err = intent.Without(contested)
@@ -186,14 +187,6 @@ func contestedStatus(app *v1alpha1.Application, intent *ownership.Intent) ([]own
 		})
 	}
 	return ownership.SortConflicts(contested), nil
-}
-
-// withoutSpec returns a shallow copy of app to compare intents with that hold nothing of the spec. Its partial objects
-// would have to be decoded for that.
-func withoutSpec(app *v1alpha1.Application) *v1alpha1.Application {
-	rest := *app
-	rest.Spec = v1alpha1.ApplicationSpec{}
-	return &rest
 }
 
 func (r *Reporter) newIntent(app *v1alpha1.Application, told *v1alpha1.ApplicationStatus) (*ownership.Intent, error) {

@@ -1,0 +1,69 @@
+package record
+
+import (
+	"encoding/json"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kjson "sigs.k8s.io/json"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+)
+
+// maxDecoded is how many bytes of other managers' entries in an Application are decoded. The owners of a status and of finalizers need one
+// or two KiB. But whoever may write an Application may make up a megabyte of fields, which take dozens of times that in memory.
+const maxDecoded = 64 << 10
+
+// WithoutSpec returns a shallow copy of app to compare its status and finalizers with. The copy has no spec, and its managedFields may
+// lack the owners of all else, so it must never be written.
+//
+// Entries beyond maxDecoded own nothing in it. If they do own a field that the operator applies, the API server refuses the apply.
+func WithoutSpec(app *v1alpha1.Application) *v1alpha1.Application {
+	rest := *app
+	rest.Spec, rest.ManagedFields = v1alpha1.ApplicationSpec{}, bounded(app.ManagedFields)
+	return &rest
+}
+
+func bounded(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
+	size := 0
+	for i := range entries {
+		size += len(entries[i].FieldsV1.GetRawBytes())
+	}
+	if size <= maxDecoded {
+		return entries
+	}
+	entries, room := slices.Clone(entries), maxDecoded
+	for i := range entries {
+		manager, fields := managedfields.ManagerOf(&entries[i]), statusAndFinalizers(entries[i].FieldsV1)
+		switch {
+		case (manager == Status || manager == Finalizer) && len(fields) <= maxDecoded: // others cannot crowd these out
+		case len(fields) <= room:
+			room -= len(fields)
+		default:
+			fields = noFields
+		}
+		entries[i].FieldsV1 = metav1.NewFieldsV1(fields)
+	}
+	return entries
+}
+
+const noFields = "{}"
+
+// statusAndFinalizers returns those two parts of a set of fields, without decoding them.
+func statusAndFinalizers(fields *metav1.FieldsV1) string {
+	var parts struct {
+		Metadata struct {
+			Finalizers json.RawMessage `json:"f:finalizers,omitempty"`
+		} `json:"f:metadata,omitzero"`
+		Status json.RawMessage `json:"f:status,omitempty"`
+	}
+	if kjson.UnmarshalCaseSensitivePreserveInts(fields.GetRawBytes(), &parts) != nil {
+		return noFields
+	}
+	encoded, err := json.Marshal(parts)
+	if err != nil {
+		return noFields
+	}
+	return string(encoded)
+}
