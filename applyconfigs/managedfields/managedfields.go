@@ -33,19 +33,15 @@ type Entries []Entry
 // next write. They do occur. An unchanged replica count that is written through the scale subresource splits the entry
 // of the manager that owns it.
 //
-// An entry that the API server would not decode either is left out and reported, and all others are still returned. One that is
-// MadeUp is returned without fields: if it does own one that is applied, the API server refuses the apply.
+// An entry that the API server would not decode either is left out and reported, and all others are still returned.
 func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	var (
 		managed Entries
 		errs    []error
 	)
-	indexes, madeUp := map[entryIdentity]int{}, MadeUp(entries)
-	for i, encoded := range entries {
-		if madeUp[i] {
-			encoded.FieldsV1 = nil
-		}
-		entry, err := parseEntry(&encoded)
+	indexes := map[entryIdentity]int{}
+	for i := range entries {
+		entry, err := parseEntry(&entries[i])
 		if err != nil {
 			errs = append(errs, fmt.Errorf("managedFields[%d] of manager %s at %q: %w", i, entry.Manager, entry.APIVersion, err))
 			continue

@@ -18,7 +18,7 @@ const maxDecoded = 64 << 10
 // WithoutSpec returns a shallow copy of app to compare its status and finalizers with. The copy has no spec, and its managedFields may
 // lack the owners of all else, so it must never be written.
 //
-// Entries beyond maxDecoded own nothing in it. If they do own a field that the operator applies, the API server refuses the apply.
+// Beyond maxDecoded, the largest entries own nothing in it. If they do own a field that the operator applies, the API server refuses the apply.
 func WithoutSpec(app *v1alpha1.Application) *v1alpha1.Application {
 	rest := *app
 	rest.Spec, rest.ManagedFields = v1alpha1.ApplicationSpec{}, bounded(app.ManagedFields)
@@ -28,25 +28,31 @@ func WithoutSpec(app *v1alpha1.Application) *v1alpha1.Application {
 func bounded(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	size := 0
 	for i := range entries {
-		size += len(entries[i].FieldsV1.GetRawBytes())
+		size += sizeOf(&entries[i])
 	}
 	if size <= maxDecoded {
 		return entries
 	}
-	entries, room := slices.Clone(entries), maxDecoded
+	entries = slices.Clone(entries)
+	bySize := make([]*metav1.ManagedFieldsEntry, len(entries))
 	for i := range entries {
-		manager, fields := managedfields.ManagerOf(&entries[i]), statusAndFinalizers(entries[i].FieldsV1)
-		switch {
-		case (manager == Status || manager == Finalizer) && len(fields) <= maxDecoded: // others cannot crowd these out
-		case len(fields) <= room:
-			room -= len(fields)
+		entries[i].FieldsV1, bySize[i] = metav1.NewFieldsV1(statusAndFinalizers(entries[i].FieldsV1)), &entries[i]
+	}
+	slices.SortStableFunc(bySize, func(a, b *metav1.ManagedFieldsEntry) int { return sizeOf(a) - sizeOf(b) })
+	room := maxDecoded
+	for _, entry := range bySize {
+		switch manager := managedfields.ManagerOf(entry); {
+		case (manager == Status || manager == Finalizer) && sizeOf(entry) <= maxDecoded: // others cannot crowd these out
+		case sizeOf(entry) <= room:
+			room -= sizeOf(entry)
 		default:
-			fields = noFields
+			entry.FieldsV1 = metav1.NewFieldsV1(noFields)
 		}
-		entries[i].FieldsV1 = metav1.NewFieldsV1(fields)
 	}
 	return entries
 }
+
+func sizeOf(entry *metav1.ManagedFieldsEntry) int { return len(entry.FieldsV1.GetRawBytes()) }
 
 const noFields = "{}"
 

@@ -29,8 +29,9 @@ func TestWithoutSpec(t *testing.T) {
 			{user, spec, noFields}, {user, phase, phase}, {user, `{"f:metadata":{"f:finalizers":{},"f:labels":{}},"f:spec":{}}`, finalizer},
 			{user, `{"f:metadata":{"f:labels":{}},"f:STATUS":{}}`, noFields}, {user, "", noFields},
 		},
-		"others share the room": {{user, full, full}, {user, phase, noFields}, {Status, full, full}, {Finalizer, finalizer, finalizer}},
-		"under our name":        {{Status, sized("status", maxDecoded+1), noFields}, {user, phase, phase}},
+		"the smallest come first": {{user, full, noFields}, {user, phase, phase}},
+		"ours need no room":       {{user, full, full}, {Status, full, full}, {Finalizer, finalizer, finalizer}},
+		"under our name":          {{Status, sized("status", maxDecoded+1), noFields}, {user, phase, phase}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			app := fixture.App()

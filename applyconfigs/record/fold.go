@@ -38,9 +38,6 @@ func Former(live metav1.Object, names []string) sets.Set[string] {
 // Pull policies are left to nobody, as after a creation by the operator: whoever created a Deployment owns the default, which follows from
 // the tag that the image had then. If the operator came to own it, it would let go, and another default could replace all pods.
 func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
-	if len(managedfields.MadeUp(live.GetManagedFields())) > 0 {
-		return nil, fmt.Errorf("the managedFields of %s have too many values to be migrated: remove the largest entry", live.GetName())
-	}
 	// A copy, since live may be a cache's: the library writes into entries of managedFields.
 	object, _ := live.DeepCopyObject().(ownership.Object)
 	entries := object.GetManagedFields()

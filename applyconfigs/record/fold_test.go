@@ -9,8 +9,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-
-	"mycompany.io/application-operator/test/fixture"
 )
 
 func TestFormerManagers(t *testing.T) {
@@ -71,17 +69,5 @@ func TestFoldLeavesPullPolicies(t *testing.T) {
 	patch, err := Fold(live, sets.New("old"))
 	if err != nil || !strings.Contains(string(patch), "f:image") || strings.Contains(string(patch), "f:imagePullPolicy") {
 		t.Errorf("patch %s, %v", patch, err)
-	}
-}
-
-// TestFoldMadeUp: the library would decode the entry, whatever that costs.
-func TestFoldMadeUp(t *testing.T) {
-	live := fixture.Deployment()
-	live.ManagedFields = []metav1.ManagedFieldsEntry{{
-		Manager: "older", Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "apps/v1",
-		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"v:[` + strings.Repeat("0,", 100_000) + `0]":{}}`),
-	}}
-	if _, err := Fold(live, sets.New("older")); err == nil || !strings.Contains(err.Error(), "too many values") {
-		t.Errorf("got %v", err)
 	}
 }

@@ -1,10 +1,12 @@
 package application
 
 import (
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
@@ -123,5 +125,18 @@ func TestServiceRefusedForOthers(t *testing.T) {
 				t.Errorf("once the field is released: requests %v, %v", s.requests, err)
 			}
 		})
+	}
+}
+
+// TestUnreadServiceIsWaitedFor: nothing tells whether it could follow, and it is not the Deployment that has to be corrected.
+func TestUnreadServiceIsWaitedFor(t *testing.T) {
+	r, s, _ := renamedPort(t)
+	s.cached["Service"].SetManagedFields([]metav1.ManagedFieldsEntry{{FieldsV1: metav1.NewFieldsV1(`{"v:[` + strings.Repeat("0,", 60_000) + `0]":{}}`)}})
+	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
+		t.Errorf("the next try in %s, %v", next, err)
+	}
+	expectRequests(t, s, "apply status")
+	if told := s.status.Message; !strings.Contains(told, "Service web cannot be updated") || !strings.Contains(told, "until the Service can follow") {
+		t.Errorf("told %q", told)
 	}
 }

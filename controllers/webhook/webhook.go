@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/schemas"
@@ -92,6 +93,9 @@ func (w *warner) warningsAbout(ctx context.Context, app *v1alpha1.Application, k
 			return nil, nil
 		}
 		return nil, err
+	}
+	if err := managedfields.CheckSize(live); err != nil {
+		return admission.Warnings{status.TooLarge(result, err)}, nil
 	}
 	switch verdict := adoption.Of(live, app); verdict.Decision {
 	case adoption.Wait:

@@ -3,6 +3,7 @@ package webhook
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -44,6 +45,12 @@ func (c *cachedDeployment) Get(_ context.Context, key client.ObjectKey, into cli
 func TestWarnerNeverDenies(t *testing.T) {
 	foreign := fixture.Deployment(func(d *appsv1.Deployment) { d.OwnerReferences = nil })
 	going := fixture.Deployment(func(d *appsv1.Deployment) { d.DeletionTimestamp = &metav1.Time{Time: fixture.Start} })
+	large := fixture.Deployment(func(d *appsv1.Deployment) {
+		d.ManagedFields = []metav1.ManagedFieldsEntry{{
+			Manager: "made-up", Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1",
+			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"v:[` + strings.Repeat("0,", 60_000) + `0]":{}}`),
+		}}
+	})
 	paused := fixture.App()
 	paused.Spec.Paused = true
 	deleted := fixture.App()
@@ -63,6 +70,7 @@ func TestWarnerNeverDenies(t *testing.T) {
 		{"an object of somebody else", &cachedDeployment{deployment: foreign}, fixture.App(), 1},
 		{"the same, but nothing will be applied", &cachedDeployment{deployment: foreign}, paused, 0},
 		{"the same, at the end of the Application", &cachedDeployment{deployment: foreign}, deleted, 0},
+		{"a child whose managedFields are too large", &cachedDeployment{deployment: large}, fixture.App(), 1},
 		{"a child that is going", &cachedDeployment{deployment: going}, fixture.App(), 0},
 		{"a partial object that fits no Deployment", &cachedDeployment{}, misspelt, 1},
 		{"a probe of a port that there is not", &cachedDeployment{}, astray, 1},

@@ -98,7 +98,7 @@ func (b *bed) applyOne(ctx context.Context, name, spec string) error {
 }
 
 // create creates n Applications of a spec in JSON, named after a prefix.
-func (b *bed) create(ctx context.Context, prefix string, n int, spec string) error {
+func (b *bed) create(ctx context.Context, prefix string, n int, spec string, owners ...metav1.ManagedFieldsEntry) error {
 	var content map[string]any
 	if err := json.Unmarshal([]byte(spec), &content); err != nil {
 		return err
@@ -106,9 +106,27 @@ func (b *bed) create(ctx context.Context, prefix string, n int, spec string) err
 	for i := range n {
 		app := &unstructured.Unstructured{Object: map[string]any{"spec": content}}
 		app.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
+		app.SetManagedFields(owners)
 		app.SetNamespace(b.namespace)
 		app.SetName(fmt.Sprintf("%s-%d", prefix, i))
 		if err := b.Client.Create(ctx, app); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// offer creates n Deployments with these managedFields, which the Applications named after a prefix may adopt.
+func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.ManagedFieldsEntry) error {
+	for i := range n {
+		deployment := &appsv1.Deployment{}
+		if err := yaml.Unmarshal(fmt.Appendf(nil, `{metadata: {name: &name %s-%d, annotations: {%s: *name}}, spec: {
+			selector: {matchLabels: &labels {app: *name, owner: application-operator}},
+			template: {metadata: {labels: *labels}, spec: {containers: [{name: app, image: b}]}}}}`, prefix, i, v1alpha1.AnnotationAdopt), deployment); err != nil {
+			return err
+		}
+		deployment.Namespace, deployment.ManagedFields = b.namespace, owners
+		if err := b.Client.Create(ctx, deployment.DeepCopy()); err != nil {
 			return err
 		}
 	}

@@ -8,8 +8,12 @@ import (
 	"text/tabwriter"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/wait"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/bench/workload"
 	"mycompany.io/application-operator/test/harness"
 )
@@ -27,8 +31,17 @@ type population struct {
 	spec  func() string
 	// posted: the Applications are created by POST, since no apply can carry them.
 	posted bool
+	// owners are the managedFields with which they are posted.
+	owners []metav1.ManagedFieldsEntry
 	// before is done first, if not nil.
 	before func(ctx context.Context, b *bed) error
+}
+
+func (p population) write(ctx context.Context, b *bed) error {
+	if p.posted {
+		return b.create(ctx, "app", p.count, p.spec(), p.owners...)
+	}
+	return b.apply(ctx, "app", p.count, p.spec())
 }
 
 // megabytes is as much as etcd takes of one object, and as a person can fit into it.
@@ -65,7 +78,24 @@ func populations() []population {
 		{name: "with a name of 1.4 MB", count: 12, posted: true, spec: func() string {
 			return `{"image": "a", "deployment": {"spec": {"` + strings.Repeat("x", megabytes) + `": 1}}}`
 		}},
+		{name: "with 1.4 MB of made-up managedFields", count: 12, posted: true, owners: madeUp(v1alpha1.SchemeGroupVersion, "status", megabytes), spec: same(`{"image": "a", "deletionPolicy": "Orphan"}`)},
+		{name: "whose Deployments have as many made-up managedFields as are read", count: 12, spec: same(`{image: b}`), before: func(ctx context.Context, b *bed) error {
+			return b.offer(ctx, "app", 12, madeUp(appsv1.SchemeGroupVersion, "spec", 500_000))
+		}},
 	}
+}
+
+// madeUp returns managedFields of a size in bytes, with nested fields in one part of the object.
+func madeUp(version schema.GroupVersion, part string, size int) []metav1.ManagedFieldsEntry {
+	nested := strings.Repeat(`{"f:a":`, 20) + "{}" + strings.Repeat("}", 20)
+	fields := make([]string, size/(len(nested)+len(`"f:0000":,`)))
+	for i := range fields {
+		fields[i] = fmt.Sprintf(`"f:%04d":%s`, i, nested)
+	}
+	return []metav1.ManagedFieldsEntry{{
+		Manager: "made-up", Operation: metav1.ManagedFieldsOperationApply, APIVersion: version.String(),
+		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:` + part + `":{` + strings.Join(fields, ",") + "}}"),
+	}}
 }
 
 func measureMemory(ctx context.Context) error {
@@ -116,11 +146,7 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 		if err := b.StartOperator(ctx); err != nil {
 			return err
 		}
-		write := b.apply
-		if p.posted {
-			write = b.create
-		}
-		if err := write(ctx, "app", p.count, p.spec()); err != nil {
+		if err := p.write(ctx, b); err != nil {
 			return err
 		}
 		if p.count > 0 {

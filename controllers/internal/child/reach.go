@@ -113,6 +113,9 @@ func (s *childSync) wouldLeaveService(ctx context.Context, intent *ownership.Int
 		return false, nil
 	}
 	found, err := s.observe(ctx, s.app, desired.ServiceKind, true)
+	if errors.As(err, new(*managedfields.TooLargeError)) {
+		return true, nil // the Service's own result says why it cannot follow
+	}
 	if err != nil {
 		return false, err
 	}

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -24,7 +25,7 @@ type Failure string
 const (
 	// FailurePassing: a stale write, an overloaded or unreachable API server. Users need not know unless it goes on.
 	FailurePassing Failure = "Passing"
-	// FailureServer: the API server, or a webhook that it asked, failed.
+	// FailureServer: the API server, or a webhook that it asked, failed, or the operator cannot handle the object.
 	FailureServer Failure = "Server"
 	// FailureInvalid: the API server refuses the object. As a rule only a change of the spec helps.
 	FailureInvalid Failure = "Invalid"
@@ -92,7 +93,7 @@ func Classify(err error) Failure {
 	if IsLocal(err) {
 		return FailureInvalid
 	}
-	if errors.Is(err, ErrPanicked) {
+	if errors.Is(err, ErrPanicked) || errors.As(err, new(*managedfields.TooLargeError)) {
 		return FailureServer
 	}
 	status := apierrors.APIStatus(nil)

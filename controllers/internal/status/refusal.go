@@ -13,6 +13,7 @@ import (
 	"k8s.io/component-base/version"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -20,7 +21,7 @@ import (
 
 // refusal says what came of a child that was rejected.
 func refusal(sources *desired.Sources, result *outcome.Result) saying {
-	named := fieldNames(sources, result)
+	named, tooLarge := fieldNames(sources, result), (*managedfields.TooLargeError)(nil)
 	switch {
 	case result.Baseless && result.Failure == outcome.FailureInvalid:
 		return own(InvalidSpec(result.Err))
@@ -28,6 +29,8 @@ func refusal(sources *desired.Sources, result *outcome.Result) saying {
 		return own("The API server would refuse " + result.Describe() + ": " + printable.Line(result.Err.Error(), maxNote))
 	case errors.Is(result.Err, outcome.ErrPanicked):
 		return own("The operator has a bug: its log has the details (\"Observed a panic\"). Report it, and undo the last change of the spec until it is fixed")
+	case errors.As(result.Err, &tooLarge):
+		return own(TooLarge(result, tooLarge))
 	case result.Persists:
 		return own(fmt.Sprintf("%s keeps failing: %s. The operator keeps trying", access(result), passingWords(result.Err)))
 	case result.Failure == outcome.FailureInvalid:
@@ -116,4 +119,9 @@ func passingWords(err error) string {
 // InvalidSpec is what the author of a spec is told from which nothing can be built.
 func InvalidSpec(err error) string {
 	return "The spec is invalid, and nothing of it is applied: " + err.Error()
+}
+
+// TooLarge is what users are told of a child whose managedFields are not decoded.
+func TooLarge(result *outcome.Result, err error) string {
+	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), maxNote) + ". Remove that entry from metadata.managedFields with kubectl patch"
 }

@@ -1,0 +1,62 @@
+package faults
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+var _ = Describe("I9: made-up managedFields that are too large to be decoded", func() {
+	const name, manager = "app-0", "made-up"
+	// record replaces the made-up entries of an object.
+	record := func(ctx context.Context, object client.Object, entries ...metav1.ManagedFieldsEntry) {
+		GinkgoHelper()
+		Eventually(ctx, func(g Gomega) {
+			g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(object), object)).To(Succeed())
+			object.SetManagedFields(append(slices.DeleteFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == manager }), entries...))
+			g.Expect(env.Client.Update(ctx, object)).To(Succeed())
+		}).Should(Succeed())
+	}
+	madeUp := func(version string) metav1.ManagedFieldsEntry {
+		return metav1.ManagedFieldsEntry{
+			Manager: manager, Operation: metav1.ManagedFieldsOperationApply, APIVersion: version,
+			FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:status":{"v:[` + strings.Repeat("0,", 60_000) + `0]":{}}}`),
+		}
+	}
+	message := func(ctx context.Context) string { return application(ctx, name).Status.Message }
+
+	It("are ignored in an Application", func(ctx SpecContext) {
+		given(ctx, []string{name}, exposed)
+		record(ctx, application(ctx, name), madeUp(v1alpha1.SchemeGroupVersion.String()))
+		given(ctx, []string{name}, "{image: registry.example/web:2, deletionPolicy: Orphan}")
+		Expect(application(ctx, name).ManagedFields).To(ContainElement(HaveField("Manager", manager)))
+	})
+
+	It("hold up a child, and are named, until they are removed", func(ctx SpecContext) {
+		given(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
+		deployment := must(look(ctx)).deployments[name]
+		record(ctx, deployment, madeUp("apps/v1"))
+		Eventually(ctx, message).Should(ContainSubstring(`too large to be read, above all the entry of "made-up"`))
+		mark := now()
+		apply(ctx, name, "{image: registry.example/web:2, deletionPolicy: Orphan}")
+		Eventually(ctx, synced).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))
+		Expect(requests(mark, childWrites)).To(BeEmpty())
+		record(ctx, deployment)
+		Eventually(ctx, unsettled).Should(BeEmpty())
+
+		By("deleting the Application")
+		record(ctx, deployment, madeUp("apps/v1"))
+		deleting(ctx, name)
+		Eventually(ctx, message).Should(And(ContainSubstring("is being deleted"), ContainSubstring("too large")))
+		record(ctx, deployment)
+		Eventually(ctx, synced).Should(BeEmpty())
+		Expect(must(look(ctx)).deployments[name]).To(And(HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
+	})
+})
