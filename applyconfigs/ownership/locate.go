@@ -51,9 +51,13 @@ func nameIn(object map[string]any, written string) string {
 	return written
 }
 
+// maxDepth bounds the parts of a written path that are read. No field is nested that deeply, but a webhook may name any path, and the
+// search for its owners grows with the square of its length.
+const maxDepth = 32
+
 // splitWritten splits a path into names, and what stands in brackets.
 func splitWritten(written string) (parts []string) {
-	for written != "" {
+	for written != "" && len(parts) < maxDepth {
 		switch end := strings.IndexAny(written, ".["); {
 		case written[0] == '[':
 			inside, rest, _ := strings.Cut(written[1:], "]")

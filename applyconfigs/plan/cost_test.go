@@ -87,3 +87,19 @@ func TestC4Refused(t *testing.T) {
 		})
 	}
 }
+
+// TestCostOfALongPath: the field that a refusal names may have a key of the spec in it, or be a webhook's invention.
+func TestCostOfALongPath(t *testing.T) {
+	s := newServer(t)
+	s.apply("application-operator", podSpec("nginx:1", "", ""))
+	wanted, live := intent(t, podSpec("nginx:2", "", "")), s.live()
+	fixture.ExpectLinear(t, 1000, func(size int) func() plan.Met {
+		return func() plan.Met {
+			found, _, err := plan.ExplainRefusal(wanted, live, []metav1.StatusCause{{Field: strings.Repeat(".", size)}}, nil)
+			if err != nil {
+				t.Error(err)
+			}
+			return found
+		}
+	})
+}
