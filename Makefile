@@ -200,7 +200,7 @@ test-faults: $(ASSETS) $(TOOLS)/ginkgo ## Let each request of the operator meet 
 	FAULTS=all $(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) $(BUILD_TESTS) --timeout=8h --poll-progress-after=5m $(SUITE_FLAGS) ./test/faults
 
 .PHONY: fuzz
-fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which may be a count such as 10000000x
+fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which may be a count such as 1000x
 	@GO='$(GO)' test/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
 
 .PHONY: test-mutation

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Usage: fuzz.sh TIME PATTERN
 # Runs each fuzz test whose "folder/name" matches the pattern, for a time such as 1m or a count such as 1000x, and fails if one of them does.
-# Go stores a failing input in testdata/fuzz. Inputs that reach new code are added to the test's corpus if it has one: see test/corpus.
+# Go stores a failing input in testdata/fuzz. Inputs of up to 1 KiB that reach new code are added to the test's corpus, if it has one.
 set -eu
 duration=$1 pattern=$2
 work=$(mktemp -d)
@@ -16,14 +16,14 @@ failed=
 for target in $targets; do
 	folder=${target%/*} name=${target##*/}
 	# With -fuzz, Go would count the branches of all libraries as well. To read those counters takes longer than most executions.
-	"$GO" test -c -vet=off -ldflags='-s -w' -gcflags='./...=-d=libfuzzer' -o "$work/test" "./$folder"
+	"${GO:-go}" test -c -vet=off -ldflags='-s -w' -gcflags='./...=-d=libfuzzer' -o "$work/test" "./$folder"
 	rm -rf "$work/found"
 	# By default, up to a minute is spent on shortening each new input. Go sometimes reports the end of the time as a failure.
 	if (cd "$folder" && "$work/test" -test.run='^$' -test.fuzz="^$name\$" -test.fuzztime="$duration" -test.fuzzminimizetime=100x \
 		-test.fuzzcachedir="$work/found") >"$work/log" 2>&1 || grep -qx '    context deadline exceeded' "$work/log"; then
 		echo "$target: $(sed -n 's/^fuzz: \(.*execs: [0-9]*\) ([0-9]*.sec)/\1/p' "$work/log" | tail -n 1)"
 	else
-		grep -v '^fuzz: elapsed' "$work/log" >&2
+		sed '/^fuzz: elapsed/d' "$work/log" >&2
 		failed="$failed $target"
 	fi
 	corpus=$folder/testdata/$name.corpus
