@@ -43,6 +43,16 @@ func TestMergeOver(t *testing.T) {
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ''}, {name: B}, {name: C, value: null}, {name: D, value: '', valueFrom: {fieldRef: null}}, {name: E, value: '', valueFrom: {configMapKeyRef: {name: a, key: b}}}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ''}, {name: B}, {name: C}, {name: D, value: ''}, {name: E, valueFrom: {configMapKeyRef: {name: a, key: b}}}]}]}}}}",
 		},
+		{
+			"an empty object that is atomic", "{}",
+			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {secretKeyRef: {}}}]}]}}}}",
+			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {secretKeyRef: {}}}]}]}}}}",
+		},
+		{
+			"a key that is zero", "{}",
+			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 0}]}]}}}}",
+			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 0}]}]}}}}",
+		},
 		{"nulls", "{metadata: {labels: {a: b}}, spec: {replicas: 1}}", "{metadata: {labels: null}, spec: {replicas: null, paused: true, template: {spec: null}}}", "{metadata: {labels: {a: b}}, spec: {replicas: 1, paused: true}}"},
 		{
 			"what is atomic, as the API server stores it", "{}",

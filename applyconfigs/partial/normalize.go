@@ -50,7 +50,7 @@ func (n normalizer) value(v, stored, bare any, ref smdschema.TypeRef) any {
 		bare, _ := bare.(map[string]any)
 		return n.fields(v, stored, bare, atom.Map, ref)
 	case []any:
-		if atom.List == nil || len(v) == 0 {
+		if atom.List == nil {
 			return v
 		}
 		stored, isStored := stored.([]any)

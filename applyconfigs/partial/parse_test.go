@@ -40,6 +40,7 @@ func TestProblems(t *testing.T) {
 		{"a field of another place", deployments, pod("minReadySeconds: 5"), []string{"it.spec.template.spec.minReadySeconds: there is no such field; did you mean it.spec.minReadySeconds?"}},
 		{"a field in its parent's sibling", deployments, "{spec: {nodeSelector: {}}}", []string{"it.spec.nodeSelector: there is no such field; did you mean template.spec.nodeSelector?"}},
 		{"a field that is like no other", deployments, "{spec: {somethingElse: 1}}", []string{"it.spec.somethingElse: " + unknownField}},
+		{"a field of the status", deployments, "{readyReplicas: 1}", []string{"it.readyReplicas: " + unknownField}},
 		{"several", deployments, "{spec: {replicas: many, paused: 1}, metadat: {}}", []string{
 			"it.metadat: there is no such field; did you mean metadata?", "it.spec.paused: it must be true or false, not a number",
 			"it.spec.replicas: it must be a number, not a string",

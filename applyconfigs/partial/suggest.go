@@ -26,7 +26,7 @@ func (c *checker) suggest(name string, t *smdschema.Map) string {
 	if path, ok := c.find(name, t); ok {
 		return fmt.Sprintf("; did you mean %s?", path)
 	}
-	if top, ok := c.schema.Resolve(c.ref); ok && top.Map != nil && top.Map != t {
+	if top, _ := c.schema.Resolve(c.ref); top.Map != nil {
 		if path, ok := c.find(name, top.Map); ok {
 			return fmt.Sprintf("; did you mean %s.%s?", c.root, path)
 		}

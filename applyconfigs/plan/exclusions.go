@@ -69,7 +69,7 @@ func (s *state) holders(owners managedfields.Entries, e *Exclusion) []ownership.
 			conflict.Against, conflict.AgainstPath = against, place
 			return conflict
 		}
-		if len(e.contested) > 0 && entry.Fields.Has(e.contested) {
+		if entry.Fields.Has(e.contested) {
 			exact = append(exact, hold(e.contested))
 		}
 		for _, path := range managedfields.LeavesWithin(entry.Fields, e.standing) {

@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -65,6 +66,11 @@ var exclusionTests = []exclusionTest{
 		name: "a port gets another protocol", ours: "ports: [{name: app, containerPort: 8080}, {name: more, containerPort: 1}]",
 		theirs:    "ports: [{name: app, containerPort: 8080, protocol: UDP}, {name: more, containerPort: 1}]",
 		conflicts: `ports[containerPort=8080,protocol="UDP"].name against ports[containerPort=8080,protocol="TCP"]`,
+	},
+	{
+		name: "a port gets another number, beside one without a name", ours: "ports: [{name: app, containerPort: 8080}, {containerPort: 1}]",
+		theirs:    "ports: [{name: app, containerPort: 9090}, {containerPort: 1}]",
+		conflicts: `ports[containerPort=9090,protocol="TCP"].name against ports[containerPort=8080,protocol="TCP"]`,
 	},
 	{
 		name: "the wanted handler changes, and somebody holds a part of the old one", ours: "livenessProbe: " + someProbe,
@@ -185,6 +191,64 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 				t.Errorf("it was not taken back (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+// TestUnownedExclusions: what is in the way and has no owner is claimed first, so that the next apply removes it.
+func TestUnownedExclusions(t *testing.T) {
+	for _, c := range exclusionTests {
+		t.Run(c.name, func(t *testing.T) {
+			s := newServer(t)
+			s.apply(v1alpha1.FieldManager, c.before())
+			s.update("ops", c.change())
+			live := s.live()
+			live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "ops" })
+			planned, err := plan.For(types, intent(t, c.wants("nginx:2")), live, v1alpha1.ConflictAbort)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if len(planned.Conflicts) > 0 || c.wanted == "" && len(planned.Steps) != 2 {
+				t.Errorf("conflicts %q, steps %q", against(planned), steps(planned))
+			}
+		})
+	}
+}
+
+// TestUnownedRest: a probe that has no handler and no owner would make each apply invalid, although it excludes nothing that is desired.
+func TestUnownedRest(t *testing.T) {
+	s := newServer(t)
+	s.apply(v1alpha1.FieldManager, podSpec("nginx:1", "", ""))
+	live := s.live()
+	live.Spec.Template.Spec.Containers[0].LivenessProbe = &corev1.Probe{PeriodSeconds: 33}
+	planned, err := plan.For(types, intent(t, podSpec("nginx:2", "workingDir: /", "")), live, v1alpha1.ConflictAbort)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(planned.Steps) != 2 || !strings.Contains(planned.Steps[0].Fields().String(), "livenessProbe") {
+		t.Errorf("it is not claimed: steps %q", steps(planned))
+	}
+}
+
+// TestStrategies: rollingUpdate and the type exclude each other only if both are there, and the type is another.
+func TestStrategies(t *testing.T) {
+	const surge = "rollingUpdate: {maxSurge: 2}"
+	for _, c := range []struct{ ours, theirs, conflicts string }{
+		{"type: Recreate", surge, ".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"},
+		{surge, "type: Recreate", ".spec.strategy.type against .spec.strategy.rollingUpdate"},
+		{"type: RollingUpdate", surge, ""},
+		{surge, "type: RollingUpdate", ""},
+		{"type: Recreate", "type: Recreate", ""},
+	} {
+		s, pods := newServer(t), podSpec("nginx:1", "", "")
+		s.apply(v1alpha1.FieldManager, pods)
+		s.apply("ops", "{strategy: {"+c.theirs+"}}")
+		planned, err := plan.For(types, intent(t, "{strategy: {"+c.ours+"}, "+pods[1:]), s.live(), v1alpha1.ConflictAbort)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if against(planned) != c.conflicts || c.conflicts == "" && steps(planned) != "operator" {
+			t.Errorf("%+v: conflicts %q, steps %q", c, against(planned), steps(planned))
+		}
 	}
 }
 

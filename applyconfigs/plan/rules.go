@@ -187,10 +187,8 @@ const imageField = "image"
 // is still the same.
 func programOf(merged *ownership.Merged, container fieldpath.Path) string {
 	image, _ := merged.Value(child(container, imageField)).(string)
-	name := image[strings.LastIndex(image, "/")+1:]
-	if end := strings.IndexAny(name, ":@"); end >= 0 {
-		return name[:end]
-	}
+	name, _, _ := strings.Cut(image[strings.LastIndex(image, "/")+1:], "@")
+	name, _, _ = strings.Cut(name, ":")
 	return name
 }
 

@@ -178,3 +178,11 @@ func TestKnownManagers(t *testing.T) {
 		t.Errorf("Synced counts as %q", got)
 	}
 }
+
+// TestDriftBeginsAtZero: rate() would miss the first event of a series that was not there before. Only children drift.
+func TestDriftBeginsAtZero(t *testing.T) {
+	got, _ := fixture.Gather(t, New().DriftRepaired)
+	if diff := cmp.Diff(map[string]float64{driftMetric.Name + " Deployment": 0, driftMetric.Name + " Service": 0}, got); diff != "" {
+		t.Errorf("series (-want +got):\n%s", diff)
+	}
+}

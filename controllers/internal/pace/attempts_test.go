@@ -94,3 +94,16 @@ func TestAttemptsForSharedCauses(t *testing.T) {
 		}
 	}
 }
+
+// TestEventsPutOffNoAttempt: an Application that waits for another to try keeps its own turn, however often it is reconciled.
+func TestEventsPutOffNoAttempt(t *testing.T) {
+	backoff, cause := Backoff{Least: time.Minute, Most: time.Hour}, &Cause{What: "quota"}
+	p := &Pacer{Backoff: backoff, Shared: NewShared(backoff, func(client.ObjectKey) {})}
+	app, a := client.ObjectKey{Name: "waiting"}, &Attempts{}
+	p.Failed(&Attempts{}, client.ObjectKey{Name: "trying"}, cause, false, fixture.Start)
+	p.Failed(a, app, cause, false, fixture.Start)
+	planned := a.RetryAt()
+	if p.IsDue(a, app, fixture.Start.Add(time.Second)) || !a.RetryAt().Equal(planned) {
+		t.Errorf("it is due, or has moved from %s to %s", planned, a.RetryAt())
+	}
+}

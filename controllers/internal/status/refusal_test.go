@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/component-base/version"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -104,5 +105,49 @@ func TestRefusedFieldsOfSpec(t *testing.T) {
 		if got := fieldNames(desired.SourcesOf(app), result)(c.refused); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.refused, got, c.want)
 		}
+	}
+}
+
+// TestFirstWordsStay: a webhook's other words are not written to the status, unless the spec or the reason has changed as well.
+func TestFirstWordsStay(t *testing.T) {
+	denied := func(words string) saying {
+		return saidOf(fixture.Answered(403, "", `admission webhook "check.example.com" denied the request: `+words))
+	}
+	for _, c := range []struct {
+		reason string
+		age    int64
+		want   string
+	}{{v1alpha1.ReasonForbidden, 0, "first"}, {v1alpha1.ReasonForbidden, 1, "second"}, {v1alpha1.ReasonInvalid, 0, "second"}} {
+		app := fixture.App()
+		app.Status.Conditions = []metav1.Condition{{
+			Type: v1alpha1.ConditionSynced, Reason: c.reason, ObservedGeneration: app.Generation - c.age, Message: denied("first").String(),
+		}}
+		now := state{reason: v1alpha1.ReasonForbidden, said: denied("second")}
+		if got := now.asTold(app).said.String(); got != denied(c.want).String() {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+// TestUnprepared: only a policy can be against the child as it is, and only if a step before the edit was refused.
+func TestUnprepared(t *testing.T) {
+	for _, c := range []struct {
+		err                 error
+		unprepared, advised bool
+	}{{fixture.DeniedByAdmissionPolicy(), true, true}, {fixture.DeniedByAdmissionPolicy(), false, false}, {fixture.OverQuota(), true, false}} {
+		if got := unpreparedMessage(&outcome.Result{Err: c.err, Unprepared: c.unprepared}); (got != "") != c.advised {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+// TestNoAdviceToSetWhatIsNotInTheSpec: the field is in the way of one that the spec has given up, so no value in the spec would help.
+func TestNoAdviceToSetWhatIsNotInTheSpec(t *testing.T) {
+	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
+	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
+	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
+	got := waysOut(desired.SourcesOf(app), contestedChild(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
+	if got != takeField {
+		t.Errorf("got %q", got)
 	}
 }
