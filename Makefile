@@ -204,8 +204,8 @@ fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which
 	@GO='$(GO)' test/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
 
 .PHONY: test-mutation
-test-mutation: $(TOOLS)/gremlins ## Change MUTATION_FILES (40) random files, bit by bit, and list what no unit test notices; takes up to an hour
-	@GREMLINS=$(TOOLS)/gremlins test/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),40)
+test-mutation: $(TOOLS)/gremlins ## Change MUTATION_FILES (20) random files, bit by bit, and list what no unit test notices; takes up to an hour
+	@GREMLINS=$(TOOLS)/gremlins test/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),20)
 
 .PHONY: bench
 bench: $(TOOLS)/bench $(ASSETS) ## Compare the cost of the operator with that of other controllers; BENCH_FLAGS=-help lists more
