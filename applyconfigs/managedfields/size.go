@@ -11,6 +11,13 @@ import (
 // decoded. A list item has one of each, and a Deployment with 30,000 items does not fit into the 1.5 MiB that etcd allows by default.
 const maxParts = 60_000
 
+// Fields are also listed by their whole paths, in which each element takes elementBytes and its name. Paths of pathBytesPerPart count as one
+// part: those of a variable take about twice that.
+const (
+	elementBytes     = 32
+	pathBytesPerPart = 512
+)
+
 // TooLargeError says that managedFields would take too much memory to decode. The API server stores any entry that is well-formed, whether
 // or not the object has its fields.
 type TooLargeError struct {
@@ -40,9 +47,16 @@ func CheckSize(live metav1.Object) error {
 
 // countParts reads a set of fields as the API server writes it, without white space.
 func countParts(fields []byte) (count int) {
+	// open has the sizes of the paths to the sets that are being read, and listed is the sum for all members.
+	open, listed := make([]int, 1, 16), 0
 	for len(fields) > 0 {
 		var structure, element []byte
 		structure, element, fields = cutString(fields)
+		if bytes.Contains(structure, []byte("{}")) {
+			listed += open[len(open)-1]
+		}
+		open = open[:max(1, len(open)-bytes.Count(structure, []byte("}")))]
+		open = append(open, open[len(open)-1]+elementBytes+len(element))
 		if bytes.HasSuffix(structure, []byte("{")) {
 			count++
 		}
@@ -50,7 +64,7 @@ func countParts(fields []byte) (count int) {
 			count += countValues(element)
 		}
 	}
-	return count
+	return max(count, listed/pathBytesPerPart)
 }
 
 // cutString returns what comes before the first string in JSON, the string with its escapes, and what comes after it.

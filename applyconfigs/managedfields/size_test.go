@@ -37,3 +37,21 @@ func TestCheckSize(t *testing.T) {
 		t.Errorf("beyond the limit: %v", err)
 	}
 }
+
+// TestCheckSizeOfPaths: each field repeats the path to it, so a small entry may be huge as a list.
+func TestCheckSizeOfPaths(t *testing.T) {
+	leaves := "{" + strings.Repeat(`"f:a":{},`, 10_000) + `"f:z":{}}`
+	variables := strings.Repeat(`"k:{\"name\":\"V12345\"}":{".":{},"f:name":{},"f:value":{}},`, 20_000) + `".":{}`
+	for name, tc := range map[string]struct {
+		fields   string
+		tooLarge bool
+	}{
+		"many fields":              {leaves, false},
+		"at a great depth":         {strings.Repeat(`{"f:a":`, 1000) + leaves + strings.Repeat("}", 1000), true},
+		"under a long name":        {`{"f:` + strings.Repeat("a", 10_000) + `":` + leaves + "}", true},
+		"variables that fill etcd": {`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{` + variables + "}}}}}}}", false},
+	} {
+		err := CheckSize(&metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("m", updated, "", tc.fields)}})
+		wantEqual(t, name, err != nil, tc.tooLarge)
+	}
+}

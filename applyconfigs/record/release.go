@@ -19,7 +19,8 @@ func ClaimedFor(live metav1.Object, app *v1alpha1.Application) bool {
 		return managedfields.ManagerOf(&entry) == Operator && entry.Time.Before(&app.CreationTimestamp)
 	}
 	left := fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "labels", v1alpha1.LabelOwner))
-	return !slices.ContainsFunc(live.GetManagedFields(), isOlder) && !Of(live).Fields(Operator).Difference(left).Empty()
+	return managedfields.CheckSize(live) == nil && !slices.ContainsFunc(live.GetManagedFields(), isOlder) &&
+		!Of(live).Fields(Operator).Difference(left).Empty()
 }
 
 // Release returns the JSON patch that gives a child up without changing what it does: it loses its owner reference to app, the
@@ -37,6 +38,9 @@ func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]st
 		// "add" sets what may be absent, too.
 		{"op": "add", "path": "/metadata/ownerReferences", "value": references},
 		{"op": "add", "path": "/metadata/managedFields", "value": left},
+	}
+	if managedfields.CheckSize(live) != nil {
+		return patch(live, operations...) // the labels stay, since their owners are not known
 	}
 	others, _ := managedfields.Parse(left) // what cannot be read holds nothing
 	owned := Of(live).Fields(Operator).Difference(others.AllFields())

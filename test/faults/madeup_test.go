@@ -32,14 +32,15 @@ var _ = Describe("I9: made-up managedFields that are too large to be decoded", f
 	}
 	message := func(ctx context.Context) string { return application(ctx, name).Status.Message }
 
-	It("are ignored in an Application", func(ctx SpecContext) {
+	It("are ignored in an Application, and in a Service that is deleted", func(ctx SpecContext) {
 		given(ctx, []string{name}, exposed)
+		record(ctx, must(look(ctx)).services[name], madeUp("v1"))
 		record(ctx, application(ctx, name), madeUp(v1alpha1.SchemeGroupVersion.String()))
 		given(ctx, []string{name}, "{image: registry.example/web:2, deletionPolicy: Orphan}")
 		Expect(application(ctx, name).ManagedFields).To(ContainElement(HaveField("Manager", manager)))
 	})
 
-	It("hold up a child, and are named, until they are removed", func(ctx SpecContext) {
+	It("hold up the updates of a child, and are named, until they are removed", func(ctx SpecContext) {
 		given(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
 		deployment := must(look(ctx)).deployments[name]
 		record(ctx, deployment, madeUp("apps/v1"))
@@ -51,11 +52,9 @@ var _ = Describe("I9: made-up managedFields that are too large to be decoded", f
 		record(ctx, deployment)
 		Eventually(ctx, unsettled).Should(BeEmpty())
 
-		By("deleting the Application")
+		By("deleting the Application, which they do not hold up")
 		record(ctx, deployment, madeUp("apps/v1"))
 		deleting(ctx, name)
-		Eventually(ctx, message).Should(And(ContainSubstring("is being deleted"), ContainSubstring("too large")))
-		record(ctx, deployment)
 		Eventually(ctx, synced).Should(BeEmpty())
 		Expect(must(look(ctx)).deployments[name]).To(And(HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
 	})

@@ -12,7 +12,6 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
@@ -48,7 +47,7 @@ func (s *Syncer) observe(ctx context.Context, app *v1alpha1.Application, kind *d
 	switch {
 	case err == nil:
 		live.GetObjectKind().SetGroupVersionKind(kind.GroupVersionKind)
-		return readable(live)
+		return live, nil
 	case !apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("reading %s %s from the cache: %w", kind.Kind, key, err)
 	}
@@ -71,14 +70,6 @@ func (s *Syncer) observe(ctx context.Context, app *v1alpha1.Application, kind *d
 		return nil, nil
 	}
 	if err != nil {
-		return nil, err
-	}
-	return readable(live)
-}
-
-// readable returns an object unless its managedFields would take the memory that all Applications share.
-func readable(live client.Object) (client.Object, error) {
-	if err := managedfields.CheckSize(live); err != nil {
 		return nil, err
 	}
 	return live, nil

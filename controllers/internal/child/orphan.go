@@ -12,7 +12,6 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -44,9 +43,6 @@ func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Mem
 	}
 	if owner := metav1.GetControllerOf(live); owner != nil && owner.UID != app.UID {
 		return true, nil
-	}
-	if err := managedfields.CheckSize(live); err != nil {
-		return false, err
 	}
 	if !metav1.IsControlledBy(live, app) && !record.ClaimedFor(live, app) {
 		// With kubectl delete --cascade=orphan the garbage collector takes the owner reference, but not the claims.

@@ -113,15 +113,15 @@ func (s *childSync) wouldLeaveService(ctx context.Context, intent *ownership.Int
 		return false, nil
 	}
 	found, err := s.observe(ctx, s.app, desired.ServiceKind, true)
-	if errors.As(err, new(*managedfields.TooLargeError)) {
-		return true, nil // the Service's own result says why it cannot follow
-	}
 	if err != nil {
 		return false, err
 	}
 	live, exists := found.(*corev1.Service)
 	if !exists || !metav1.IsControlledBy(live, s.app) {
 		return false, nil
+	}
+	if managedfields.CheckSize(live) != nil {
+		return true, nil //nolint:nilerr // the Service's own result says why it cannot follow
 	}
 	intents, _ := s.want.intents() // from which that of the Deployment came
 	service := &outcome.Result{Kind: desired.ServiceKind.Kind, Name: s.app.Name, Live: live, Intent: intents[desired.ServiceKind.Kind]}

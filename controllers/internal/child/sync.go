@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -49,6 +50,9 @@ func (s *Syncer) Sync(ctx context.Context, app *v1alpha1.Application, mem *Memor
 // run looks at the child. If it is not known to match the spec, it is updated, or deleted if it is not wanted any more.
 func (s *childSync) run(ctx context.Context) error {
 	live, err := s.observe(ctx, s.app, s.kind, s.mem.seen || s.mem.hidden)
+	if live != nil && desired.Wants(s.app, s.kind) { // to delete it, no owners are needed
+		err = managedfields.CheckSize(live)
+	}
 	if err != nil {
 		s.result.Unseen = true
 		return err

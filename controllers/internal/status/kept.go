@@ -20,7 +20,7 @@ import (
 // fields for "as it was". No Service gets them unless somebody once asked for them, or a webhook or policy did.
 func keptMessage(result *outcome.Result) string {
 	service, ok := result.Live.(*corev1.Service)
-	if !ok {
+	if !ok || managedfields.CheckSize(service) != nil { // one that is to be deleted has not been checked
 		return ""
 	}
 	var kept []string
