@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
@@ -152,4 +153,45 @@ func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service ma
 		t.Fatal(err)
 	}
 	return wire(t, children.Deployment), wire(t, children.Service)
+}
+
+// TestWhatGivesWay: other managers may change what the operator adds by itself, unless the spec asks for it or something depends on it.
+func TestWhatGivesWay(t *testing.T) {
+	const podLabel, portName = ".spec.template.metadata.labels.", `.spec.ports[port=8080,protocol="TCP"].name`
+	byName := &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelName: "web"}}
+	for _, c := range []struct {
+		name, kind, path string
+		spec             v1alpha1.ApplicationSpec
+		givesWay         bool
+	}{
+		{"a recommended label", "Deployment", podLabel + v1alpha1.LabelName, v1alpha1.ApplicationSpec{}, true},
+		{"a label of the default selector", "Deployment", podLabel + v1alpha1.LabelApp, v1alpha1.ApplicationSpec{}, false},
+		{"a label of spec.selector", "Deployment", podLabel + v1alpha1.LabelName, v1alpha1.ApplicationSpec{Selector: byName}, false},
+		{"the default name of the port", "Service", portName, v1alpha1.ApplicationSpec{}, true},
+		{"spec.portName", "Service", portName, v1alpha1.ApplicationSpec{PortName: new("http")}, false},
+	} {
+		c.spec.Image, c.spec.Port, c.spec.Expose = "web:1", new(int32(8080)), v1alpha1.ExposeClusterIP
+		intents, err := desired.Intents(childTypes, application(c.spec))
+		if err != nil {
+			t.Fatal(err)
+		}
+		intent, path := intents[c.kind], fixture.Path(c.path)
+		if !intent.Fields().Has(path) {
+			t.Errorf("%s is not applied", c.name)
+		}
+		if got := intent.WithoutDefaults(fieldpath.NewSet(path)).Empty(); got != c.givesWay {
+			t.Errorf("%s gives way: %t", c.name, got)
+		}
+	}
+}
+
+// TestOwnLabels: an orphaned child loses these labels, so none of them may be in its selector or in the spec.
+func TestOwnLabels(t *testing.T) {
+	app := withPartials(t, everyShortField(), "metadata: {labels: {app.kubernetes.io/name: web}}", "metadata: {labels: {app.kubernetes.io/instance: web}}")
+	for kind, left := range map[*desired.Kind]string{desired.DeploymentKind: v1alpha1.LabelInstance, desired.ServiceKind: v1alpha1.LabelName} {
+		want := map[string]string{left: "web", v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue}
+		if diff := cmp.Diff(want, desired.OwnLabels(app, kind)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", kind.Kind, diff)
+		}
+	}
 }

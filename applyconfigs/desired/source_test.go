@@ -184,6 +184,9 @@ func TestSourceOf(t *testing.T) {
 		{"Deployment", proxy + `.ports[containerPort=9000,protocol="SCTP"].name`, ".spec.deployment" + proxy + `.ports[containerPort=9000,protocol="SCTP"].name in spec.deployment not held copied settable`},
 		{"Deployment", `.spec.template.spec.containers[name="other"].image`, `.spec.deployment.spec.template.spec.containers[name="other"].image in spec.deployment not held copied settable`},
 		{"Deployment", ".metadata.labels.app.kubernetes.io/name", ".spec.deployment.metadata.labels.app.kubernetes.io/name in spec.deployment not held copied settable"},
+		{"Service", `.spec.ports[port=80,protocol="TCP"].nodePort`, `.spec.service.spec.ports[port=80,protocol="TCP"].nodePort in spec.service not held copied settable`},
+		{"Service", `.spec.ports[port=80,protocol="UDP"].name`, `.spec.service.spec.ports[port=80,protocol="UDP"].name in spec.service not held copied settable`},
+		{"Service", `.spec.ports[port=81,protocol="TCP"].name`, `.spec.service.spec.ports[port=81,protocol="TCP"].name in spec.service not held copied settable`},
 		{"Service", ".spec.selector", ".spec.service.spec.selector in spec.service not held copied settable"},
 		{"Service", ".spec.sessionAffinity", ".spec.service.spec.sessionAffinity in spec.service not held copied settable"},
 
@@ -232,6 +235,24 @@ func TestSourceBesideNothing(t *testing.T) {
 	source, _ := desired.SourcesOf(app).Of("Deployment", fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "args"))
 	if got := describe(source); got != ".spec.args copied settable removable" {
 		t.Errorf("got %s", got)
+	}
+}
+
+// TestToSet: advice names a field of the spec only if setting it changes the child's field.
+func TestToSet(t *testing.T) {
+	const target = `.spec.ports[port=8080,protocol="TCP"].targetPort`
+	sources := desired.SourcesOf(everyShortField())
+	for _, c := range []struct{ kind, path, want string }{
+		{"Deployment", ".spec.replicas", ".spec.replicas"},
+		{"Deployment", ".metadata.labels.owner", ""},
+		{"Service", ".spec.selector", ".spec.service.spec.selector"},
+		{"Service", target, ".spec.service" + target},
+		{"Service", ".spec.sessionAffinity", ""},
+	} {
+		source, exists := sources.ToSet(c.kind, fixture.Path(c.path))
+		if exists != (c.want != "") || exists && source.Path.String() != c.want {
+			t.Errorf("%s %s: %s, %t; want %q", c.kind, c.path, source.Path, exists, c.want)
+		}
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -125,5 +127,22 @@ func fill(v reflect.Value) {
 		v.SetBool(true)
 	default:
 		panic("the status has a field of a kind that is not filled yet: " + v.Type().String())
+	}
+}
+
+// TestStatusHasNoEmptyMaps: the API server refuses an apply that empties a map which was filled before.
+func TestStatusHasNoEmptyMaps(t *testing.T) {
+	address := corev1.LoadBalancerStatus{Ingress: []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}}
+	for field, service := range map[string]*corev1.ServiceStatus{
+		"":             {},
+		"loadBalancer": {LoadBalancer: address},
+		"conditions":   {Conditions: []metav1.Condition{{Type: "Ready"}}},
+	} {
+		status := &v1alpha1.ApplicationStatus{DeploymentStatus: &appsv1.DeploymentStatus{}, ServiceStatus: service}
+		applied := descend(t, statusOf(t, everyShortField(), status), "status")
+		ofService, exists := applied["serviceStatus"].(map[string]any)
+		if applied["deploymentStatus"] != nil || exists != (field != "") || exists && (len(ofService) != 1 || ofService[field] == nil) {
+			t.Errorf("applied %v, want only %q of the Service", applied, field)
+		}
 	}
 }

@@ -1,6 +1,10 @@
 package ownership
 
-import "testing"
+import (
+	"testing"
+
+	"mycompany.io/application-operator/test/fixture"
+)
 
 func TestSortAndGroupConflicts(t *testing.T) {
 	a := Conflict{Field: ".a", Manager: "m", Operation: applied}
@@ -39,5 +43,28 @@ func TestConflictString(t *testing.T) {
 		`.a ("" by Update)`:                                    {Field: ".a", Operation: updated},
 	} {
 		wantEqual(t, "text", c.String(), want)
+	}
+}
+
+func TestKindsOfConflict(t *testing.T) {
+	const pod = ".spec.template.spec."
+	for _, c := range []struct {
+		field, against string
+		firm, repeated bool
+	}{
+		{field: ".spec.replicas"},
+		{field: pod + `containers[name="a"].env[name="A"]`, repeated: true},
+		{field: pod + `containers[name="a"]`, against: pod + `containers[name="b"]`, firm: true},
+		{field: pod + `initContainers[name="a"].image`, against: pod + `initContainers[name="b"]`, firm: true},
+		{field: pod + `volumes[name="a"]`, against: pod + `volumes[name="b"]`},
+		{field: pod + "hostNetwork", against: pod + `containers[name="b"]`},
+	} {
+		conflict := Conflict{Field: c.field, Path: fixture.Path(c.field), Against: c.against}
+		if c.against != "" {
+			conflict.AgainstPath = fixture.Path(c.against)
+		}
+		if conflict.IsFirm() != c.firm || conflict.IsRepeated() != c.repeated {
+			t.Errorf("%+v: firm is %t, repeated is %t", c, conflict.IsFirm(), conflict.IsRepeated())
+		}
 	}
 }

@@ -2,6 +2,7 @@ package ownership
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -33,13 +34,15 @@ spec:
 		"spec.template.spec.containers[0].ports[1].hostPort":          containers + `[name="first"].ports[containerPort=80,protocol="UDP"].hostPort`,
 		"spec.template.spec.containers[0].resources.requests[memory]": containers + `[name="first"].resources.requests.memory`,
 		"spec.template.spec.containers[1].args[0]":                    containers + `[name="second"].args`, // one field
-		"spec.template.spec.containers[7].image":                      containers,                          // there is none
+		"spec.template.spec.containers[2].image":                      containers,                          // there is none
 		"spec.template.spec.containers[-1].image":                     containers,
 		"spec.template.metadata.annotations[a.b/c]":                   ".spec.template.metadata.annotations.a.b/c",
 		"spec.template.spec.HostPID":                                  ".spec.template.spec.hostPID", // its name in Go
 		"spec.template.spec.HostIPC":                                  ".spec.template.spec.HostIPC", // there is none
 		"spec.template.spec.volumes[0].name.deeper":                   `.spec.template.spec.volumes[name="data"].name.deeper`,
-		"": "",
+		"spec..paused":                   ".spec..paused",
+		strings.Repeat("a.", maxDepth+1): strings.Repeat(".a", maxDepth),
+		"":                               "",
 	} {
 		if got := fmt.Sprint(merged.Locate(written)); got != want {
 			t.Errorf("%s: %s, want %s", written, got, want)

@@ -236,3 +236,9 @@ func TestWithoutOmitted(t *testing.T) {
 		})
 	}
 }
+
+func TestHoldsEmpty(t *testing.T) {
+	for content, want := range map[string]bool{`a: [{b: c}]`: false, `a: [{b: ""}]`: true, `a: [{}]`: true, `a: []`: true} {
+		wantEqual(t, content, holdsEmpty(fromYAML(t, content).Object), want)
+	}
+}

@@ -108,3 +108,37 @@ func TestMoreProblems(t *testing.T) {
 		t.Errorf("twice: %d and %d more", len(both.Problems), both.More)
 	}
 }
+
+// TestLimits: what is exactly at a limit is accepted, and one more is not.
+func TestLimits(t *testing.T) {
+	for name, c := range map[string]struct {
+		most   int
+		object func(size int) any
+	}{
+		"items of a keyed list": {partial.MaxEntries, func(size int) any {
+			var secrets []any
+			for n := range size {
+				secrets = append(secrets, map[string]any{"name": fmt.Sprintf("s%04d", n)})
+			}
+			return pod(map[string]any{"imagePullSecrets": secrets})
+		}},
+		// An atomic list is one field, so only its values count. Six objects and lists are around them.
+		"values": {50_000 - 6, func(size int) any {
+			return pod(map[string]any{"dnsConfig": map[string]any{"searches": slices.Repeat([]string{"a"}, size)}})
+		}},
+		// Four objects and lists are around fieldsV1, which may hold anything.
+		"levels": {32 - 4, func(size int) any {
+			nested := any([]any{nil})
+			for range size - 1 {
+				nested = map[string]any{"a": nested}
+			}
+			return map[string]any{"metadata": map[string]any{"managedFields": []any{map[string]any{"fieldsV1": nested}}}}
+		}},
+	} {
+		for beyond := range 2 {
+			if invalid := problemsOf(t, c.object(c.most+beyond)); len(invalid.Problems) != beyond {
+				t.Errorf("%s, %d beyond the limit: %v", name, beyond, invalid.Problems)
+			}
+		}
+	}
+}

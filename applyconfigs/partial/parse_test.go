@@ -31,6 +31,9 @@ func TestProblems(t *testing.T) {
 		manifest string
 		problems []string
 	}{
+		{"a list for a number", deployments, "{spec: {replicas: []}}", []string{"it.spec.replicas: it must be a number, not a list"}},
+		{"a list for a truth value", deployments, "{spec: {paused: []}}", []string{"it.spec.paused: it must be true or false, not a list"}},
+		{"a list for a port", deployments, app("startupProbe: {tcpSocket: {port: []}}"), []string{container + ".startupProbe.tcpSocket.port: it must be a single value, not a list"}},
 		{"a misspelt field", deployments, pod("contianers: []"), []string{"it.spec.template.spec.contianers: there is no such field; did you mean containers?"}},
 		{"a field in another case", deployments, "{spec: {minreadyseconds: 1}}", []string{"it.spec.minreadyseconds: there is no such field; did you mean minReadySeconds?"}},
 		{"a misspelt field of an entry", deployments, app("resorces: {}"), []string{container + ".resorces: there is no such field; did you mean resources?"}},
@@ -144,6 +147,17 @@ func TestNothing(t *testing.T) {
 	for _, manifest := range []string{"null", "{}", "{spec: null}", "{spec: {strategy: {type: null}}}"} {
 		if object, err := parse(t, deployments, manifest); object != nil || err != nil {
 			t.Errorf("%s: got %v, %v", manifest, object, err)
+		}
+	}
+}
+
+func TestWaysToWriteANumber(t *testing.T) {
+	for _, raw := range []string{
+		`{"spec":{"replicas":2.0}}`,
+		`{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2,"maxUnavailable":"25%"}}}}`,
+	} {
+		if object, err := partial.Parse(types, deployments, "it", []byte(raw)); object == nil || err != nil {
+			t.Errorf("%s: %v, %v", raw, object, err)
 		}
 	}
 }

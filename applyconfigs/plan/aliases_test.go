@@ -11,6 +11,30 @@ func account(fields string) string {
 	return `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1"}], ` + fields + `}}}`
 }
 
+// TestAliases: the operator claims both names of the service account first if the copy would otherwise undo its change.
+func TestAliases(t *testing.T) {
+	const byOld, byNew = "serviceAccount: a", "serviceAccountName: a"
+	for _, c := range []struct{ ours, theirs, wanted, steps, conflicts string }{
+		{ours: byNew, wanted: "", steps: "operator operator"},
+		{ours: byOld, wanted: "", steps: "operator operator"},
+		{ours: byOld, wanted: "serviceAccount: b", steps: "operator operator"},
+		{ours: byOld, wanted: byOld + ", hostname: b", steps: "operator"},
+		{ours: byNew, wanted: "serviceAccountName: b", steps: "operator"},
+		{ours: byNew, theirs: byNew, wanted: "", steps: "operator"},
+		{theirs: byNew, wanted: byOld, steps: "operator"},
+		{theirs: byNew, wanted: "serviceAccount: b", conflicts: "serviceAccountName against serviceAccount"},
+	} {
+		s := newServer(t)
+		s.apply(v1alpha1.FieldManager, account(c.ours))
+		s.apply("ops", account(c.theirs))
+		live := s.live()
+		live.Spec.Template.Spec.ServiceAccountName, live.Spec.Template.Spec.DeprecatedServiceAccount = "a", "a" // as an API server copies it
+		if planned := planned(t, account(c.wanted), live, v1alpha1.ConflictAbort); steps(planned) != c.steps || against(planned) != c.conflicts {
+			t.Errorf("%+v: steps %q, conflicts %q", c, steps(planned), against(planned))
+		}
+	}
+}
+
 func (s *realServer) expectAccount(want string) {
 	s.t.Helper()
 	if pod := s.live().Spec.Template.Spec; pod.ServiceAccountName != want || pod.DeprecatedServiceAccount != want {

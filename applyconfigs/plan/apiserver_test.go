@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -156,4 +157,11 @@ func merge(content, change map[string]any) {
 			content[key] = value
 		}
 	}
+}
+
+func serviceOf(t *testing.T, spec string) *unstructured.Unstructured {
+	t.Helper()
+	service := deployment(t, spec)
+	service.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Service"))
+	return service
 }

@@ -7,7 +7,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/managedfields/managedfieldstest"
-	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -17,15 +16,8 @@ import (
 // TestCompleted: a second IP family that the API server has added is no conflict, neither to the operator, which reads typed
 // objects, nor to the plugin, which does not. Another first family is one.
 func TestCompleted(t *testing.T) {
-	service := func(spec string) *unstructured.Unstructured {
-		content := map[string]any{}
-		if err := yaml.Unmarshal([]byte("{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: "+spec+"}"), &content); err != nil {
-			t.Fatal(err)
-		}
-		return &unstructured.Unstructured{Object: content}
-	}
 	manager := managedfieldstest.NewTestFieldManager(types, corev1.SchemeGroupVersion.WithKind("Service"))
-	if err := manager.Update(service("{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]}"), "kubectl-client-side-apply"); err != nil {
+	if err := manager.Update(serviceOf(t, "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]}"), "kubectl-client-side-apply"); err != nil {
 		t.Fatal(err)
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(manager.Live())
@@ -42,7 +34,7 @@ func TestCompleted(t *testing.T) {
 			"{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6]}": 1,
 			"{ipFamilyPolicy: SingleStack, ipFamilies: [IPv4]}":     2,
 		} {
-			intent, err := ownership.NewIntent(types, operator, service(wanted))
+			intent, err := ownership.NewIntent(types, operator, serviceOf(t, wanted))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -238,6 +238,7 @@ func TestStrategies(t *testing.T) {
 		{"type: RollingUpdate", surge, ""},
 		{surge, "type: RollingUpdate", ""},
 		{"type: Recreate", "type: Recreate", ""},
+		{"type: Recreate, " + surge, "type: Recreate, " + surge, ""}, // the intent contradicts itself, which the API server will say
 	} {
 		s, pods := newServer(t), podSpec("nginx:1", "", "")
 		s.apply(v1alpha1.FieldManager, pods)

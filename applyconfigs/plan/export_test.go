@@ -15,3 +15,6 @@ func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.
 		return r.explain(causes)
 	}, err
 }
+
+// IsPlain reports whether an edit takes the shortcut.
+var IsPlain = isPlain

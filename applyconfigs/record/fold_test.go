@@ -9,6 +9,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+
+	"mycompany.io/application-operator/test/fixture"
 )
 
 func TestFormerManagers(t *testing.T) {
@@ -68,6 +70,19 @@ func TestFoldLeavesPullPolicies(t *testing.T) {
 	}}}}
 	patch, err := Fold(live, sets.New("old"))
 	if err != nil || !strings.Contains(string(patch), "f:image") || strings.Contains(string(patch), "f:imagePullPolicy") {
+		t.Errorf("patch %s, %v", patch, err)
+	}
+}
+
+func TestFoldKeepsPullPoliciesOfOthers(t *testing.T) {
+	const policy = `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:imagePullPolicy":{}}}}}}}`
+	live := fixture.Deployment()
+	live.ManagedFields = []metav1.ManagedFieldsEntry{
+		fixture.OwnedFields("old", metav1.ManagedFieldsOperationUpdate, `{"f:spec":{"f:paused":{}}}`),
+		fixture.OwnedFields("old", metav1.ManagedFieldsOperationApply, policy),
+		fixture.OwnedFields("other", metav1.ManagedFieldsOperationUpdate, policy),
+	}
+	if patch, err := Fold(live, sets.New("old")); err != nil || strings.Count(string(patch), "f:imagePullPolicy") != 2 {
 		t.Errorf("patch %s, %v", patch, err)
 	}
 }

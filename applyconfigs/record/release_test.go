@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -64,7 +65,7 @@ func TestReleaseOfLabels(t *testing.T) {
 	child.Labels = map[string]string{"owner": "operator", "example.com/ours": "a", "shared": "a", "changed": "b", "asked": "a"}
 	child.ManagedFields = []metav1.ManagedFieldsEntry{
 		fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply,
-			`{"f:metadata":{"f:labels":{"f:owner":{},"f:example.com/ours":{},"f:shared":{},"f:asked":{}}}}`),
+			`{"f:metadata":{"f:labels":{"f:owner":{},"f:example.com/ours":{},"f:shared":{},"f:changed":{},"f:asked":{}}}}`),
 		fixture.OwnedFields("gitops", metav1.ManagedFieldsOperationApply, `{"f:metadata":{"f:labels":{"f:shared":{},"f:changed":{}}}}`),
 	}
 	own := map[string]string{"owner": "operator", "example.com/ours": "a", "shared": "a", "changed": "a", "gone": "a"}
@@ -91,6 +92,30 @@ func TestReleaseOfLabels(t *testing.T) {
 		slices.Sort(removed)
 		if diff := cmp.Diff(c.want, removed); diff != "" {
 			t.Errorf("alone: %t (-want +got):\n%s", c.alone, diff)
+		}
+	}
+}
+
+func TestClaimedFor(t *testing.T) {
+	const replicas = `{"f:spec":{"f:replicas":{}}}`
+	app := fixture.App()
+	app.CreationTimestamp = metav1.NewTime(fixture.Start)
+	entry := func(manager, fields string, age time.Duration) metav1.ManagedFieldsEntry {
+		entry := fixture.OwnedFields(manager, metav1.ManagedFieldsOperationApply, fields)
+		entry.Time = new(metav1.NewTime(fixture.Start.Add(-age)))
+		return entry
+	}
+	for name, c := range map[string]struct {
+		ours metav1.ManagedFieldsEntry
+		want bool
+	}{
+		"applied for this Application": {entry(v1alpha1.FieldManager, replicas, 0), true},
+		"applied for an earlier one":   {entry(v1alpha1.FieldManager, replicas, time.Second), false},
+		"released":                     {entry(v1alpha1.FieldManager, ownerLabelOnly, 0), false},
+	} {
+		live := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("helm", replicas, time.Hour), c.ours}}
+		if got := ClaimedFor(live, app); got != c.want {
+			t.Errorf("%s: %t", name, got)
 		}
 	}
 }

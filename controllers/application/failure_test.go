@@ -5,11 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/go-logr/logr/funcr"
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/controllers/internal/child"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/test/fixture"
 )
@@ -70,4 +74,18 @@ func TestPanic(t *testing.T) {
 		}
 	}()
 	_, _ = reconcileOnce(t, r)
+}
+
+// TestLogFailure: a request that failed is logged once, and not at each reconcile that remembers it.
+func TestLogFailure(t *testing.T) {
+	for _, c := range []struct {
+		err   error
+		lines int
+	}{{fixture.DeniedByRBAC(), 1}, {pace.Hold(fixture.DeniedByRBAC()), 0}, {outcome.ErrApplicationGone, 0}, {nil, 0}} {
+		lines := 0
+		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(string) { lines++ }, funcr.Options{}))
+		if logFailure(ctx, &outcome.Result{Err: c.err}, fixture.Start); lines != c.lines {
+			t.Errorf("%v: %d lines, want %d", c.err, lines, c.lines)
+		}
+	}
 }

@@ -348,3 +348,19 @@ func TestFailureIsReported(t *testing.T) {
 		})
 	}
 }
+
+// TestContestedFinalizerProtectsChildren: once there are children to lose, the finalizer is added to the empty list that somebody owns.
+func TestContestedFinalizerProtectsChildren(t *testing.T) {
+	for _, hasChildren := range []bool{false, true} {
+		r, s, _ := newReconciler(t)
+		app := orphaning()
+		app.Finalizers = nil
+		app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("helm", byApply, `{"f:metadata":{"f:finalizers":{}}}`)}
+		if hasChildren {
+			s.has(fixture.Deployment())
+		}
+		if err := r.syncFinalizer(t.Context(), app, remembered(r, app)); s.asked("patch Application") != hasChildren {
+			t.Errorf("with children: %t: requests %v, %v", hasChildren, s.requests, err)
+		}
+	}
+}

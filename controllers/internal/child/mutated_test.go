@@ -28,3 +28,20 @@ func TestRecallMutatedOfService(t *testing.T) {
 		}
 	}
 }
+
+// TestRecallMutatedAfterEdit: if the spec was edited while the operator was down, only what the digest covers is put down to admission.
+func TestRecallMutatedAfterEdit(t *testing.T) {
+	ofPods := map[string]string{".spec.template.spec.hostname": "a b"}
+	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a " + absent}
+	maps.Copy(mutations, ofPods)
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ApplicationStatus{
+		MutationDigest: "1234-" + digestOfMutations(ofPods),
+		Conditions:     []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, ObservedGeneration: 1}},
+	}}
+	difference := ownership.UpToDate()
+	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
+	s := &childSync{app: app, mem: &Memory{}, kind: desired.DeploymentKind, want: &Desired{}}
+	if s.recallMutated(difference, mutations); !maps.Equal(s.mem.mutated, ofPods) || s.mem.mutatedOf != "1234" {
+		t.Errorf("recalled %v for spec %q", s.mem.mutated, s.mem.mutatedOf)
+	}
+}

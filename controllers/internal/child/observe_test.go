@@ -42,3 +42,14 @@ func TestReplicasBefore(t *testing.T) {
 		}
 	}
 }
+
+// TestHiddenUntilGone: a hidden child is read past the caches, which must end with it.
+func TestHiddenUntilGone(t *testing.T) {
+	child := sighting{hidden: true}
+	if child.see(fixture.App(), fixture.Deployment()); !child.hidden {
+		t.Error("it is no longer hidden, although it exists")
+	}
+	if child.see(fixture.App(), nil); child.hidden {
+		t.Error("it is still hidden, although it is gone")
+	}
+}

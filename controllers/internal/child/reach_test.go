@@ -51,3 +51,19 @@ func TestServiceWaitsForUnseenPods(t *testing.T) {
 		}
 	}
 }
+
+// TestLeadsToByNumber: pods may listen on a port that they do not declare, but a name has to be declared.
+func TestLeadsToByNumber(t *testing.T) {
+	for target, want := range map[string]int{"80": 1, "81": 0, "http": 0} {
+		service := &corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1, TargetPort: intstr.Parse(target)}}}
+		if got := count(leadsTo(service, &corev1.PodTemplateSpec{}, func(number int32) bool { return number != 81 })); got != want {
+			t.Errorf("target %s: %d ports lead to the pods, want %d", target, got, want)
+		}
+	}
+}
+
+func TestNothingWaitsWithoutPods(t *testing.T) {
+	if waits, err := wouldCutOff(&outcome.Result{Live: fixture.Service()}, nil, nil); waits || err != nil {
+		t.Errorf("%t, %v", waits, err)
+	}
+}

@@ -119,14 +119,38 @@ func TestRefusalIsExplainedOnce(t *testing.T) {
 
 // TestLostRace: that another manager was faster says nothing about the object once it is again as it was.
 func TestLostRace(t *testing.T) {
-	s, _ := newSync()
-	sent := 0
-	for _, version := range []string{"200", "202"} {
-		live := fixture.Deployment(func(d *appsv1.Deployment) { d.ResourceVersion = version })
-		_ = s.write(live, "a", pace.ForChange, func() error { sent++; return fixture.FieldConflict() })
+	newer := fixture.Deployment(func(d *appsv1.Deployment) { d.ResourceVersion = "202" })
+	for _, c := range []struct {
+		name          string
+		answer        error
+		first, second client.Object
+		want          int
+	}{
+		{"the cache is still behind", fixture.FieldConflict(), fixture.Deployment(), fixture.Deployment(), 1},
+		{"it shows a newer version", fixture.FieldConflict(), fixture.Deployment(), newer, 2},
+		{"somebody else has created the object", fixture.FieldConflict(), nil, nil, 2},
+		{"there was no race", fixture.Answered(429, metav1.StatusReasonTooManyRequests, "later"), fixture.Deployment(), newer, 1},
+	} {
+		s, clk := newSync()
+		sent := 0
+		for _, live := range []client.Object{c.first, c.second} {
+			_ = s.write(live, "a", pace.ForChange, func() error { sent++; return c.answer })
+			s.Pacer.Failed(&s.mem.Attempts, s.mem.App, nil, false, clk.Now()) // or the retry would be due in any case
+		}
+		if sent != c.want {
+			t.Errorf("%s: sent %d times, want %d", c.name, sent, c.want)
+		}
 	}
-	if sent != 2 {
-		t.Errorf("sent %d times: the owner of then is told for ever", sent)
+}
+
+// TestMatchOfEarlierSpec: if a spec comes back, it was the operator that changed the child meanwhile, and that is no drift.
+func TestMatchOfEarlierSpec(t *testing.T) {
+	mem := &Memory{matched: match{spec: Digest{1}}}
+	if mem.beginReconcile(&Desired{spec: Digest{1}}, false); mem.matched.spec != (Digest{1}) {
+		t.Error("it is forgotten while the spec is the same")
+	}
+	if mem.beginReconcile(&Desired{spec: Digest{2}}, false); mem.matched.spec != (Digest{}) {
+		t.Error("it outlasts its spec")
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -61,5 +62,29 @@ func TestBrief(t *testing.T) {
 	slices.Reverse(refused)
 	if second := Brief(answer()); !slices.Equal(RefusedFields(first), RefusedFields(second)) {
 		t.Error("in another order, other fields are left")
+	}
+}
+
+func TestBriefAtTheLimit(t *testing.T) {
+	for _, c := range []struct {
+		message             int
+		causes              []int
+		changed, incomplete bool
+	}{
+		{message: maxServerWords, causes: []int{maxServerWords}},
+		{message: maxServerWords + 1, causes: []int{2}, changed: true},
+		{message: 1, causes: []int{maxServerWords + 1}, changed: true},
+		{message: 1, causes: []int{maxServerWords, 2}, changed: true, incomplete: true},
+	} {
+		answer := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
+		details := &metav1.StatusDetails{}
+		for n, size := range c.causes {
+			details.Causes = append(details.Causes, metav1.StatusCause{Type: metav1.CauseTypeFieldValueInvalid, Field: strconv.Itoa(n), Message: strings.Repeat("c", size-1)})
+		}
+		answer.ErrStatus.Details = details
+		short := Brief(answer)
+		if changed, incomplete := !errors.Is(short, answer), errors.As(short, new(ShortenedError)); changed != c.changed || incomplete != c.incomplete {
+			t.Errorf("%+v: changed is %t, incomplete is %t", c, changed, incomplete)
+		}
 	}
 }

@@ -23,6 +23,7 @@ func TestIsDroppedVersion(t *testing.T) {
 		{fmt.Errorf("applying: %w", fixture.Answered(http.StatusInternalServerError, "", to)), true},
 		{fixture.Answered(http.StatusBadRequest, "", to), false},
 		{fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request timed out"), false},
+		{fixture.Answered(http.StatusInternalServerError, "", "request to convert CR list failed"), false},
 		{errors.New(to), false},
 		{nil, false},
 	} {
@@ -40,7 +41,11 @@ func TestDroppedVersionMessage(t *testing.T) {
 		app.ManagedFields = append(app.ManagedFields, fixture.OwnedFields(strings.Repeat("m", 128), metav1.ManagedFieldsOperationApply, "{}"))
 	}
 	for _, words := range []string{"", "request to convert CR to an invalid group/version: " + app.ManagedFields[0].APIVersion} {
-		if message := droppedVersionMessage(app, words); len(message) > maxNote || !strings.HasSuffix(message, " | kubectl replace -f -") {
+		message := droppedVersionMessage(app, words)
+		if strings.Contains(message, "managedFields, of ") != (words != "") {
+			t.Errorf("entries are to be named exactly if the answer %q has their version: %s", words, message)
+		}
+		if len(message) > maxNote || !strings.HasSuffix(message, " | kubectl replace -f -") {
 			t.Errorf("%d bytes: %s", len(message), message)
 		}
 	}

@@ -6,11 +6,13 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/go-logr/logr/funcr"
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -105,6 +107,9 @@ func TestAnnounceSynced(t *testing.T) {
 	s.step("paused, but as wanted", "Normal Paused", "Normal RolledOut")
 	s.app.Spec.Paused = false
 	s.step("no longer paused", "Normal Synced")
+	s.app.Generation++
+	s.service.Outcome = outcome.Deleted
+	s.step("another spec is applied, which only changes the message")
 	s.service.Outcome, s.service.Failure, s.service.Err = outcome.Rejected, outcome.FailureInvalid, fixture.Invalid()
 	s.step("the Service counts as well", "Warning Invalid")
 }
@@ -144,6 +149,30 @@ func TestU6EventOnTheChild(t *testing.T) {
 	}
 	if !strings.Contains(recorder.Notes[1], ".spec.replicas is owned by \"kubectl\"") {
 		t.Errorf("the note names neither field nor owner: %s", recorder.Notes[1])
+	}
+}
+
+// TestEventOnUndoneChild: somebody can undo the operator's writes without owning a field.
+func TestEventOnUndoneChild(t *testing.T) {
+	for word, want := range map[outcome.Word]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
+		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: word, Live: fixture.Deployment()}}
+		(&Reporter{Recorder: recorder}).announceContested(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
+		if len(recorder.Events) != want {
+			t.Errorf("%s: Events %v, want %d", word, recorder.Events, want)
+		}
+	}
+}
+
+func TestLogNamesConflicts(t *testing.T) {
+	for _, conflicts := range [][]v1alpha1.FieldConflict{nil, {{Kind: "Deployment", Field: ".spec.replicas", Manager: "hpa"}}} {
+		var line string
+		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(logged string) { line = logged }, funcr.Options{}))
+		logReported(ctx, &v1alpha1.ApplicationStatus{Conflicts: conflicts}, &metav1.Condition{})
+		for _, words := range []string{outcome.KeyConflicts, "Deployment .spec.replicas", "hpa"} {
+			if strings.Contains(line, words) != (conflicts != nil) {
+				t.Errorf("%q for conflicts %v: %s", words, conflicts, line)
+			}
+		}
 	}
 }
 
@@ -245,6 +274,10 @@ func TestAnnounceConflictSet(t *testing.T) {
 	want := &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Namespace: fixture.WebKey.Namespace, Name: "web", FieldPath: ".spec.replicas"}
 	if diff := cmp.Diff(any(want), one); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
+	}
+	same := about(conflict("Deployment", ".spec.replicas"), conflict("Deployment", ".spec.replicas"), conflict("Service", ".spec.type"))
+	if diff := cmp.Diff(one, same); diff != "" {
+		t.Errorf("with a second owner, and a field of another object (-want +got):\n%s", diff)
 	}
 	if two := about(conflict("Deployment", ".spec.paused"), conflict("Deployment", ".spec.replicas")); cmp.Equal(one, two) {
 		t.Error("another set of conflicts is about the same")

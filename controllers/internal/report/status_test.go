@@ -54,6 +54,7 @@ func TestPurpose(t *testing.T) {
 		{"a condition is of a newer generation", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].ObservedGeneration++ }, pace.ForCounts},
 		{"the status is", func(s *v1alpha1.ApplicationStatus) { s.ObservedGeneration++ }, pace.ForChange},
 		{"another reason", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Reason = "Other" }, pace.ForChange},
+		{"another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.ForChange},
 		{"a condition less", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.ForChange},
 	} {
 		live := &v1alpha1.ApplicationStatus{ObservedGeneration: 2, Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, ObservedGeneration: 1}}}

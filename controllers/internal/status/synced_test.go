@@ -7,6 +7,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/applyconfigurations"
 	"k8s.io/client-go/kubernetes/scheme"
 
@@ -221,4 +222,54 @@ func contestedChild(t *testing.T, app *v1alpha1.Application, kind string, confli
 		conflicts[i].Path, conflicts[i].AgainstPath = fixture.Path(conflicts[i].Field), fixture.Path(conflicts[i].Against)
 	}
 	return &outcome.Result{Kind: kind, Name: app.Name, Intent: intents[kind], Conflicts: conflicts}
+}
+
+// TestSyncedMessage: it names the children that exist, and says how to scale if spec.replicas does not.
+func TestSyncedMessage(t *testing.T) {
+	const one = "Deployment web matches the spec"
+	counted := v1alpha1.ApplicationSpec{Replicas: new(int32(2))}
+	for _, c := range []struct {
+		spec    v1alpha1.ApplicationSpec
+		service outcome.Word
+		want    string
+	}{
+		{counted, outcome.Unchanged, "Deployment web and Service web match the spec"},
+		{counted, outcome.Unwanted, one},
+		{counted, outcome.Deleted, one},
+		{v1alpha1.ApplicationSpec{}, outcome.Unwanted, one + ". Without spec.replicas, autoscalers and kubectl scale work on Deployment web, not on the Application"},
+		{
+			v1alpha1.ApplicationSpec{Deployment: &runtime.RawExtension{Raw: []byte(`{"spec":{"replicas":2}}`)}}, outcome.Unwanted,
+			one + ". Neither autoscalers nor kubectl scale can change the replicas in spec.deployment: set spec.replicas instead, and scale the Application",
+		},
+	} {
+		app := fixture.App()
+		deployment, service := unchangedResults()
+		app.Spec, service.Outcome = c.spec, c.service
+		if got := syncedState(app, deployment, service).said.String(); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+}
+
+// TestWaitingServiceIsNotSynced: even under Yield. If the Deployment has a reason of its own, that one is shown.
+func TestWaitingServiceIsNotSynced(t *testing.T) {
+	for word, want := range map[outcome.Word]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
+		deployment, service := unchangedResults()
+		deployment.Outcome, service.Outcome = word, outcome.Waiting
+		if got := syncedState(fixture.App(), deployment, service); got.isTrue() || got.reason != want {
+			t.Errorf("beside a Deployment that is %s: %s, %s; want False, %s", word, got.status, got.reason, want)
+		}
+	}
+}
+
+// TestPhaseOfUnseenDeployment: the phase stays as it was only while the Deployment cannot be read.
+func TestPhaseOfUnseenDeployment(t *testing.T) {
+	for unseen, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
+		app := fixture.App()
+		deployment, service := unchangedResults()
+		app.Status.Phase, deployment.Live, deployment.Unseen = v1alpha1.PhaseRunning, nil, unseen
+		if got := Derive(app, "", deployment, service, fixture.Start).Phase; got != want {
+			t.Errorf("unseen: %t: %s, want %s", unseen, got, want)
+		}
+	}
 }

@@ -1,0 +1,40 @@
+package managedfields
+
+import (
+	"fmt"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+)
+
+func TestFieldsByManager(t *testing.T) {
+	entries, err := Parse([]metav1.ManagedFieldsEntry{entry("a", updated, "", `{"f:main":{}}`), entry("a", updated, "scale", `{"f:scaled":{}}`)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	manager := Manager{Name: "a", Operation: updated}
+	wantEqual(t, "its own", entries.Fields(manager).String(), ".main")
+	wantEqual(t, "those of others", entries.OtherFields(manager).String(), ".scaled")
+}
+
+// TestParts: three ways to ask what a set has in a part of the object agree.
+func TestParts(t *testing.T) {
+	path := fieldpath.MakePathOrDie
+	leaf := path("spec", "strategy", "type")
+	fields := fieldpath.NewSet(leaf[:2], leaf)
+	for within, parts := range map[bool][]fieldpath.Path{
+		true:  {nil, leaf[:1], leaf[:2], leaf},
+		false: {path("status"), path("spec", "type"), path("spec", "strategy", "type", "deeper")},
+	} {
+		var leaves []fieldpath.Path
+		if within {
+			leaves = append(leaves, leaf)
+		}
+		for _, part := range parts {
+			wantEqual(t, "IsWithin "+part.String(), IsWithin(leaf, part), within)
+			wantEqual(t, "Holds "+part.String(), Holds(fields, part), within)
+			wantEqual(t, "LeavesWithin "+part.String(), fmt.Sprint(LeavesWithin(fields, part)), fmt.Sprint(leaves))
+		}
+	}
+}

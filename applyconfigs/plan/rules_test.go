@@ -1,0 +1,42 @@
+package plan_test
+
+import (
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/managedfields/managedfieldstest"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/plan"
+)
+
+// TestNamesOfServicePorts: if a Service has several ports, each needs a name of its own.
+func TestNamesOfServicePorts(t *testing.T) {
+	for _, c := range []struct {
+		ours, theirs string
+		blocked      bool
+	}{
+		{"ports: [{port: 80, name: a}]", "name: b", false},
+		{"ports: [{port: 80, name: a}]", "name: a", true},
+		{"ports: [{port: 80, name: a}]", "", true},
+		{"ports: [{port: 80}]", "name: b", true},
+		{"clusterIP: None", "", false},
+	} {
+		manager := managedfieldstest.NewTestFieldManager(types, corev1.SchemeGroupVersion.WithKind("Service"))
+		if err := manager.Apply(serviceOf(t, "{ports: [{port: 90, "+c.theirs+"}]}"), "ops", false); err != nil {
+			t.Fatal(err)
+		}
+		intent, err := ownership.NewIntent(types, operator, serviceOf(t, "{"+c.ours+"}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		planned, err := plan.For(types, intent, manager.Live().(ownership.Object), v1alpha1.ConflictAbort)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if planned.Blocked != c.blocked {
+			t.Errorf("%+v: conflicts %q", c, against(planned))
+		}
+	}
+}
