@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -23,17 +24,18 @@ func keptMessage(result *outcome.Result) string {
 	if !ok || managedfields.CheckSize(service) != nil { // one that is to be deleted has not been checked
 		return ""
 	}
+	isUnowned := unownedIn(result)
 	var kept []string
-	if service.Spec.ClusterIP == corev1.ClusterIPNone && isUnowned(result, service, inSpec("clusterIP"), inSpec("clusterIPs")) {
+	if service.Spec.ClusterIP == corev1.ClusterIPNone && isUnowned(inSpec("clusterIP"), inSpec("clusterIPs")) {
 		kept = append(kept, ".spec.clusterIP None, which cannot be changed: delete the Service to recreate it")
 	}
 	policy := ptr.Deref(service.Spec.IPFamilyPolicy, corev1.IPFamilyPolicySingleStack)
-	if policy != corev1.IPFamilyPolicySingleStack && isUnowned(result, service, inSpec("ipFamilyPolicy")) {
+	if policy != corev1.IPFamilyPolicySingleStack && isUnowned(inSpec("ipFamilyPolicy")) {
 		kept = append(kept, fmt.Sprintf(".spec.ipFamilyPolicy %s, which spec.service can change", policy))
 	}
 	if !ptr.Deref(service.Spec.AllocateLoadBalancerNodePorts, true) && slices.ContainsFunc(service.Spec.Ports, func(port corev1.ServicePort) bool {
 		key := fieldpath.KeyByFields("port", int64(port.Port), "protocol", string(port.Protocol))
-		return port.NodePort != 0 && isUnowned(result, service, inSpec("ports", key, "nodePort"))
+		return port.NodePort != 0 && isUnowned(inSpec("ports", key, "nodePort"))
 	}) {
 		kept = append(kept, "node ports, although allocateLoadBalancerNodePorts is false: remove each nodePort with kubectl edit")
 	}
@@ -61,19 +63,23 @@ func inSpec(parts ...any) fieldpath.Path {
 	return fieldpath.MakePathOrDie(append([]any{"spec"}, parts...)...)
 }
 
-// isUnowned reports whether no manager owns any of these fields, but for the operator where it wants to let go.
-func isUnowned(result *outcome.Result, service *corev1.Service, fields ...fieldpath.Path) bool {
-	managed, err := managedfields.Parse(service.GetManagedFields())
-	if err != nil {
-		return false
-	}
-	for _, entry := range managed {
-		for _, field := range fields {
-			letsGo := entry.Manager == record.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
-			if managedfields.Holds(entry.Fields, field) && !letsGo {
-				return false
+// unownedIn returns a function that reports whether no manager owns any of some fields, except the operator where it wants to let go.
+// It decodes managedFields at most once, since it is asked about each port.
+func unownedIn(result *outcome.Result) func(...fieldpath.Path) bool {
+	owners := sync.OnceValues(func() (managedfields.Entries, error) { return managedfields.Parse(result.Live.GetManagedFields()) })
+	return func(fields ...fieldpath.Path) bool {
+		managed, err := owners()
+		if err != nil {
+			return false
+		}
+		for _, entry := range managed {
+			for _, field := range fields {
+				letsGo := entry.Manager == record.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
+				if managedfields.Holds(entry.Fields, field) && !letsGo {
+					return false
+				}
 			}
 		}
+		return true
 	}
-	return true
 }

@@ -2,6 +2,7 @@ package status
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -98,4 +99,18 @@ func TestKeptNodePorts(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestCostOfManyNodePorts(t *testing.T) {
+	fixture.ExpectLinear(t, 100, func(size int) func() string {
+		live := fixture.Service()
+		live.Spec.AllocateLoadBalancerNodePorts, live.Spec.Ports = new(false), nil
+		var owned []string
+		for n := range int32(size) {
+			live.Spec.Ports = append(live.Spec.Ports, corev1.ServicePort{Port: n + 1, Protocol: corev1.ProtocolTCP, NodePort: 30000 + n})
+			owned = append(owned, fmt.Sprintf(`"k:{\"port\":%d,\"protocol\":\"TCP\"}":{"f:nodePort":{}}`, n+1))
+		}
+		live.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("ops", byApply, `{"f:spec":{"f:ports":{`+strings.Join(owned, ",")+`}}}`)}
+		return func() string { return keptMessage(&outcome.Result{Live: live}) }
+	})
 }
