@@ -8,7 +8,6 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -28,10 +27,9 @@ func affectsPods(path fieldpath.Path) bool {
 	return managedfields.IsWithin(path, podPath) && !path.Equals(accountAlias)
 }
 
-// unmanagedMessage names what a child has beside what the spec wants: entries that others own of the lists of what the spec sets fields of,
-// such as a container; all that others, or nobody, own of the pod, and their entries of other lists (the ports of a Service), if the child was
-// adopted; entries that belong to a wiped record; and entries that nobody owns. They stay, since they are not the operator's to remove, but
-// users should know that the child has more than the spec says.
+// unmanagedMessage names what a child has besides what the spec wants: list entries that others own next to the spec's fields, such as a
+// variable in its container; list entries that nobody owns; and, if the child was adopted, all other fields of the pod. They stay, since they
+// are not the operator's to remove, but users should know that the child has more than the spec says.
 func unmanagedMessage(result *outcome.Result) string {
 	if result.Live == nil || result.Intent == nil || result.Fits {
 		return ""
@@ -45,17 +43,14 @@ func unmanagedMessage(result *outcome.Result) string {
 		return ""
 	}
 	owners := map[string][]string{}
-	adopted := result.Live.GetAnnotations()[v1alpha1.AnnotationAdopt] == result.Name
 	for _, entry := range foreign {
 		if entry.Subresource != "" {
 			continue
 		}
-		// What the API server took over from a wiped record belongs to nobody who could remove it.
-		anywhere := adopted || entry.Name == managedfields.BeforeFirstApply
 		entry.Fields.Iterate(func(path fieldpath.Path) {
 			part := foreignPart(path, result.Intent.Fields())
 			isEntry := managedfields.IsWithin(path, specPath) && part[len(part)-1].Key != nil
-			if isPod := result.Defaulted != nil && affectsPods(path); isPod || isEntry && (anywhere || managedfields.Holds(result.Intent.Fields(), part[:len(part)-2])) {
+			if isEntry || result.Defaulted != nil && affectsPods(path) {
 				owners[shown(part.String())] = append(owners[shown(part.String())], fmt.Sprintf("%q", entry.Name))
 			}
 		})
