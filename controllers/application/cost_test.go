@@ -1,6 +1,7 @@
 package application
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -41,6 +42,39 @@ func TestCostOfMadeUpOwners(t *testing.T) {
 			if wiped && !strings.Contains(s.patches["patch Application"], madeUp) {
 				t.Errorf("%s: the entry is lost when the status is reclaimed", place)
 			}
+		}
+	}
+}
+
+// madeUpOwner is an entry that is too large to be decoded.
+var madeUpOwner = fixture.OwnedFields("made-up", byApply, `{"f:spec":{"v:[`+strings.Repeat(`{\"\":0},`, 40_000)+`0]":{}}}`)
+
+// withMadeUpOwner adds that entry to the answer for a Deployment.
+func withMadeUpOwner(applied []byte) []byte {
+	object := appsv1.Deployment{}
+	if json.Unmarshal(applied, &object) != nil || object.Kind != "Deployment" {
+		return applied
+	}
+	object.ManagedFields = append(object.ManagedFields, madeUpOwner)
+	answer, err := json.Marshal(&object)
+	if err != nil {
+		panic(err)
+	}
+	return answer
+}
+
+// TestMadeUpOwnersOfChild: an oversized entry is not decoded, even if it is added after the cache was read and shows only in the answer.
+func TestMadeUpOwnersOfChild(t *testing.T) {
+	for _, cached := range []bool{true, false} {
+		r, s := appAtRest(t, false)
+		app, live := s.cached["Application"].(*v1alpha1.Application), s.cached["Deployment"].(*appsv1.Deployment)
+		app.Spec.Image, app.Generation = "web:next", app.Generation+1
+		s.admits = withMadeUpOwner
+		if cached {
+			live.ManagedFields = append(live.ManagedFields, madeUpOwner)
+		}
+		if _, err := reconcileOnce(t, r); err != nil || s.asked("apply Deployment") == cached || !strings.Contains(s.status.Message, "made-up") {
+			t.Errorf("cached: %t: requests %v, message %q, %v", cached, s.requests, s.status.Message, err)
 		}
 	}
 }

@@ -59,6 +59,10 @@ func TestMutated(t *testing.T) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.admits = nil
 		}, []string{"try Deployment", "apply Deployment"}},
+		{"the same, and the answer has oversized managedFields", func(_ *Reconciler, s *server) {
+			s.clock.SetTime(fixture.Start.Add(time.Hour))
+			s.admits = withMadeUpOwner
+		}, []string{"try Deployment"}},
 		{"a restart, without the policy", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
 		{"the same, and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("b") }, []string{"try Deployment"}},
 		{"a second operator of the name", func(_ *Reconciler, s *server) { show(s, "registry.example/older:1") }, []string{"apply Deployment"}},

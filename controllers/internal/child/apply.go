@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/record"
@@ -215,7 +216,7 @@ func (s *childSync) apply(ctx context.Context, live client.Object, step plan.Ste
 		return nil, err
 	}
 	s.mem.see(s.app, answer)
-	return answer, nil
+	return answer, managedfields.CheckSize(answer) // an entry may have been added since the cache was read
 }
 
 // isInVain reports whether admission would undo an apply, if that is what it did before. What speaks against sending it at all is an error.

@@ -138,6 +138,9 @@ func (s *childSync) isUndone(ctx context.Context, step plan.Step, object *unstru
 	} else if err != nil {
 		return false, err
 	}
+	if err := managedfields.CheckSize(answer); err != nil {
+		return false, err
+	}
 	difference, err := step.Compare(answer)
 	if err != nil {
 		return false, err
