@@ -15,12 +15,13 @@ import (
 // ClaimedFor reports whether the operator owns more of the object than Release leaves it, and came to own it for app. What is older than
 // app was claimed for an earlier Application: with its owner reference, the first apply for another one changes the entry, and so its time.
 func ClaimedFor(live metav1.Object, app *v1alpha1.Application) bool {
-	isOlder := func(entry metav1.ManagedFieldsEntry) bool {
-		return managedfields.ManagerOf(&entry) == Operator && entry.Time.Before(&app.CreationTimestamp)
-	}
+	// The entries of others do not matter, however large they are.
+	own := &metav1.ObjectMeta{ManagedFields: slices.DeleteFunc(slices.Clone(live.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool {
+		return managedfields.ManagerOf(&entry) != Operator
+	})}
+	isOlder := func(entry metav1.ManagedFieldsEntry) bool { return entry.Time.Before(&app.CreationTimestamp) }
 	left := fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "labels", v1alpha1.LabelOwner))
-	return managedfields.CheckSize(live) == nil && !slices.ContainsFunc(live.GetManagedFields(), isOlder) &&
-		!Of(live).Fields(Operator).Difference(left).Empty()
+	return managedfields.CheckSize(own) == nil && !slices.ContainsFunc(own.ManagedFields, isOlder) && !Of(own).Fields(Operator).Difference(left).Empty()
 }
 
 // Release returns the JSON patch that gives a child up without changing what it does: it loses its owner reference to app, the

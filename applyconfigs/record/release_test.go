@@ -3,6 +3,7 @@ package record
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -98,6 +99,7 @@ func TestReleaseOfLabels(t *testing.T) {
 
 func TestClaimedFor(t *testing.T) {
 	const replicas = `{"f:spec":{"f:replicas":{}}}`
+	oversized := `{"v:[` + strings.Repeat("0,", 100_000) + `0]":{}}`
 	app := fixture.App()
 	app.CreationTimestamp = metav1.NewTime(fixture.Start)
 	entry := func(manager, fields string, age time.Duration) metav1.ManagedFieldsEntry {
@@ -111,9 +113,10 @@ func TestClaimedFor(t *testing.T) {
 	}{
 		"applied for this Application": {entry(v1alpha1.FieldManager, replicas, 0), true},
 		"applied for an earlier one":   {entry(v1alpha1.FieldManager, replicas, time.Second), false},
+		"made up in its name":          {entry(v1alpha1.FieldManager, oversized, 0), false},
 		"released":                     {entry(v1alpha1.FieldManager, ownerLabelOnly, 0), false},
 	} {
-		live := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("helm", replicas, time.Hour), c.ours}}
+		live := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("made-up", oversized, time.Hour), c.ours}}
 		if got := ClaimedFor(live, app); got != c.want {
 			t.Errorf("%s: %t", name, got)
 		}
