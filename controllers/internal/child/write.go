@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -104,11 +105,16 @@ func (s *childSync) write(live client.Object, what any, why pace.Purpose, send f
 		return err // what cannot be encoded was never asked
 	}
 	refused := &refusedError{question: asked, answer: err, lasting: outcome.AwaitsEvent(err)}
-	if live != nil && apierrors.IsConflict(err) && outcome.Classify(err) == outcome.FailurePassing {
+	if live != nil && isLostRace(err) {
 		refused.version = live.GetResourceVersion()
 	}
 	mem.refused = append(mem.refused[max(0, len(mem.refused)-maxRefusals+1):], refused)
 	return refused
+}
+
+// isLostRace reports whether an answer is due to a write by somebody else that the cache did not show yet.
+func isLostRace(err error) bool {
+	return apierrors.IsConflict(err) && outcome.Classify(err) == outcome.FailurePassing || errors.As(err, new(*managedfields.TooLargeError))
 }
 
 // recall reports whether the very same was refused before and is due to be asked for again. If it is not due, the error is

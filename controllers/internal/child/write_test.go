@@ -15,6 +15,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -129,6 +130,7 @@ func TestLostRace(t *testing.T) {
 		{"the cache is still behind", fixture.FieldConflict(), fixture.Deployment(), fixture.Deployment(), 1},
 		{"it shows a newer version", fixture.FieldConflict(), fixture.Deployment(), newer, 2},
 		{"somebody else has created the object", fixture.FieldConflict(), nil, nil, 2},
+		{"an oversized entry has come and gone", &managedfields.TooLargeError{}, fixture.Deployment(), newer, 2},
 		{"there was no race", fixture.Answered(429, metav1.StatusReasonTooManyRequests, "later"), fixture.Deployment(), newer, 1},
 	} {
 		s, clk := newSync()

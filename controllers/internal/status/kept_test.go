@@ -114,3 +114,13 @@ func TestCostOfManyNodePorts(t *testing.T) {
 		return func() string { return keptMessage(&outcome.Result{Live: live}) }
 	})
 }
+
+// TestKeptWithMadeUpOwners: a Service whose deletion is held up gets here without a check of its size.
+func TestKeptWithMadeUpOwners(t *testing.T) {
+	live := fixture.Service()
+	live.Spec.ClusterIP = corev1.ClusterIPNone
+	live.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("made-up", byApply, `{"v:[`+strings.Repeat("0,", 100_000)+`0]":{}}`)}
+	if got := keptMessage(&outcome.Result{Live: live}); got != "" {
+		t.Errorf("the entry was decoded: %s", got)
+	}
+}

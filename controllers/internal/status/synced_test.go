@@ -251,7 +251,7 @@ func TestSyncedMessage(t *testing.T) {
 	}
 }
 
-// TestWaitingServiceIsNotSynced: even under Yield. If the Deployment has a reason of its own, that one is shown.
+// TestWaitingServiceIsNotSynced: a Service that waits counts as a conflict. If the Deployment has a reason of its own, that one is shown.
 func TestWaitingServiceIsNotSynced(t *testing.T) {
 	for word, want := range map[outcome.Word]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
 		deployment, service := unchangedResults()
