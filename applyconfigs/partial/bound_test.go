@@ -80,6 +80,9 @@ func TestC4Messages(t *testing.T) {
 			}
 		})
 	}
+	if invalid := problemsOf(t, pod(map[string]any{"nodeSelector": attributes})); len(invalid.Problems) > 0 {
+		t.Errorf("an atomic map is one field, however many entries it has: %v", invalid.Problems)
+	}
 	delete(attributes, "a0")
 	if invalid := problemsOf(t, volume(attributes)); len(invalid.Problems) > 0 {
 		t.Errorf("just as many as may be: %v", invalid.Problems)

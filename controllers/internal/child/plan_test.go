@@ -29,6 +29,7 @@ func TestBlockedPlan(t *testing.T) {
 		{"a field was released", plan.Plan{Blocked: true, Conflicts: contested}, Digest{1}, func(d *appsv1.Deployment) { d.ManagedFields = d.ManagedFields[:1] }, true},
 		{"the owners are on record again", plan.Plan{Blocked: true, Conflicts: contested}, Digest{1}, func(d *appsv1.Deployment) { d.ManagedFields = nil }, true},
 		{"nothing was blocked", plan.Plan{Conflicts: contested}, Digest{1}, func(*appsv1.Deployment) {}, true},
+		{"as many as are remembered", plan.Plan{Blocked: true, Conflicts: make([]ownership.Conflict, maxBlocked)}, Digest{1}, func(*appsv1.Deployment) {}, false},
 		{"more than is remembered", plan.Plan{Blocked: true, Conflicts: make([]ownership.Conflict, maxBlocked+1)}, Digest{1}, func(*appsv1.Deployment) {}, true},
 	} {
 		var mem blockedPlan
