@@ -23,7 +23,9 @@ SUITE_FLAGS ?=
 TEST_FLAGS ?=
 # All builds, and all clones, share what is compiled if there is neither C nor the clone's path in it.
 export CGO_ENABLED := 0
-export GOFLAGS := $(strip $(filter-out -trimpath,$(shell $(GO) env GOFLAGS)) -trimpath)
+# Debug information slows the compiler, and the linker would strip it. `make build DEBUG=1` keeps it, for Delve or gdb.
+NO_DWARF := -gcflags=all=-dwarf=false
+export GOFLAGS := $(strip $(filter-out -trimpath $(NO_DWARF),$(shell $(GO) env GOFLAGS)) -trimpath $(if $(DEBUG),,$(NO_DWARF)))
 # Only the race detector needs C, and so a compiler for it.
 RACE = $(shell set -- $$($(GO) env CC) && command -v "$$1" >/dev/null && echo -race)
 with-c = $(if $(findstring -race,$(1)),CGO_ENABLED=1)
@@ -40,8 +42,14 @@ MODULE := mycompany.io/application-operator
 MODULES := $(patsubst %/,%,$(dir $(wildcard go.mod test/*/go.mod test/*/*/go.mod)))
 # Two modules only pin the linter and Helm; there is no code in them.
 CODE := $(filter-out test/tools/lint test/tools/helm,$(MODULES))
+# These modules require the same version of each dependency, so that it is compiled once. The linter shares no large library with them.
+ALIGNED := $(filter-out test/tools/lint,$(MODULES))
 BIN := $(CURDIR)/bin
 TOOLS := $(BIN)/tools
+
+# The compiler and the linter are faster if they collect garbage less often. The operator of `make run` and `make bench` keeps Go's default.
+build controlplane generate lint vet verify: export GOGC ?= 400
+$(TOOLS)/%: export GOGC ?= 400
 
 # Suites find the control plane's binaries as envtest does. Whoever sets the variable brings their own.
 ifndef KUBEBUILDER_ASSETS
@@ -79,8 +87,8 @@ cluster-down: $(TOOLS)/local ## Stop it
 ##@ Build
 
 .PHONY: build
-build: ## Build the operator and the kubectl plugin into bin
-	$(GO) build -ldflags '$(strip -s -w $(stamps))' -o $(BIN)/ ./cmd/application-operator ./cmd/kubectl-application
+build: ## Build the operator and the kubectl plugin into bin; DEBUG=1 keeps debug information
+	$(GO) build -ldflags '$(strip $(if $(DEBUG),,-s -w) $(stamps))' -o $(BIN)/ ./cmd/application-operator ./cmd/kubectl-application
 	@ln -sf kubectl-application $(BIN)/kubectl_complete-application
 
 .PHONY: image
@@ -266,7 +274,8 @@ fmt: $(TOOLS)/golangci-lint ## Format the Go code
 	@for module in $(CODE); do (cd $$module && $(TOOLS)/golangci-lint fmt --config $(CURDIR)/.golangci.yml) || exit; done
 
 .PHONY: tidy
-tidy: ## Tidy go.mod and go.sum of every module
+tidy: ## Tidy go.mod and go.sum of every module, and align the versions of shared dependencies
+	@GO='$(GO)' test/verify/align.sh $(ALIGNED)
 	@for module in $(MODULES); do $(GO) -C $$module mod tidy || exit; done
 
 ##@ Check
@@ -289,6 +298,7 @@ verify-generate: $(generators)
 .PHONY: verify-tidy
 verify-tidy:
 	@test/verify/tidy.sh $(MODULES)
+	@test/verify/align.sh --check $(ALIGNED)
 
 .PHONY: verify-deploy
 verify-deploy: $(TOOLS)/kustomize
@@ -304,10 +314,11 @@ verify-scripts:
 	@test/verify/scripts.sh
 
 # People run the plugin on systems that no test here runs on. It is kept, so that Go finds it up to date the next time.
+# Nothing runs these binaries, so they are not optimized.
 .PHONY: verify-plugin
 verify-plugin:
 	@for system in windows darwin; do \
-		echo "plugin: $$system"; GOOS=$$system $(GO) build -o $(BIN)/$$system/ ./cmd/kubectl-application || exit; \
+		echo "plugin: $$system"; GOOS=$$system $(GO) build -gcflags='all=-N -l -dwarf=false' -ldflags='-s -w' -o $(BIN)/$$system/ ./cmd/kubectl-application || exit; \
 	done
 
 # Proves that the linter finds what the rules of this project forbid.
