@@ -47,7 +47,7 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 			return config, nil
 		}
 		_, decoration := byDefault(app, part.kind.Kind)
-		children.decoration[part.kind.Kind], children.stated[part.kind.Kind] = decoration.Difference(stated), stated
+		children.decoration[part.kind.Kind], children.stated[part.kind.Kind] = decoration.Difference(stated).Union(rewrittenIn(stated)), stated
 		return merged, err
 	}
 

@@ -156,8 +156,6 @@ func TestIgnoredFields(t *testing.T) {
 		template = "spec.deployment.spec.template."
 		account  = template + "spec.serviceAccount: it is an old name of serviceAccountName, which decides, and has another value: remove it"
 		affinity = "spec.service.spec.sessionAffinityConfig: it has an effect only beside sessionAffinity ClientIP: set that as well, or remove it"
-		address  = "spec.service.spec.loadBalancerIP: it has an effect only beside spec.expose LoadBalancer: set that, or remove it"
-		alias    = "spec.service.spec.externalName: it has no effect, since the Service of an Application leads to its pods: remove it"
 	)
 	for _, c := range []struct{ deployment, service, problem string }{
 		{inPod("serviceAccount: a"), "", ""},
@@ -169,8 +167,8 @@ func TestIgnoredFields(t *testing.T) {
 		{"", "{spec: {sessionAffinity: None, sessionAffinityConfig: {}}}", affinity},
 		{"", "{spec: {sessionAffinity: None, sessionAffinityConfig: null}}", ""},
 		{"", "{spec: {sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}}", ""},
-		{"", "{spec: {loadBalancerIP: 192.0.2.1}}", address},
-		{"", "{spec: {externalName: a.example.com}}", alias},
+		{"", "{spec: {loadBalancerIP: 192.0.2.1}}", ""},
+		{"", "{spec: {externalName: a.example.com}}", ""},
 		{"", "{spec: {loadBalancerIP: '', externalName: ''}}", ""},
 	} {
 		var problem string
@@ -180,11 +178,6 @@ func TestIgnoredFields(t *testing.T) {
 		if problem != c.problem {
 			t.Errorf("%s%s: got %q, want %q", c.deployment, c.service, problem, c.problem)
 		}
-	}
-	balanced := everyShortField()
-	balanced.Spec.Expose = v1alpha1.ExposeLoadBalancer
-	if problems := problemsOf(withPartials(t, balanced, "", "{spec: {loadBalancerIP: 192.0.2.1}}")); len(problems) > 0 {
-		t.Errorf("the address of a load balancer is a problem: %v", problems)
 	}
 	for _, field := range []string{
 		"creationTimestamp: '2026-01-01T00:00:00.5Z'", "deletionGracePeriodSeconds: 1", "deletionTimestamp: '2026-01-01T00:00:00Z'", "generation: 1",

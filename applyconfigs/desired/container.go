@@ -53,22 +53,6 @@ func container(app *v1alpha1.Application) (*corev1ac.ContainerApplyConfiguration
 	return c, nil
 }
 
-// variables returns the environment variables as the spec has them. An empty value is one like others, but beside a source it
-// is none: the API server allows the two together, and the source counts.
-func variables(wanted []v1alpha1.EnvVar) ([]corev1ac.EnvVarApplyConfiguration, error) {
-	env, err := convert[[]corev1ac.EnvVarApplyConfiguration](wanted)
-	if err != nil {
-		return nil, err
-	}
-	for i := range *env {
-		variable := &(*env)[i]
-		if variable.ValueFrom != nil && variable.Value != nil && *variable.Value == "" {
-			variable.Value = nil
-		}
-	}
-	return *env, nil
-}
-
 // withoutNulls returns a copy that lacks the resources whose quantity is null. In Go that is the zero value, which 0 is not.
 func withoutNulls(list corev1.ResourceList) corev1.ResourceList {
 	rest := list.DeepCopy()

@@ -73,6 +73,10 @@ func (o override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Appl
 	if err != nil {
 		return nil, none, err
 	}
+	if o.kind == DeploymentKind {
+		overlap = overlap.Difference(emptyVariables(app))
+		dropEmptyValuesBesideSources(app, child)
+	}
 	problems.Join(o.taken(app, object))
 	problems.Join(o.overlapping(app, overlap))
 	for _, problem := range o.ignored(child.Object) {
@@ -94,20 +98,17 @@ func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 	}}
 }
 
-// ignoredOfService reports settings of what the Service does not have, such as a load balancer.
-func ignoredOfService(service map[string]any) (problems []partial.Problem) {
-	for _, f := range []struct{ name, beside, value, why string }{
-		{"sessionAffinityConfig", "sessionAffinity", string(corev1.ServiceAffinityClientIP),
-			"it has an effect only beside sessionAffinity ClientIP: set that as well, or remove it"},
-		{"loadBalancerIP", "type", string(corev1.ServiceTypeLoadBalancer), "it has an effect only beside spec.expose LoadBalancer: set that, or remove it"},
-		{"externalName", "type", string(corev1.ServiceTypeExternalName), "it has no effect, since the Service of an Application leads to its pods: remove it"},
-	} {
-		path := fieldpath.MakePathOrDie("spec", f.name)
-		if ownership.ValueAt(service, path) != nil && ownership.ValueAt(service, fieldpath.MakePathOrDie("spec", f.beside)) != f.value {
-			problems = append(problems, partial.Problem{Path: serviceField + path.String(), Message: f.why})
-		}
+// ignoredOfService reports the settings of a session affinity that the Service does not have. The API server drops them.
+func ignoredOfService(service map[string]any) []partial.Problem {
+	affinity := ownership.ValueAt(service, fieldpath.MakePathOrDie("spec", "sessionAffinity"))
+	settings := fieldpath.MakePathOrDie("spec", "sessionAffinityConfig")
+	if affinity == string(corev1.ServiceAffinityClientIP) || ownership.ValueAt(service, settings) == nil {
+		return nil
 	}
-	return problems
+	return []partial.Problem{{
+		Path:    serviceField + settings.String(),
+		Message: "it has an effect only beside sessionAffinity ClientIP: set that as well, or remove it",
+	}}
 }
 
 // taken reports the fields of the object that are reserved.

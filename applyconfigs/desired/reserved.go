@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -20,11 +19,8 @@ type reservation struct {
 	is any
 }
 
-// The reasons for most of them.
-const (
-	isSet  = "the operator or Kubernetes sets it: remove it"
-	isKept = "a controller or kubectl keeps a record there: remove it"
-)
+// isSet is the reason for most of them.
+const isSet = "the operator or Kubernetes sets it: remove it"
 
 var (
 	metadata    = fieldpath.MakePathOrDie("metadata")
@@ -35,37 +31,6 @@ var (
 		"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation", "managedFields", "ownerReferences", "resourceVersion", "selfLink", "uid",
 	}
 )
-
-// rewritten are annotations that other programs write again whenever something happens, and who does. An Application that wants a value of
-// one is in conflict from the next time on, which holds up all releases.
-var rewritten = []struct {
-	annotation fieldpath.Path
-	writer     string
-}{
-	{fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt"), `"kubectl rollout restart"`},
-	{fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations", "cattle.io/timestamp"), "Rancher"},
-	{fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations", "reloader.stakater.com/last-reloaded-from"), "Reloader"},
-	{fieldpath.MakePathOrDie("metadata", "annotations", "field.cattle.io/publicEndpoints"), "Rancher"},
-	{fieldpath.MakePathOrDie("metadata", "annotations", "cloud.google.com/neg-status"), "GKE"},
-}
-
-// Rewriter returns who is known to write an annotation of a child, or of its pods, again and again. It is empty for all others.
-func Rewriter(annotation fieldpath.Path) string {
-	for _, r := range rewritten {
-		if r.annotation.Equals(annotation) {
-			return r.writer
-		}
-	}
-	return ""
-}
-
-func reserveRewritten() []reservation {
-	list := make([]reservation, 0, len(rewritten))
-	for _, r := range rewritten {
-		list = append(list, reservation{path: r.annotation, why: r.writer + " writes it again and again: remove it"})
-	}
-	return list
-}
 
 func reserve(why string, in fieldpath.Path, names ...string) []reservation {
 	list := make([]reservation, 0, len(names))
@@ -80,8 +45,6 @@ var reservedOfAll = slices.Concat(
 	reserve(isSet, nil, "apiVersion", "kind", "status"),
 	reserve(isSet, metadata, "name", "generateName", "namespace", "finalizers"),
 	reserve(isSet, metadata, recorded...),
-	reserve(isKept, annotations, corev1.LastAppliedConfigAnnotation),
-	reserveRewritten(),
 	reserve("only somebody who may write the object itself can consent to its adoption: remove it", annotations, v1alpha1.AnnotationAdopt),
 	[]reservation{{
 		path: append(metadata.Copy(), fieldpath.MakePathOrDie("labels", v1alpha1.LabelOwner)...),
@@ -92,8 +55,8 @@ var reservedOfAll = slices.Concat(
 
 // reservedOfDeployment are those of the Deployment, but for its selector and what that selects.
 var reservedOfDeployment = slices.Concat(reservedOfAll,
-	reserve(isKept, annotations, "deployment.kubernetes.io/revision", "deployment.kubernetes.io/revision-history",
-		"deployment.kubernetes.io/desired-replicas", "deployment.kubernetes.io/max-replicas", appsv1.DeprecatedRollbackTo),
+	// The Deployment controller removes this annotation after each rollback, and the operator would apply it again.
+	reserve("it would roll the Deployment back at every apply: remove it", annotations, appsv1.DeprecatedRollbackTo),
 	reserve(isSet, fieldpath.MakePathOrDie("spec", "template", "metadata"), recorded...),
 )
 

@@ -107,7 +107,7 @@ func (s *Sources) isReserved(kind string, path fieldpath.Path) bool {
 	if s.reserved[kind] == nil {
 		s.reserved[kind] = reservedOf(s.app, kind)
 	}
-	return slices.ContainsFunc(s.reserved[kind], func(r reservation) bool { return managedfields.IsWithin(path, r.path) })
+	return Rewriter(path) != "" || slices.ContainsFunc(s.reserved[kind], func(r reservation) bool { return managedfields.IsWithin(path, r.path) })
 }
 
 // shortSource returns the field of the spec outside spec.deployment and spec.service that a field comes from.

@@ -5,9 +5,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // specOf reads a spec as the operator's cache does.
@@ -63,26 +66,62 @@ func TestProbeWithoutGrace(t *testing.T) {
 	}
 }
 
-// TestR11: what controllers keep in annotations comes with every live object that is pasted into a spec. To own it is to
-// conflict with them at the next roll-out.
-func TestR11(t *testing.T) {
-	for _, annotation := range []string{
-		"deployment.kubernetes.io/revision", "deployment.kubernetes.io/revision-history", "deployment.kubernetes.io/desired-replicas",
-		"deployment.kubernetes.io/max-replicas", "deprecated.deployment.rollback.to", "kubectl.kubernetes.io/last-applied-configuration",
+// TestAnnotationsOfOtherProgramsGiveWay covers the annotations that come with a pasted live object.
+func TestAnnotationsOfOtherProgramsGiveWay(t *testing.T) {
+	onObject := func(name string) (string, fieldpath.Path) {
+		return "{metadata: {annotations: {" + name + ": '1', mine: a}}}", fieldpath.MakePathOrDie("metadata", "annotations", name)
+	}
+	onPods := func(name string) (string, fieldpath.Path) {
+		partial, path := onObject(name)
+		return "{spec: {template: " + partial + "}}", append(fieldpath.MakePathOrDie("spec", "template"), path...)
+	}
+	for name, place := range map[string]func(string) (string, fieldpath.Path){
+		"deployment.kubernetes.io/revision": onObject, "deployment.kubernetes.io/revision-history": onObject,
+		"deployment.kubernetes.io/desired-replicas": onObject, "deployment.kubernetes.io/max-replicas": onObject,
+		"kubectl.kubernetes.io/last-applied-configuration": onObject, "field.cattle.io/publicEndpoints": onObject, "cloud.google.com/neg-status": onObject,
+		"kubectl.kubernetes.io/restartedAt": onPods, "cattle.io/timestamp": onPods, "reloader.stakater.com/last-reloaded-from": onPods,
 	} {
-		app := withPartials(t, application(specOf(t, "{image: a}")), "{metadata: {annotations: {"+annotation+": '1', mine: a}}}", "")
-		if problems := problemsOf(app); len(problems) != 1 || !strings.Contains(problems[0].Error(), annotation) || !strings.HasSuffix(problems[0].Error(), ": remove it") {
-			t.Errorf("%s: %v", annotation, problems)
+		partial, path := place(name)
+		intents, err := desired.Intents(childTypes, withPartials(t, application(specOf(t, "{image: a}")), partial, ""))
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		intent, mine := intents["Deployment"], append(path[:len(path)-1].Copy(), fieldpath.FieldNameElement("mine"))
+		if value, _ := intent.Value(path); value != "1" {
+			t.Errorf("%s is applied as %v", name, value)
+		}
+		if firm := intent.WithoutDefaults(fieldpath.NewSet(path, mine)); !firm.Equals(fieldpath.NewSet(mine)) {
+			t.Errorf("beside %s, these annotations can conflict: %s", name, firm)
 		}
 	}
-	for _, restarted := range []string{"kubectl.kubernetes.io/restartedAt", "cattle.io/timestamp", "reloader.stakater.com/last-reloaded-from"} {
-		app := withPartials(t, application(specOf(t, "{image: a}")), "{spec: {template: {metadata: {annotations: {"+restarted+": now, mine: a}}}}}", "")
-		if problems := problemsOf(app); len(problems) != 1 || !strings.Contains(problems[0].Error(), restarted) || !strings.HasSuffix(problems[0].Error(), " writes it again and again: remove it") {
-			t.Errorf("%s: %v", restarted, problems)
-		}
+	rollback, _ := onObject("deprecated.deployment.rollback.to")
+	if problems := problemsOf(withPartials(t, application(specOf(t, "{image: a}")), rollback, "")); len(problems) != 1 {
+		t.Errorf("the rollback annotation has the problems %v, want one", problems)
 	}
-	app := withPartials(t, application(specOf(t, "{image: a, port: 80, expose: LoadBalancer}")), "", "{metadata: {annotations: {cloud.google.com/neg-status: '{}', mine: a}}}")
-	if problems := problemsOf(app); len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), "GKE writes it again and again: remove it") {
-		t.Errorf("of a Service: %v", problems)
+}
+
+func TestEmptyVariableGivesWayWithinTheSpec(t *testing.T) {
+	const source = "valueFrom: {secretKeyRef: {name: s, key: k}}"
+	for _, c := range []struct{ short, partial, want string }{
+		{`value: ""`, "value: x", "value: x"},
+		{`value: ""`, `value: ""`, `value: ""`},
+		{`value: ""`, source, source},
+		{source, `value: ""`, source},
+	} {
+		app := withPartials(t, application(specOf(t, "{image: a, env: [{name: A, "+c.short+"}]}")),
+			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, "+c.partial+"}]}]}}}}", "")
+		intents, err := desired.Intents(childTypes, app)
+		if err != nil {
+			t.Errorf("%s beside %s: %v", c.short, c.partial, err)
+			continue
+		}
+		path := fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "env")
+		got, err := yaml.Marshal(ownership.ValueAt(intents["Deployment"].Object().Object, path))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(specOf(t, "env: [{name: A, "+c.want+"}]"), specOf(t, "env:\n"+string(got))); diff != "" {
+			t.Errorf("%s beside %s (-want +got):\n%s", c.short, c.partial, diff)
+		}
 	}
 }

@@ -8,14 +8,14 @@ import (
 )
 
 var _ = Describe("R11: annotations that controllers write, pasted from a live object into the spec", func() {
-	DescribeTable("are refused with a sentence:",
+	DescribeTable("are applied with a warning:",
 		func(ctx SpecContext, partial, message string) {
 			write(ctx, "{image: registry.example/web:1, port: 80, expose: ClusterIP, "+partial+"}")
-			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring(message)))
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(message)))
 		},
 		Entry("the revision", `deployment: {metadata: {annotations: {deployment.kubernetes.io/revision: "3"}}}`,
-			"deployment.kubernetes.io/revision: a controller or kubectl keeps a record there: remove it"),
+			"deployment.kubernetes.io/revision in spec.deployment has no effect once the Deployment controller updates it: remove it"),
 		Entry("what kubectl applied", `service: {metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: "{}"}}}`,
-			"kubectl.kubernetes.io/last-applied-configuration: a controller or kubectl keeps a record there: remove it"),
+			`kubectl.kubernetes.io/last-applied-configuration in spec.service has no effect once "kubectl apply" updates it: remove it`),
 	)
 })

@@ -27,7 +27,6 @@ var oddities = map[string][]string{
 		"deployment: {metadata: {selfLink: a}}", "deployment: {status: {replicas: 1}}",
 		"pod: {serviceAccount: a, serviceAccountName: b}", "pod: {imagePullSecrets: [{name: ''}]}",
 		"service: {sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}", "service: {sessionAffinity: None, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}",
-		"service: {externalName: a.example.com}", "service: {loadBalancerIP: 192.0.2.1}",
 		// Refused by the API server.
 		"pod: {ephemeralContainers: [{name: a, image: b}]}", "pod: {activeDeadlineSeconds: 5}", "app: {ports: [{containerPort: 90, protocol: tcp}]}",
 		"deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}", "app: {readinessProbe: {httpGet: {port: '80'}}}",
@@ -44,6 +43,7 @@ var oddities = map[string][]string{
 		"app: {resources: {limits: {cpu: 0.5, memory: 1e3}, requests: {cpu: 0.0001}}}", "app: {resources: {limits: {memory: 0.5Gi, example.com/gpu: '1.0'}}}",
 		"app: {env: [{name: A, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 1000m}}}]}",
 		"pod: {volumes: [{name: a}, {name: b, emptyDir: {sizeLimit: 0.5}}, {name: c, configMap: {name: a, defaultMode: 0644}}]}",
+		"service: {externalName: a.example.com}", "service: {loadBalancerIP: 192.0.2.1}",
 		"service: {clusterIP: None}", "service: {externalIPs: ['192.0.2.1', '192.0.2.1']}", "service: {ipFamilyPolicy: PreferDualStack}",
 		"service: {loadBalancerIP: '', allocateLoadBalancerNodePorts: null}", "service: {ports: [{name: more, port: 9090, nodePort: 0, targetPort: http}]}",
 	},

@@ -57,11 +57,15 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 		case *appsv1.Deployment:
 			pods = &child.Spec.Template
 			found.onPods(app, sources, &pods.Spec)
+			found.onAnnotations(sources, result.Kind, podAnnotations, pods.Annotations)
+			found.onAnnotations(sources, result.Kind, objectAnnotations, child.Annotations)
 		case *corev1.Service:
 			// The ports of other pods are not known.
 			if pods != nil && labels.SelectorFromSet(child.Spec.Selector).Matches(labels.Set(pods.Labels)) {
 				found.onPorts(app, sources, child, &pods.Spec)
 			}
+			found.onServiceType(sources, child)
+			found.onAnnotations(sources, result.Kind, objectAnnotations, child.Annotations)
 		}
 	}
 	return found

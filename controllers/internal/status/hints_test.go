@@ -79,6 +79,27 @@ func TestHints(t *testing.T) {
 			"the same, with its image", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a, args: [b], env: [{name: A, value: a}]}]}}}}}`,
 			[]string{"Containers app and web both run spec.image: to have only the second, set spec.containerName to web, and remove its image from spec.deployment"},
 		},
+		{
+			"a restart annotation", `{image: a, deployment: {spec: {template: {metadata: {annotations: {kubectl.kubernetes.io/restartedAt: now, mine: a}}}}}}`,
+			[]string{`Annotation kubectl.kubernetes.io/restartedAt in spec.deployment has no effect once "kubectl rollout restart" updates it: ` +
+				"remove it with the next release, because a change of the pod template replaces the pods"},
+		},
+		{
+			"annotations of controllers",
+			`{image: a, port: 80, expose: ClusterIP, deployment: {metadata: {annotations: {deployment.kubernetes.io/revision: "3"}}}, service: {metadata: {annotations: {cloud.google.com/neg-status: "{}"}}}}`,
+			[]string{
+				"Annotation deployment.kubernetes.io/revision in spec.deployment has no effect once the Deployment controller updates it: remove it",
+				"Annotation cloud.google.com/neg-status in spec.service has no effect once GKE updates it: remove it",
+			},
+		},
+		{
+			"fields of other Service types", `{image: a, port: 80, expose: ClusterIP, service: {spec: {loadBalancerIP: 192.0.2.1, externalName: a.example.com}}}`,
+			[]string{
+				"spec.service.spec.loadBalancerIP has no effect unless spec.expose is LoadBalancer: set that, or remove the field",
+				"spec.service.spec.externalName has no effect, because the Service selects the pods of the Application: remove the field",
+			},
+		},
+		{"the address of a load balancer", `{image: a, port: 80, expose: LoadBalancer, service: {spec: {loadBalancerIP: 192.0.2.1}}}`, nil},
 		{"other arguments", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
 		{"another environment", `{image: a, env: [{name: A, value: a}], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
 	} {

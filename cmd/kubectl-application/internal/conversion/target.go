@@ -128,7 +128,7 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 	if spec["type"] == nil {
 		spec["type"] = string(corev1.ServiceTypeClusterIP)
 	}
-	// What a Service of another type has left is without effect, and the operator refuses it.
+	// These fields have no effect in a Service of another type, and the operator would warn about them.
 	delete(spec, "externalName")
 	if spec["type"] != string(corev1.ServiceTypeLoadBalancer) {
 		delete(spec, "loadBalancerIP")
