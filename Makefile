@@ -102,9 +102,11 @@ release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and check
 		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
 
 .PHONY: record-release
-record-release: $(ASSETS) ## Store what the operator writes as release VERSION=v1.2.3, for the test of upgrades from it
+record-release: $(ASSETS) ## Record the objects of release VERSION (a tag or commit) for the upgrade tests; SOURCE names another checkout
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
-	RECORD_RELEASE=$(VERSION) $(GO) test -count=1 ./test/upgrade -ginkgo.focus='Recording a release'
+	$(GO) -C $(or $(SOURCE),.) build -o $(BIN)/test/recorded-operator ./cmd/application-operator
+	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
+		$(GO) test -count=1 $(BUILD_TESTS) ./test/upgrade -ginkgo.focus='Recording a release'
 
 IMAGE ?= mycompany.io/application-operator
 PLATFORMS ?= linux/amd64,linux/arm64
@@ -304,7 +306,7 @@ verify-tidy:
 verify-deploy: $(TOOLS)/kustomize
 	@test/verify/deploy.sh
 
-# What an upgrade of the CRD would break, compared with the last release.
+# What an upgrade of the CRD would break, compared with each recorded release.
 .PHONY: verify-crd
 verify-crd: $(TOOLS)/crdcompat
 	@$(TOOLS)/crdcompat test/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/upgrade/testdata/accepted-changes.txt

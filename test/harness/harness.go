@@ -43,6 +43,8 @@ type Options struct {
 	Output io.Writer
 	// Shipped builds the operator as it is shipped, without the race detector: to measure it, or where it only has to be there.
 	Shipped bool
+	// Binary is an operator to run instead of the one that is built from the working tree.
+	Binary string
 	// OperatorEnv is added to the operator's environment.
 	OperatorEnv []string
 }
@@ -70,7 +72,7 @@ func Start(ctx context.Context, o Options) (*Environment, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &Environment{binaries: map[bool]string{}, output: o.Output, env: o.OperatorEnv}
+	e := &Environment{binaries: map[bool]string{o.Shipped: o.Binary}, output: o.Output, env: o.OperatorEnv}
 	if err := e.Ship(ctx, o.Shipped); err != nil {
 		return nil, err
 	}

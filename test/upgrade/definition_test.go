@@ -11,9 +11,9 @@ import (
 )
 
 // Whoever upgrades by Helm, or forgets the CRD, has this: Helm never updates a CRD.
-var _ = Describe("R16: a new operator under the CRD of the last release", func() {
+var _ = Describe("R16: a new operator under the CRD of an earlier release", func() {
 	It("says so in an Event, goes on with the children, and reports once the CRD is applied", func(ctx SpecContext) {
-		start(ctx, harness.Options{Manifests: lastRelease().manifests()})
+		start(ctx, harness.Options{Manifests: firstRelease.manifests()})
 		namespace, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(env.StartOperator(ctx, "--max-backoff=5s")).To(Succeed())

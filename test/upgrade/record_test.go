@@ -1,61 +1,89 @@
 package upgrade
 
 import (
-	"encoding/json"
+	"context"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/yaml"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/harness"
 )
 
-// recordAs names the release to store the operator of this working tree as; see `make record-release`.
-const recordAs = "RECORD_RELEASE"
+// `make record-release` sets these variables.
+const (
+	envRelease  = "RECORD_RELEASE"
+	envSource   = "RECORD_SOURCE"
+	envOperator = "RECORD_OPERATOR"
+)
 
 var _ = Describe("Recording a release", func() {
-	It("stores its manifests and what its operator writes", func(ctx SpecContext) {
-		r := release(os.Getenv(recordAs))
+	It("stores its manifests and the objects that its operator wrote", func(ctx SpecContext) {
+		r, deploy := release(os.Getenv(envRelease)), filepath.Join(os.Getenv(envSource), "deploy")
 		if r == "" {
-			Skip("only when " + recordAs + " names the release")
+			Skip("only when " + envRelease + " names the release")
 		}
-		start(ctx, harness.Options{})
-		namespace, err := env.CreateNamespace(ctx)
-		Expect(err).NotTo(HaveOccurred())
-		begin := now()
-		createAll(ctx, namespace)
+		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.recordManifests(ctx, deploy)})
 		Expect(env.StartOperator(ctx)).To(Succeed())
-		for name := range specs() {
-			Eventually(read).WithContext(ctx).WithArguments(namespace, name).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
-		}
-		eventuallyAtRest(ctx)
 
-		events, err := env.OperatorWrites(begin, cluster.WithVerb("patch"))
+		By("applying the samples client-side, and the scenarios server-side")
+		createNamespace(ctx, scenarioNamespace)
+		_, err := env.Kubectl(ctx, "apply", "--kustomize", filepath.Join(deploy, "samples"))
 		Expect(err).NotTo(HaveOccurred())
-		var writes []recordedWrite
-		for _, event := range events {
-			object := &unstructured.Unstructured{}
-			Expect(json.Unmarshal([]byte(event.RequestBody()), &object.Object)).To(Succeed())
-			for _, of := range []string{"namespace", "uid", "resourceVersion"} { // of this very cluster
-				unstructured.RemoveNestedField(object.Object, "metadata", of)
-			}
-			owners := object.GetOwnerReferences()
-			for i := range owners {
-				owners[i].UID = ""
-			}
-			object.SetOwnerReferences(owners)
-			writes = append(writes, recordedWrite{Manager: event.FieldManager(), Status: event.ObjectRef.Subresource == "status", Object: object.Object})
+		fields, err := filepath.Glob(filepath.Join(deploy, "samples", "fields", "*.yaml"))
+		Expect(err).NotTo(HaveOccurred())
+		for _, sample := range fields {
+			_, err := env.Kubectl(ctx, "apply", "--filename", sample)
+			Expect(err).NotTo(HaveOccurred())
 		}
-		manifests, err := env.Kubectl(ctx, "kustomize", filepath.Join("..", "..", "deploy", "default"))
-		Expect(err).NotTo(HaveOccurred())
-		content, err := yaml.Marshal(writes)
-		Expect(err).NotTo(HaveOccurred())
-		Expect(os.MkdirAll(filepath.Dir(r.writes()), 0o755)).To(Succeed())
-		Expect(os.WriteFile(r.writes(), content, 0o644)).To(Succeed())
-		Expect(os.WriteFile(r.manifests(), []byte(manifests), 0o644)).To(Succeed())
+		all := scenarios()
+		maps.DeleteFunc(all, func(_ string, s scenario) bool { return slices.Contains(s.NotIn, r) })
+		for name, s := range all {
+			Expect(applyScenario(ctx, name, s.Spec)).To(Succeed(), name)
+		}
+		eventuallySettled(ctx)
+
+		By("playing the history of each scenario")
+		for name, s := range all {
+			Expect(applyScenario(ctx, name, s.lastSpec())).To(Succeed(), name)
+			runKubectl(ctx, s.Kubectl)
+		}
+		eventuallySettled(ctx)
+
+		var lines []byte
+		for _, kind := range storedKinds {
+			for _, object := range listStored(ctx, kind) {
+				lines = append(append(lines, encode(object.Object)...), '\n')
+			}
+		}
+		Expect(os.WriteFile(r.objects(), lines, 0o644)).To(Succeed())
 	})
 })
+
+// recordManifests stores the default installation of a release, and returns the name of the file.
+func (r release) recordManifests(ctx context.Context, deploy string) string {
+	GinkgoHelper()
+	Expect(os.MkdirAll(filepath.Dir(r.manifests()), 0o755)).To(Succeed())
+	Expect(os.WriteFile(r.manifests(), kustomize(ctx, filepath.Join(deploy, "default")), 0o644)).To(Succeed())
+	return r.manifests()
+}
+
+// listStored returns the Applications, or their children of one kind, exactly as the API server stores them.
+func listStored(ctx context.Context, kind schema.GroupVersionKind) []unstructured.Unstructured {
+	GinkgoHelper()
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(kind)
+	var options []client.ListOption
+	if kind.Kind != v1alpha1.Kind {
+		options = append(options, client.MatchingLabels{v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue})
+	}
+	Expect(env.Client.List(ctx, list, options...)).To(Succeed())
+	return list.Items
+}

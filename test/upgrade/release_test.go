@@ -1,109 +1,112 @@
 package upgrade
 
 import (
+	"bytes"
 	"context"
-	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
-	"slices"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/version"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/cluster"
 )
 
-// A release is stored as a folder of its name in testdata: what it was installed from, and what it wrote.
+// A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and the objects that its operator wrote.
 type release string
 
+const (
+	firstRelease release = "2a943c5"
+	// rolesRelease has the oldest roles under which the operator must work.
+	rolesRelease release = "0c0e5e89"
+)
+
 func (r release) manifests() string { return filepath.Join("testdata", string(r), "install.yaml") }
-func (r release) writes() string    { return filepath.Join("testdata", string(r), "writes.yaml") }
+func (r release) objects() string   { return filepath.Join("testdata", string(r), "objects.jsonl") }
 
-// lastRelease returns the newest of the releases that are stored.
-func lastRelease() release {
+// releases returns all recorded releases.
+func releases() (all []release) {
+	files, _ := filepath.Glob(release("*").objects()) // the pattern is valid
+	for _, file := range files {
+		all = append(all, release(filepath.Base(filepath.Dir(file))))
+	}
+	return all
+}
+
+// storedKinds are the recorded kinds, owners first.
+var storedKinds = []schema.GroupVersionKind{
+	v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind),
+	appsv1.SchemeGroupVersion.WithKind("Deployment"),
+	corev1.SchemeGroupVersion.WithKind("Service"),
+}
+
+// restore creates the recorded objects with their status and managedFields, and waits until their pods run.
+func (r release) restore(ctx context.Context) {
 	GinkgoHelper()
-	entries, err := os.ReadDir("testdata")
+	content, err := os.ReadFile(r.objects())
 	Expect(err).NotTo(HaveOccurred())
-	var releases []*version.Version
-	for _, entry := range entries {
-		if entry.IsDir() {
-			releases = append(releases, version.MustParseSemantic(entry.Name()))
+	var recorded []*unstructured.Unstructured
+	uids := map[types.UID]types.UID{}
+	for line := range bytes.Lines(content) {
+		for was, is := range uids { // in owner references and their managedFields
+			line = bytes.ReplaceAll(line, []byte(was), []byte(is))
 		}
+		object := &unstructured.Unstructured{}
+		Expect(object.UnmarshalJSON(line)).To(Succeed())
+		uids[object.GetUID()] = create(ctx, object.DeepCopy())
+		recorded = append(recorded, object)
 	}
-	Expect(releases).NotTo(BeEmpty())
-	newest := slices.MaxFunc(releases, func(a, b *version.Version) int {
-		order, err := a.Compare(b.String())
-		Expect(err).NotTo(HaveOccurred())
-		return order
-	})
-	return release("v" + newest.String())
+	eventuallyRolledOut(ctx)
+	for _, object := range recorded {
+		patch := `[{"op": "replace", "path": "/metadata/managedFields", "value": ` + string(encode(object.GetManagedFields())) + `}]`
+		Expect(env.Client.Patch(ctx, object, client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
+	}
 }
 
-// recordedWrite is an apply that the operator of a release sent.
-type recordedWrite struct {
-	Manager string         `json:"manager"`
-	Status  bool           `json:"status,omitempty"`
-	Object  map[string]any `json:"object"`
-}
-
-// specs returns the spec of an Application of each shape, by name.
-func specs() map[string]map[string]any {
+// create creates a recorded object and returns its new UID. Its generation starts again at 1.
+func create(ctx context.Context, object *unstructured.Unstructured) types.UID {
 	GinkgoHelper()
-	return load[map[string]map[string]any](filepath.Join("testdata", "applications.yaml"))
-}
-
-func load[T any](path string) T {
-	GinkgoHelper()
-	content, err := os.ReadFile(path)
+	createNamespace(ctx, object.GetNamespace())
+	status, _, err := unstructured.NestedMap(object.Object, "status")
 	Expect(err).NotTo(HaveOccurred())
-	var value T
-	Expect(yaml.UnmarshalStrict(content, &value)).To(Succeed(), path)
-	return value
+	object.SetUID("")
+	object.SetResourceVersion("")
+	object.SetManagedFields(nil)
+	Eventually(func(ctx context.Context) error { return env.Client.Create(ctx, object) }).WithContext(ctx).
+		Should(Succeed(), "%s: a new CRD is served a moment after it is installed", object.GetName())
+	if object.GetKind() != v1alpha1.Kind {
+		return object.GetUID()
+	}
+	status["observedGeneration"] = int64(1)
+	conditions, _ := status["conditions"].([]any)
+	for _, condition := range conditions {
+		condition.(map[string]any)["observedGeneration"] = int64(1)
+	}
+	object.Object["status"] = status
+	Expect(env.Client.Status().Update(ctx, object)).To(Succeed())
+	return object.GetUID()
 }
 
-// createAll creates an Application of each shape, as their users do, and returns their uids by name.
-func createAll(ctx context.Context, namespace string) map[string]types.UID {
+func createNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
-	uids := map[string]types.UID{}
-	for name, spec := range specs() {
-		object := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
-		object.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
-		object.SetNamespace(namespace)
-		object.SetName(name)
-		Eventually(func(ctx context.Context) error {
-			return env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), client.FieldOwner("user"))
-		}).WithContext(ctx).Should(Succeed(), "%s: a definition that has just been installed is served a moment later", name)
-		uids[name] = object.GetUID()
-	}
-	return uids
+	Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))).To(Succeed())
 }
 
-// replay sends what the operator of a release wrote about the Applications of createAll, in its order: the API server then
-// holds what it held under that release, the record of who owns what included.
-func (r release) replay(ctx context.Context, namespace string, uids map[string]types.UID) {
+// kustomize builds a kustomization. It needs no cluster.
+func kustomize(ctx context.Context, folder string) []byte {
 	GinkgoHelper()
-	for _, write := range load[[]recordedWrite](r.writes()) {
-		object := &unstructured.Unstructured{Object: write.Object}
-		object.SetNamespace(namespace)
-		uid, found := uids[object.GetName()]
-		Expect(found).To(BeTrue(), object.GetName())
-		owners := object.GetOwnerReferences()
-		for i := range owners {
-			owners[i].UID = uid
-		}
-		if len(owners) > 0 {
-			object.SetOwnerReferences(owners)
-		}
-		config, what := client.ApplyConfigurationFromUnstructured(object), fmt.Sprintf("%s %s by %s", object.GetKind(), object.GetName(), write.Manager)
-		if write.Status {
-			Expect(env.Client.Status().Apply(ctx, config, client.FieldOwner(write.Manager))).To(Succeed(), what)
-		} else {
-			Expect(env.Client.Apply(ctx, config, client.FieldOwner(write.Manager))).To(Succeed(), what)
-		}
-	}
+	kubectl, err := cluster.KubectlPath()
+	Expect(err).NotTo(HaveOccurred())
+	manifests, err := exec.CommandContext(ctx, kubectl, "kustomize", folder).Output()
+	Expect(err).NotTo(HaveOccurred())
+	return manifests
 }

@@ -1,20 +1,15 @@
 package upgrade
 
 import (
-	"bytes"
 	"context"
-	"fmt"
+	"encoding/json"
 	"net/http"
 	"path/filepath"
-	"sync"
-	"time"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apimeta "k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -22,137 +17,150 @@ import (
 	"mycompany.io/application-operator/test/harness"
 )
 
-var _ = Describe("An upgrade in place from the last release", func() {
-	// Five namespaces of six Applications each.
-	const namespaces = 5
+var _ = Describe("An upgrade", func() {
+	for _, r := range releases() {
+		It("from "+string(r)+" keeps every Application running, and the next release rolls out", func(ctx SpecContext) {
+			before := install(ctx, r)
+			begin := now()
 
-	It("writes to no child that nobody changed, while others are being changed", func(ctx SpecContext) {
-		last := lastRelease()
-		By("installing " + string(last) + ", and having what its operator left")
-		start(ctx, harness.Options{Manifests: last.manifests()})
-		var resting []string
-		for range namespaces {
-			namespace, err := env.CreateNamespace(ctx)
+			By("applying today's manifests and failing over between two replicas, while other Applications change")
+			busy := work(ctx)
+			applyManifests(ctx, "default")
+			flags := []string{"--leader-elect", "--leader-election-namespace=" + harness.OperatorNamespace}
+			first, err := env.StartReplica(ctx, "replica-1", flags...)
 			Expect(err).NotTo(HaveOccurred())
-			last.replay(ctx, namespace, createAll(ctx, namespace))
-			resting = append(resting, namespace)
-		}
-		before := children(ctx, resting)
-		Expect(before).To(HaveLen(namespaces * 8)) // five of the six have a Deployment, three a Service
+			expectAllSeen(ctx)
+			second, err := env.StartReplica(ctx, "replica-2", flags...)
+			Expect(err).NotTo(HaveOccurred())
+			Expect(first.Stop()).To(Succeed())
+			busy.end(ctx)
+			expectAllSeen(ctx)
 
-		By("going on to change other Applications")
+			expectUnchanged(ctx, r, before, begin)
+			expectNextRelease(ctx, before)
+			Expect(second.Stop()).To(Succeed())
+		})
+	}
+
+	It("of only the CRD and the operator works under the roles of "+string(rolesRelease), func(ctx SpecContext) {
+		before := install(ctx, rolesRelease)
 		begin := now()
-		busy := work(ctx)
-
-		By("applying the new manifests over the old ones")
-		upgrade(ctx)
-		By("starting the new operator, two replicas of it, and stopping the leader")
-		flags := []string{"--leader-elect", "--leader-election-namespace=" + harness.OperatorNamespace}
-		first, err := env.StartReplica(ctx, "replica-1", flags...)
-		Expect(err).NotTo(HaveOccurred())
-		expectAllSeen(ctx)
-		second, err := env.StartReplica(ctx, "replica-2", flags...)
-		Expect(err).NotTo(HaveOccurred())
-		Expect(first.Stop()).To(Succeed())
+		applyManifests(ctx, "crd")
+		Expect(env.StartOperator(ctx, "--leader-elect", "--leader-election-namespace="+harness.OperatorNamespace)).To(Succeed())
 		expectAllSeen(ctx)
 
-		By("ending the work")
-		busy.end(ctx)
-		eventuallyAtRest(ctx)
-		Expect(second.Stop()).To(Succeed())
-
-		Expect(children(ctx, resting)).To(Equal(before))
-		for _, namespace := range resting {
-			for _, resource := range []string{"deployments", "services", v1alpha1.Resource} {
-				writes, err := env.OperatorWrites(begin, cluster.InNamespace(namespace), cluster.OnResource(resource))
-				Expect(err).NotTo(HaveOccurred())
-				Expect(writes).To(BeEmpty(), resource)
-			}
-			for name := range specs() {
-				// A release may say something in other words, but only once. The leader that was stopped may have tried, too.
-				writes, err := env.OperatorWrites(begin, cluster.InNamespace(namespace), cluster.OnResource(v1alpha1.Resource+"/status"), cluster.Named(name), cluster.WithCode(http.StatusOK))
-				Expect(err).NotTo(HaveOccurred())
-				Expect(len(writes)).To(BeNumerically("<=", 1), writes.String())
-			}
-		}
+		expectUnchanged(ctx, rolesRelease, before, begin)
+		expectNextRelease(ctx, before)
 	})
 })
 
-// upgrade applies the manifests of this working tree as a person does: unforced, and with no warning.
-func upgrade(ctx context.Context) {
+// install starts a cluster as a release left it, and returns its workloads.
+func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
 	GinkgoHelper()
-	cmd, err := env.KubectlCommand(ctx, "apply", "--server-side", "--warnings-as-errors", "-k", filepath.Join("..", "..", "deploy", "default"))
-	Expect(err).NotTo(HaveOccurred())
-	var output bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &output, &output
-	Expect(cmd.Run()).To(Succeed(), output.String())
+	By("restoring the objects of " + string(r))
+	start(ctx, harness.Options{Controllers: true, Manifests: r.manifests()})
+	r.restore(ctx)
+	workloads := snapshot(ctx)
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: "shop", Name: "web"}), "a sample")
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: scenarioNamespace, Name: "minimal"}), "a scenario")
+	return workloads
 }
 
-// children returns the resource version of each Deployment and Service of the namespaces.
-func children(ctx context.Context, namespaces []string) map[string]string {
+// applyManifests applies a folder of deploy over the old manifests, without force and without warnings.
+func applyManifests(ctx context.Context, folder string) {
 	GinkgoHelper()
-	versions := map[string]string{}
-	for _, namespace := range namespaces {
-		for _, list := range []client.ObjectList{&appsv1.DeploymentList{}, &corev1.ServiceList{}} {
-			Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
-			Expect(apimeta.EachListItem(list, func(object runtime.Object) error {
-				o := object.(client.Object)
-				versions[fmt.Sprintf("%T %s/%s %s", o, namespace, o.GetName(), o.GetUID())] = o.GetResourceVersion()
-				return nil
-			})).To(Succeed())
+	_, err := env.Kubectl(ctx, "apply", "--server-side", "--warnings-as-errors", "--kustomize", filepath.Join("..", "..", "deploy", folder))
+	Expect(err).NotTo(HaveOccurred())
+}
+
+// expectUnchanged checks the readiness, the children and the pods of each workload, and counts the operator's writes.
+func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey]*workload, begin cluster.Mark) {
+	GinkgoHelper()
+	By("comparing every Application with its state before the upgrade")
+	eventuallySettled(ctx)
+	all, after := scenarios(), snapshot(ctx)
+	for key, was := range before {
+		is, s := after[key], scenarioOf(all, key)
+		ready, wasReady := is.condition(v1alpha1.ConditionReady), was.condition(v1alpha1.ConditionReady)
+		Expect(is.condition(v1alpha1.ConditionSynced).Message).To(ContainSubstring(s.Warning), key.Name)
+		switch {
+		case s.NotReady != "":
+			Expect(is.isReady()).To(BeFalse(), key.Name)
+			Expect(ready.Reason).To(Equal(s.NotReady), key.Name)
+		case wasReady.Reason == v1alpha1.ReasonInvalid: // the release rejected a harmless spec, and created no child
+			Expect(is.isReady()).To(BeTrue(), "%s: %s", key, ready.Message)
+			continue
+		default:
+			Expect(ready).To(And(HaveField("Status", wasReady.Status), HaveField("Reason", wasReady.Reason)), key.Name)
+		}
+		Expect(is.app.Finalizers).To(Equal(was.app.Finalizers), key.Name)
+		Expect(is.pods).To(Equal(was.pods), key.Name)
+		if was.deployment != nil {
+			Expect(is.deployment.Spec).To(Equal(was.deployment.Spec), key.Name)
+		}
+		if was.service != nil {
+			Expect(is.service.Spec).To(Equal(was.service.Spec), key.Name)
+		}
+
+		writes := func(resource string, filters ...cluster.Filter) cluster.Events {
+			events, err := env.OperatorWrites(begin, append(filters, cluster.InNamespace(key.Namespace), cluster.Named(key.Name), cluster.OnResource(resource))...)
+			Expect(err).NotTo(HaveOccurred())
+			return events
+		}
+		Expect(writes(v1alpha1.Resource)).To(BeEmpty())
+		if !s.ClaimsMore || r != firstRelease {
+			Expect(append(writes("deployments"), writes("services")...)).To(BeEmpty())
+			// The wording of the status may change, but only once.
+			Expect(len(writes(v1alpha1.Resource+"/status", cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1), key.Name)
 		}
 	}
-	return versions
 }
 
-// busyUsers change Applications of their own all the time.
-type busyUsers struct {
-	namespace string
-	stop      context.CancelFunc
-	running   sync.WaitGroup
-	images    [3]string
-}
-
-func work(ctx context.Context) *busyUsers {
+// expectNextRelease applies a new image to every Application in the way in which it was created, and waits until it runs.
+func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*workload) {
 	GinkgoHelper()
-	namespace, err := env.CreateNamespace(ctx)
+	By("releasing a new image")
+	const image = "registry.example/web:next"
+	all := scenarios()
+	var clientSide []string
+	for key, w := range workloads {
+		if applied, found := w.app.Annotations[corev1.LastAppliedConfigAnnotation]; found {
+			var sample struct {
+				Spec specFields `json:"spec"`
+			}
+			Expect(json.Unmarshal([]byte(applied), &sample)).To(Succeed())
+			clientSide = append(clientSide, applicationOf(key.Namespace, key.Name, sample.Spec.withImage(image)))
+			continue
+		}
+		s := all[key.Name]
+		runKubectl(ctx, s.Remedy)
+		spec := s.lastSpec().withImage(image)
+		delete(spec, "paused")
+		if s.Args > 0 {
+			delete(spec, "args")
+		}
+		Expect(applyScenario(ctx, key.Name, spec)).To(Succeed(), key.Name)
+	}
+	apply, err := env.KubectlCommand(ctx, "apply", "--filename=-")
 	Expect(err).NotTo(HaveOccurred())
-	working, stop := context.WithCancel(context.Background())
-	users := &busyUsers{namespace: namespace, stop: stop}
-	DeferCleanup(func() {
-		stop()
-		users.running.Wait()
+	apply.Stdin = strings.NewReader(strings.Join(clientSide, "\n"))
+	output, err := apply.CombinedOutput()
+	Expect(err).NotTo(HaveOccurred(), string(output))
+
+	eventuallyAll(ctx, "the new image runs", func(w *workload) bool {
+		if workloads[client.ObjectKeyFromObject(w.app)] == nil {
+			return true
+		}
+		return w.isReady() && w.deployment != nil && w.isRolledOut() && w.deployment.Spec.Template.Spec.Containers[0].Image == image
 	})
-	for n := range users.images {
-		users.running.Go(func() {
-			defer GinkgoRecover()
-			pace := time.NewTicker(50 * time.Millisecond)
-			defer pace.Stop()
-			for i := 0; working.Err() == nil; i++ {
-				<-pace.C
-				image := fmt.Sprintf("registry.example/web:%d", i)
-				Expect(env.ApplyYAML(context.Background(), "user", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, fmt.Sprint("busy-", n), image))).To(Succeed())
-				users.images[n] = image
-			}
-		})
-	}
-	return users
 }
 
-// end ends the work, and expects that all of it was done.
-func (u *busyUsers) end(ctx context.Context) {
-	GinkgoHelper()
-	u.stop()
-	u.running.Wait()
-	for n, image := range u.images {
-		Eventually(func(ctx context.Context) (string, error) {
-			deployment := child(u.namespace, fmt.Sprint("busy-", n))
-			if err := env.Client.Get(ctx, client.ObjectKeyFromObject(deployment), deployment); err != nil {
-				return "", err
-			}
-			return deployment.Spec.Template.Spec.Containers[0].Image, nil
-		}).WithContext(ctx).Should(Equal(image))
+// scenarioOf returns the scenario of an Application. A sample has the empty one.
+func scenarioOf(all map[string]scenario, key client.ObjectKey) scenario {
+	if key.Namespace != scenarioNamespace {
+		return scenario{}
 	}
+	return all[key.Name]
 }
 
 // expectAllSeen waits until the leading operator has looked at every Application there was before. It takes them in

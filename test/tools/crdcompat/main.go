@@ -1,4 +1,4 @@
-// Command crdcompat compares a CustomResourceDefinition with that of the last release, and fails if something that users
+// Command crdcompat compares a CustomResourceDefinition with that of each release, and fails if something that users
 // may rely on has changed.
 package main
 
@@ -15,7 +15,6 @@ import (
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/version"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 )
 
@@ -33,13 +32,9 @@ func main() {
 }
 
 func run(out io.Writer, releases, current, accepted string) error {
-	last, err := lastRelease(releases)
-	if err != nil {
-		return err
-	}
-	was, err := readCRD(filepath.Join(releases, last, "install.yaml"))
-	if err != nil {
-		return err
+	installs, err := filepath.Glob(filepath.Join(releases, "*", "install.yaml"))
+	if err != nil || len(installs) == 0 {
+		return errors.Join(fmt.Errorf("%s holds no release", releases), err)
 	}
 	is, err := readCRD(current)
 	if err != nil {
@@ -49,23 +44,23 @@ func run(out io.Writer, releases, current, accepted string) error {
 	if err != nil {
 		return err
 	}
-	broken := compare(was, is)
-	var unmeant []string
-	for _, change := range broken {
-		if !slices.Contains(meant, change) {
-			unmeant = append(unmeant, change)
+	unused := slices.Clone(meant)
+	for _, install := range installs {
+		was, err := readCRD(install)
+		if err != nil {
+			return err
 		}
-	}
-	if len(unmeant) > 0 {
-		return fmt.Errorf("compared with %s, objects or clients break:\n%s\nIf a change is meant, put its line into %s and say why",
-			last, strings.Join(unmeant, "\n"), accepted)
-	}
-	for _, line := range meant {
-		if !slices.Contains(broken, line) {
-			return fmt.Errorf("%s accepts what is no change since %s; remove it: %s", accepted, last, line)
+		release, broken := filepath.Base(filepath.Dir(install)), compare(was, is)
+		unused = slices.DeleteFunc(unused, func(line string) bool { return slices.Contains(broken, line) })
+		if broken = slices.DeleteFunc(broken, func(change string) bool { return slices.Contains(meant, change) }); len(broken) > 0 {
+			return fmt.Errorf("compared with %s, objects or clients break:\n%s\nIf a change is meant, put its line into %s and say why",
+				release, strings.Join(broken, "\n"), accepted)
 		}
+		fmt.Fprintf(out, "crdcompat: compatible with %s\n", release)
 	}
-	fmt.Fprintf(out, "crdcompat: compatible with %s\n", last)
+	if len(unused) > 0 {
+		return fmt.Errorf("%s accepts a change that no release needs; remove it: %s", accepted, unused[0])
+	}
 	return nil
 }
 
@@ -130,32 +125,6 @@ func subresources(v *apiextensionsv1.CustomResourceDefinitionVersion) map[string
 		found["scale"] = strings.Join([]string{scale.SpecReplicasPath, scale.StatusReplicasPath, deref(scale.LabelSelectorPath, "")}, " ")
 	}
 	return found
-}
-
-// lastRelease returns the newest of the releases in a folder.
-func lastRelease(folder string) (string, error) {
-	entries, err := os.ReadDir(folder)
-	if err != nil {
-		return "", err
-	}
-	var last string
-	var newest *version.Version
-	for _, entry := range entries {
-		if !entry.IsDir() {
-			continue
-		}
-		v, err := version.ParseSemantic(entry.Name())
-		if err != nil {
-			return "", fmt.Errorf("%s: %w", filepath.Join(folder, entry.Name()), err)
-		}
-		if newest == nil || newest.LessThan(v) {
-			last, newest = entry.Name(), v
-		}
-	}
-	if newest == nil {
-		return "", fmt.Errorf("%s holds no release", folder)
-	}
-	return last, nil
 }
 
 // readCRD returns the one CustomResourceDefinition among the objects of a file.

@@ -1,58 +1,192 @@
-# What a release is recorded with, and what the next one finds: one Application of each shape.
+# The Applications that `make record-release` creates beside the samples, by name. See the type scenario for the fields.
 minimal:
-  image: registry.example/web:1
+  spec:
+    image: registry.example/web:1
 exposed:
-  image: registry.example/web:1
-  replicas: 2
-  port: 8080
-  expose: ClusterIP
+  spec:
+    image: registry.example/web:1
+    replicas: 2
+    port: 8080
+    expose: ClusterIP
 full:
-  image: registry.example/web:1
-  imagePullPolicy: IfNotPresent
-  replicas: 3
-  port: 8080
-  expose: NodePort
-  command: [/web]
-  args: [--verbose]
-  env:
-  - name: EMPTY
-  - name: GREETING
-    value: hello
-  - name: POD
-    valueFrom:
-      fieldRef:
-        fieldPath: metadata.name
-  envFrom:
-  - prefix: CATALOG_
-    configMapRef:
-      name: catalog
-      optional: true
-  resources:
-    requests:
-      cpu: 1500m
-      memory: 1024Mi
-    limits:
-      cpu: "2"
-  startupProbe:
-    httpGet:
-      path: /
-      port: app
-  livenessProbe:
-    tcpSocket:
-      port: 8080
-  readinessProbe:
-    exec:
-      command: ["true"]
-    periodSeconds: 5
+  spec:
+    image: registry.example/web:1
+    imagePullPolicy: IfNotPresent
+    replicas: 3
+    port: 8080
+    expose: NodePort
+    command: [/web]
+    args: [--verbose]
+    env:
+    - name: EMPTY
+    - name: GREETING
+      value: hello
+    - name: POD
+      valueFrom:
+        fieldRef:
+          fieldPath: metadata.name
+    envFrom:
+    - prefix: CATALOG_
+      configMapRef:
+        name: catalog
+        optional: true
+    resources:
+      requests:
+        cpu: 1500m
+        memory: 1024Mi
+      limits:
+        cpu: "2"
+    startupProbe:
+      httpGet:
+        path: /
+        port: app
+    livenessProbe:
+      tcpSocket:
+        port: 8080
+    readinessProbe:
+      exec:
+        command: ["true"]
+      periodSeconds: 5
 yielding:
-  image: registry.example/web:1
-  replicas: 1
-  conflictPolicy: Yield
+  spec:
+    image: registry.example/web:1
+    replicas: 1
+    conflictPolicy: Yield
 orphaning:
-  image: registry.example/web:1
-  port: 8080
-  expose: LoadBalancer
-  deletionPolicy: Orphan
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    expose: LoadBalancer
+    deletionPolicy: Orphan
 paused:
-  image: registry.example/web:1
-  paused: true
+  spec:
+    image: registry.example/web:1
+    paused: true
+
+# Partial objects.
+sidecar:
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    expose: ClusterIP
+    deployment:
+      metadata: {labels: {team: shop}, annotations: {note: "a: b"}}
+      spec:
+        strategy: {type: Recreate}
+        template:
+          metadata: {labels: {team: shop}}
+          spec:
+            terminationGracePeriodSeconds: 0
+            securityContext: {}
+            dnsPolicy: ""
+            tolerations: [{key: dedicated, operator: Exists}]
+            containers:
+            - {name: app, volumeMounts: [{name: logs, mountPath: /logs}], resources: {requests: {cpu: 0.1}}}
+            - {name: shipper, image: registry.example/shipper:1, volumeMounts: [{name: logs, mountPath: /logs}]}
+            volumes:
+            - {name: logs, emptyDir: {}}
+            - {name: token, projected: {sources: [{serviceAccountToken: {path: token}}]}}
+    service:
+      spec: {sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 60}}}
+ports-without-protocol:
+  claimsMore: true
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    expose: ClusterIP
+    deployment: {spec: {template: {spec: {containers: [{name: app, ports: [{name: metrics, containerPort: 9090}]}]}}}}
+    service: {spec: {ports: [{name: metrics, port: 9090, targetPort: metrics}]}}
+headless:
+  spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None}}}
+custom-names:
+  notIn: [2a943c5]
+  spec:
+    image: registry.example/web:1
+    containerName: web
+    port: 8080
+    portName: http
+    servicePort: 80
+    expose: ClusterIP
+    selector: {matchLabels: {run: custom-names}}
+
+# Other field managers.
+conflict:
+  spec: {image: registry.example/web:1, replicas: 1}
+  kubectl: [set image deployment/conflict app=registry.example/web:hotfix]
+  remedy:
+  - set image deployment/conflict app=registry.example/web:1 --field-manager=application-operator
+yielded:
+  spec: {image: registry.example/web:1, replicas: 1, conflictPolicy: Yield}
+  kubectl: [scale deployment/yielded --replicas=2]
+restarted:
+  spec: {image: registry.example/web:1}
+  kubectl: [rollout restart deployment/restarted, set env deployment/restarted EXTRA=1]
+handed-over:
+  spec: {image: registry.example/web:1, replicas: 2}
+  edit: {image: registry.example/web:1}
+autoscaled:
+  spec: {image: registry.example/web:1}
+  kubectl: [scale deployment/autoscaled --replicas=2]
+
+# Suspicious but harmless input.
+restart-annotation:
+  spec:
+    image: registry.example/web:1
+    deployment: {spec: {template: {metadata: {annotations: {kubectl.kubernetes.io/restartedAt: "2026-01-01T00:00:00Z"}}}}}
+  warning: kubectl.kubernetes.io/restartedAt
+  remedy: [rollout restart deployment/restart-annotation]
+pasted-annotations:
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    expose: ClusterIP
+    deployment:
+      metadata: {annotations: {deployment.kubernetes.io/revision: "1", kubectl.kubernetes.io/last-applied-configuration: "{}"}}
+      spec: {template: {metadata: {annotations: {cattle.io/timestamp: "2026-01-01T00:00:00Z"}}}}
+    service: {metadata: {annotations: {cloud.google.com/neg-status: "{}"}}}
+  warning: deployment.kubernetes.io/revision
+load-balancer-ip:
+  spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, service: {spec: {loadBalancerIP: 192.0.2.1}}}
+  warning: loadBalancerIP
+external-name:
+  spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, service: {spec: {externalName: a.example.com}}}
+  warning: externalName
+empty-variable:
+  claimsMore: true
+  spec: {image: registry.example/web:1, env: [{name: A, value: ""}]}
+empty-variable-replaced:
+  claimsMore: true
+  spec:
+    image: registry.example/web:1
+    env:
+    - {name: A, value: ""}
+    - {name: B, value: ""}
+    - {name: C, value: ""}
+    - {name: D, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+    deployment:
+      spec:
+        template:
+          spec:
+            containers:
+            - name: app
+              env:
+              - {name: A, value: x}
+              - {name: B, value: ""}
+              - {name: C, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+              - {name: D, value: ""}
+
+# The exceptions of the upgrade page.
+too-many-args:
+  spec: {image: registry.example/web:1}
+  args: 5001
+  notReady: Invalid
+yielded-at-zero:
+  spec: {image: registry.example/web:1, replicas: 1, conflictPolicy: Yield}
+  kubectl: [scale deployment/yielded-at-zero --replicas=0]
+  notReady: FieldsYielded
+  remedy: [scale deployment/yielded-at-zero --replicas=1]
+empty-variable-filled:
+  spec: {image: registry.example/web:1, env: [{name: A, value: ""}]}
+  kubectl: [set env deployment/empty-variable-filled A=x]
+  notReady: FieldConflict
+  remedy: [set env deployment/empty-variable-filled A-]

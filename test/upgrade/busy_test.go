@@ -1,0 +1,64 @@
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// busyUsers change Applications of their own all the time.
+type busyUsers struct {
+	namespace string
+	stop      context.CancelFunc
+	running   sync.WaitGroup
+	images    [3]string
+}
+
+func work(ctx context.Context) *busyUsers {
+	GinkgoHelper()
+	namespace, err := env.CreateNamespace(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	working, stop := context.WithCancel(context.Background())
+	users := &busyUsers{namespace: namespace, stop: stop}
+	DeferCleanup(func() {
+		stop()
+		users.running.Wait()
+	})
+	for n := range users.images {
+		users.running.Go(func() {
+			defer GinkgoRecover()
+			pace := time.NewTicker(250 * time.Millisecond)
+			defer pace.Stop()
+			for i := 0; working.Err() == nil; i++ {
+				<-pace.C
+				image := fmt.Sprintf("registry.example/web:%d", i)
+				Expect(env.ApplyYAML(context.Background(), "user", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, fmt.Sprint("busy-", n), image))).To(Succeed())
+				users.images[n] = image
+			}
+		})
+	}
+	return users
+}
+
+// end ends the work, and expects that all of it was done.
+func (u *busyUsers) end(ctx context.Context) {
+	GinkgoHelper()
+	u.stop()
+	u.running.Wait()
+	for n, image := range u.images {
+		Eventually(func(ctx context.Context) (string, error) {
+			deployment := child(u.namespace, fmt.Sprint("busy-", n))
+			if err := env.Client.Get(ctx, client.ObjectKeyFromObject(deployment), deployment); err != nil {
+				return "", err
+			}
+			return deployment.Spec.Template.Spec.Containers[0].Image, nil
+		}).WithContext(ctx).Should(Equal(image))
+	}
+}
