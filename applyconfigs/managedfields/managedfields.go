@@ -27,13 +27,30 @@ type Entry struct {
 // Entries are the decoded entries of one object, sorted by manager and then by API version.
 type Entries []Entry
 
+// EntryError reports an entry of managedFields that cannot be decoded.
+type EntryError struct {
+	// Index is the entry's position in the list that was passed to Parse.
+	Index int
+	// Manager and APIVersion identify the entry.
+	Manager    Manager
+	APIVersion string
+	// Err is the cause.
+	Err error
+}
+
+func (e *EntryError) Error() string {
+	return fmt.Sprintf("managedFields[%d] of manager %s at %q: %v", e.Index, e.Manager, e.APIVersion, e.Err)
+}
+
+func (e *EntryError) Unwrap() error { return e.Err }
+
 // Parse decodes managedFields, as the API server does before each write.
 //
 // Of several entries with one identity the last one counts, and the others are left out: the server drops them with the
 // next write. They do occur. An unchanged replica count that is written through the scale subresource splits the entry
 // of the manager that owns it.
 //
-// An entry that the API server would not decode either is left out and reported, and all others are still returned.
+// An entry that the API server would not decode either is left out and reported as an *EntryError, and all others are still returned.
 func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	var (
 		managed Entries
@@ -43,7 +60,7 @@ func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	for i := range entries {
 		entry, err := parseEntry(&entries[i])
 		if err != nil {
-			errs = append(errs, fmt.Errorf("managedFields[%d] of manager %s at %q: %w", i, entry.Manager, entry.APIVersion, err))
+			errs = append(errs, &EntryError{Index: i, Manager: entry.Manager, APIVersion: entry.APIVersion, Err: err})
 			continue
 		}
 		if n, ok := indexes[entry.identity()]; ok {

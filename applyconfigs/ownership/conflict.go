@@ -64,10 +64,15 @@ func (c Conflict) IsFirm() bool {
 
 // IsRepeated reports whether a list item is contested as such, since the live list has it twice. To the API server, a single item differs
 // from the two, whatever its value.
-func (c Conflict) IsRepeated() bool { return c.Against == "" && c.Path[len(c.Path)-1].Key != nil }
+func (c Conflict) IsRepeated() bool {
+	return c.Against == "" && len(c.Path) > 0 && c.Path[len(c.Path)-1].Key != nil
+}
 
 // String renders the conflict for logs and condition messages. It holds nothing that changes with time.
 func (c Conflict) String() string {
+	if c.Operation == "" {
+		return c.Field + " (owner unknown)"
+	}
 	return fmt.Sprintf("%s (%s)", c.Field, c.Owner())
 }
 

@@ -79,7 +79,7 @@ func (i *Intent) isRecorded(live Object) bool {
 		if managedfields.ManagerOf(entry) != i.manager {
 			continue
 		}
-		if found || entry.APIVersion != string(i.version()) || entry.FieldsV1 == nil || !bytes.Equal(entry.FieldsV1.GetRawBytes(), i.recorded()) {
+		if found || entry.APIVersion != string(i.version()) || entry.FieldsV1 == nil || !bytes.Equal(entry.FieldsV1.GetRawBytes(), (*i.recorded)()) {
 			return false
 		}
 		found = true

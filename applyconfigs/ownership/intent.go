@@ -28,8 +28,8 @@ type Intent struct {
 	manager managedfields.Manager
 	config  *typed.TypedValue
 	fields  *fieldpath.Set
-	// recorded returns the fields as managedFields have them.
-	recorded func() []byte
+	// recorded returns the fields as managedFields have them. It is a pointer so that Intent is a comparable type.
+	recorded *func() []byte
 	// defaults are those of the fields that the intent has only as long as nobody else wants another value there, or nil.
 	defaults *fieldpath.Set
 }
@@ -68,7 +68,7 @@ func newIntent(kind kind, manager managedfields.Manager, config *typed.TypedValu
 		encoded, _ := fields.ToJSON() // it fails only where writing to memory does
 		return encoded
 	})
-	return &Intent{kind: kind, manager: manager, config: config, fields: fields, recorded: recorded}, nil
+	return &Intent{kind: kind, manager: manager, config: config, fields: fields, recorded: &recorded}, nil
 }
 
 // ToContent returns an apply configuration, a typed one or an *unstructured.Unstructured, as what reaches the API server. All but typed

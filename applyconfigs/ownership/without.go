@@ -10,11 +10,19 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Without returns the intent without the contested fields, as WithoutFields does.
+// Without returns the intent without the contested fields, as WithoutFields does. A conflict without a Path is identified by its
+// Field, which must then be a field of the intent's kind.
 func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
 	contested := fieldpath.NewSet()
 	for _, conflict := range conflicts {
-		contested.Insert(conflict.Path)
+		path := conflict.Path
+		if path == nil {
+			var err error
+			if path, err = i.kind.parsePath(conflict.Field); err != nil {
+				return nil, err
+			}
+		}
+		contested.Insert(path)
 	}
 	return i.WithoutFields(contested)
 }

@@ -11,7 +11,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
 )
 
 // shortcut stands for all steps of a plan, since the dry runs of several applies cannot build on each other.
@@ -60,7 +59,7 @@ func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
 // recorded returns the child with the owners that the steps before the last one lead to. They change no value that the last
 // one does not change as well: the operator owns what it has claimed, and the hand-over manager what it keeps.
 func (s *shortcut) recorded(child *children.Child, claimed *fieldpath.Set) (*children.Child, error) {
-	rewrite, err := claims.NewRewrite(child.Live)
+	rewrite, err := ownership.NewRewrite(child.Live)
 	if err != nil {
 		return nil, err
 	}

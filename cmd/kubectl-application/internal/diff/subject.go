@@ -18,7 +18,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 )
@@ -118,9 +117,9 @@ func appliedClientSide(ctx context.Context, c *cli.Client, live, config *unstruc
 // overwritten returns the live Application after an apply that wins over all others. What client-side apply owns counts as applied by the
 // same manager, since that is how kubectl and GitOps tools change over to server-side apply.
 func overwritten(live *unstructured.Unstructured, intent *ownership.Intent) (*unstructured.Unstructured, error) {
-	rewrite, err := claims.NewRewrite(live)
+	rewrite, err := ownership.NewRewrite(live)
 	if err != nil { // there is no record, and so nobody to win over
-		rewrite = &claims.Rewrite{}
+		rewrite = &ownership.Rewrite{}
 	}
 	applied := intent.Fields()
 	rewrite.Drop(applied, func(m managedfields.Manager) bool { return m != intent.Manager() })

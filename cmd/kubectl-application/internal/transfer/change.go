@@ -14,7 +14,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
@@ -80,7 +79,7 @@ func refuse(format string, args ...any) error {
 }
 
 // begin checks what every transfer needs: a child that the operator applies to, and a record that can be rewritten.
-func begin(child *children.Child) (*claims.Rewrite, error) {
+func begin(child *children.Child) (*ownership.Rewrite, error) {
 	switch {
 	case child.Intent == nil:
 		return nil, refuse("the Application wants no %s", child.Object.GroupVersionKind().Kind)
@@ -90,10 +89,10 @@ func begin(child *children.Child) (*claims.Rewrite, error) {
 	if hindrance := child.Hindrance(); hindrance != "" {
 		return nil, refuse("%s %s", child.Reference(), hindrance)
 	}
-	rewrite, err := claims.NewRewrite(child.Live)
-	if errors.Is(err, claims.ErrNoRecord) {
+	rewrite, err := ownership.NewRewrite(child.Live)
+	if errors.Is(err, ownership.ErrNoRecord) {
 		owners, err := child.Intent.Owners(child.Live)
-		rewrite = &claims.Rewrite{}
+		rewrite = &ownership.Rewrite{}
 		for _, owner := range owners {
 			rewrite.Add(owner.Fields, owner.Manager, owner.APIVersion, now())
 		}
@@ -103,7 +102,7 @@ func begin(child *children.Child) (*claims.Rewrite, error) {
 }
 
 // end makes the change complete.
-func end(verb verb, child *children.Child, rewrite *claims.Rewrite, fields []FieldChange) (*Change, error) {
+func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
 	change := &Change{verb: verb, Child: child, Fields: fields, After: child}
 	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
 		return change, nil

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
@@ -47,7 +47,7 @@ func giveBack(ctx context.Context, c *cli.Client, before *unstructured.Unstructu
 
 // givenBack takes all that the plugin owns, and gives each field to its former owners, or else to the appliers of what is around it.
 // It returns nil if the plugin owns nothing, as after it has only removed fields.
-func givenBack(before, live *unstructured.Unstructured) (*claims.Rewrite, error) {
+func givenBack(before, live *unstructured.Unstructured) (*ownership.Rewrite, error) {
 	former, formerErr := managedfields.Parse(before.GetManagedFields())
 	managed, err := managedfields.Parse(live.GetManagedFields())
 	if err := errors.Join(formerErr, err); err != nil {
@@ -57,7 +57,7 @@ func givenBack(before, live *unstructured.Unstructured) (*claims.Rewrite, error)
 	if ours.Empty() {
 		return nil, nil
 	}
-	rewrite, err := claims.NewRewrite(live)
+	rewrite, err := ownership.NewRewrite(live)
 	if err != nil {
 		return nil, err
 	}

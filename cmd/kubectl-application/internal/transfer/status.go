@@ -6,8 +6,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
@@ -31,7 +31,7 @@ func takeStatus(s *state.State, selection *children.Selection) (*Change, error) 
 	if err != nil || len(contested) == 0 {
 		return nil, err
 	}
-	rewrite, err := claims.NewRewrite(s.Application)
+	rewrite, err := ownership.NewRewrite(s.Application)
 	if err != nil {
 		return nil, err
 	}

@@ -10,7 +10,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
@@ -61,7 +60,7 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 // taking is a Take at work.
 type taking struct {
 	child   *children.Child
-	rewrite *claims.Rewrite
+	rewrite *ownership.Rewrite
 	// manager is the name of the only one to take from, if it is not empty.
 	manager string
 	changes []FieldChange

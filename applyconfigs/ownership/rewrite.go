@@ -1,6 +1,4 @@
-// Package claims rewrites the record of who owns which field of an object: managers lose claims or get more, and no value
-// changes.
-package claims
+package ownership
 
 import (
 	"errors"
@@ -21,6 +19,9 @@ var ErrNoRecord = errors.New("nothing records who owns the fields of the object"
 // fields or get more, one by one, and all others stay as they are. The zero value begins a new record.
 type Rewrite struct {
 	entries []rewrittenEntry
+	// original and resourceVersion are those of the live object. The original entries come first in entries, at the same indexes.
+	original        []metav1.ManagedFieldsEntry
+	resourceVersion string
 }
 
 type rewrittenEntry struct {
@@ -40,7 +41,7 @@ func NewRewrite(live metav1.Object) (*Rewrite, error) {
 	if _, err := managedfields.Parse(encoded); err != nil {
 		return nil, errors.Join(ErrNoRecord, err)
 	}
-	r := &Rewrite{}
+	r := &Rewrite{original: slices.Clone(encoded), resourceVersion: live.GetResourceVersion()}
 	for i := range encoded {
 		// One by one, since several may have the same identity.
 		parsed, _ := managedfields.Parse(encoded[i : i+1])
@@ -93,17 +94,26 @@ func (r *Rewrite) Add(fields *fieldpath.Set, manager managedfields.Manager, apiV
 func (r *Rewrite) Entries() ([]metav1.ManagedFieldsEntry, error) {
 	entries := make([]metav1.ManagedFieldsEntry, 0, len(r.entries))
 	for _, entry := range r.entries {
-		if entry.changed {
-			if entry.fields.Empty() {
-				continue
-			}
-			fields, err := entry.fields.ToJSON()
-			if err != nil {
-				return nil, fmt.Errorf("encoding the fields of %s: %w", entry.manager, err)
-			}
-			entry.encoded.FieldsV1 = metav1.NewFieldsV1(string(fields))
+		if entry.changed && entry.fields.Empty() {
+			continue
 		}
-		entries = append(entries, entry.encoded)
+		encoded, err := entry.encode()
+		if err != nil {
+			return nil, err
+		}
+		entries = append(entries, encoded)
 	}
 	return entries, nil
+}
+
+// encode returns the entry with its rewritten fields.
+func (e rewrittenEntry) encode() (metav1.ManagedFieldsEntry, error) {
+	if e.changed {
+		fields, err := e.fields.ToJSON()
+		if err != nil {
+			return metav1.ManagedFieldsEntry{}, fmt.Errorf("encoding the fields of %s: %w", e.manager, err)
+		}
+		e.encoded.FieldsV1 = metav1.NewFieldsV1(string(fields))
+	}
+	return e.encoded, nil
 }

@@ -1,4 +1,4 @@
-package claims
+package ownership
 
 import (
 	"encoding/json"
@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -20,7 +19,6 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/test/fixture"
 )
 
 const (
@@ -32,36 +30,7 @@ const (
 	replicasPath  = ".spec.replicas"
 	notAnEntry    = `{"f:spec":`
 	untouchedDate = "2026-01-02T03:04:05Z"
-
-	applied = metav1.ManagedFieldsOperationApply
-	updated = metav1.ManagedFieldsOperationUpdate
 )
-
-var us = managedfields.Applier("application-operator")
-
-func entry(manager string, operation metav1.ManagedFieldsOperationType, subresource, fields string) metav1.ManagedFieldsEntry {
-	return metav1.ManagedFieldsEntry{
-		Manager: manager, Operation: operation, Subresource: subresource, APIVersion: "apps/v1",
-		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
-	}
-}
-
-// set reads paths of a Deployment.
-func set(t testing.TB, paths ...string) *fieldpath.Set {
-	t.Helper()
-	s := fieldpath.NewSet()
-	for _, path := range paths {
-		s.Insert(fixture.Path(path))
-	}
-	return s
-}
-
-func wantEqual[T any](t testing.TB, what string, got, want T) {
-	t.Helper()
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("%s differs (-want +got):\n%s", what, diff)
-	}
-}
 
 func updater(name string) managedfields.Manager {
 	return managedfields.Manager{Name: name, Operation: updated}
