@@ -65,6 +65,8 @@ linters:
         everywhere:
           list-mode: lax
           files: ["$all"]
+          allow:
+            - golang.org/x/exp/apidiff # the standard library has no equivalent
           deny:
             - pkg: github.com/golang/glog
               desc: log through logr
@@ -187,6 +189,17 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: is no room below this one
+        room-transition:
+          list-mode: lax
+          files: ["**/applyconfigs/transition/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/ownership
+            - mycompany.io/application-operator/applyconfigs/plan
+            - mycompany.io/application-operator/applyconfigs/record
+            - mycompany.io/application-operator/apis
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: this package only forwards to plan
         room-adoption:
           list-mode: lax
           files: ["**/applyconfigs/adoption/**", "!$test"]
