@@ -1,6 +1,7 @@
 package controllers
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -37,28 +39,59 @@ const ControllerName = "application-operator"
 // WriteBudget bounds the writes for one Application that no change of its spec calls for.
 type WriteBudget = pace.WriteBudget
 
-// Metrics lists the metrics of the operator's own, beside those of controller-runtime and the work queue.
-func Metrics() []metrics.Metric { return metrics.All() }
+// Metric describes one of the operator's own metrics.
+type Metric = metrics.Metric
 
-// Options tune the controller. The command's flags have defaults for them, and see to it that they make sense.
+// Metrics lists the metrics of the operator's own, beside those of controller-runtime and the work queue.
+func Metrics() []Metric { return metrics.All() }
+
+// Options tune the controller. A field with the zero value gets its default.
 type Options struct {
-	// MaxConcurrentReconciles is how many Applications are reconciled at a time.
+	// MaxConcurrentReconciles is how many Applications are reconciled at a time. Default: 1.
 	MaxConcurrentReconciles int
 	// MinBackoff is the delay before the first retry of an Application whose reconcile failed; it doubles with each
-	// further failure.
+	// further failure. Default: 500 ms.
 	MinBackoff time.Duration
 	// MaxBackoff bounds that delay, and so the time that the operator takes to notice that people have fixed what is
 	// no event: rights, a quota, a webhook. Where several Applications of a namespace fail for it, they take turns: one tries in that time.
+	// Default: one minute, and at least MinBackoff.
 	MaxBackoff time.Duration
-	// WriteBudget bounds the writes for one Application that nobody asked for.
+	// WriteBudget bounds the writes for one Application that nobody asked for. Default: a burst of 20, then one every 10 seconds.
 	WriteBudget WriteBudget
 	// LegacyFieldManagers are the field managers of older operators whose Update entries on children are folded into the
 	// operator's Apply entry. The operator's own name need not be among them, unless an older operator wrote after this one.
 	LegacyFieldManagers []string
 	// Namespaces are those that the manager's cache was limited to. Empty: all.
 	Namespaces []string
-	// ReconciliationTimeout bounds one reconcile.
+	// ReconciliationTimeout bounds one reconcile. Default: one minute.
 	ReconciliationTimeout time.Duration
+
+	// Scope is the set of Applications that the manager's cache was limited to.
+	//
+	// Deprecated: Use Namespaces, which takes precedence.
+	Scope Scope
+	// Lease is ignored.
+	//
+	// Deprecated: Overlapping operators are no longer detected. Give each operator its own namespaces or label selector.
+	Lease client.ObjectKey
+	// SeesNeighbours is ignored, and setting it logs a warning.
+	//
+	// Deprecated: Overlapping operators are no longer detected. Give each operator its own namespaces or label selector.
+	SeesNeighbours bool
+	// TrustedNamespaces is ignored, and setting it logs a warning.
+	//
+	// Deprecated: Overlapping operators are no longer detected. Give each operator its own namespaces or label selector.
+	TrustedNamespaces []string
+}
+
+func (o Options) withDefaults() Options {
+	o.MaxConcurrentReconciles = cmp.Or(o.MaxConcurrentReconciles, 1)
+	o.MinBackoff = cmp.Or(o.MinBackoff, 500*time.Millisecond)
+	o.MaxBackoff = max(o.MinBackoff, cmp.Or(o.MaxBackoff, time.Minute))
+	o.WriteBudget.Burst = cmp.Or(o.WriteBudget.Burst, 20)
+	o.WriteBudget.Interval = cmp.Or(o.WriteBudget.Interval, 10*time.Second)
+	o.ReconciliationTimeout = cmp.Or(o.ReconciliationTimeout, time.Minute)
+	return o
 }
 
 // CacheByObject limits the caches of the children to the operator's own. managedFields must not be stripped from them:
@@ -77,9 +110,10 @@ func ClientOptions() client.Options {
 // wokenBuffer is how many Applications may be woken at a time.
 const wokenBuffer = 64
 
-// SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject, and whose client
-// with ClientOptions.
+// SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject. Its client should be built
+// with ClientOptions; otherwise a stale read can cause a redundant request.
 func SetupWithManager(mgr ctrl.Manager, options Options) error {
+	options = options.withDeprecated(mgr.GetLogger()).withDefaults()
 	foreign, err := newForeignCache(mgr, options.Namespaces)
 	if err != nil {
 		return err
@@ -99,7 +133,10 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 		default: // it comes in its turn
 		}
 	}
-	r := newReconciler(mgr, foreign, &options, wake)
+	r := newReconciler(dependencies{
+		client: mgr.GetClient(), apiReader: mgr.GetAPIReader(), foreign: foreign,
+		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{}, wake: wake,
+	}, &options)
 	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(mgr.GetCache(), mgr.Elected())) {
 		if err := ctrlmetrics.Registry.Register(collector); err != nil {
 			return fmt.Errorf("registering the metrics: %w", err)
@@ -120,26 +157,37 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	return controller.Complete(r)
 }
 
+// dependencies connect a reconciler to the cluster.
+type dependencies struct {
+	client client.Client
+	// apiReader bypasses the cache, and foreign reads the metadata of objects that the client's cache omits.
+	apiReader, foreign client.Reader
+	recorder           events.EventRecorder
+	clock              clock.PassiveClock
+	// wake enqueues an Application ahead of its retry time.
+	wake func(client.ObjectKey)
+}
+
 // newReconciler creates the reconciler with everything that it uses.
-func newReconciler(mgr ctrl.Manager, foreign client.Reader, options *Options, wake func(client.ObjectKey)) *application.Reconciler {
-	clk, types := clock.RealClock{}, schemas.NewTypeConverter(mgr.GetScheme())
+func newReconciler(deps dependencies, options *Options) *application.Reconciler {
+	clk, types := deps.clock, schemas.NewTypeConverter(deps.client.Scheme())
 	// An old Application costs a needless request at most: writes of its status are bound to its resourceVersion, and before the first write to
 	// a child the API server is asked for it. An old child could pass for what an edit asks for.
-	cached := &readsOwnWrites{Client: mgr.GetClient(), behind: mgr.GetClient()}
-	children := &readsOwnWrites{Client: mgr.GetClient(), behind: mgr.GetAPIReader()}
+	cached := &readsOwnWrites{Client: deps.client, behind: deps.client}
+	children := &readsOwnWrites{Client: deps.client, behind: deps.apiReader}
 	instruments := metrics.New()
-	pacer := &pace.Pacer{Backoff: options.backoff(), Shared: pace.NewShared(options.backoff(), wake)}
+	pacer := &pace.Pacer{Backoff: options.backoff(), Shared: pace.NewShared(options.backoff(), deps.wake)}
 	return &application.Reconciler{
 		Client:  cached,
 		Clock:   clk,
 		Types:   types,
 		Intents: child.NewIntents(types, clk),
 		Children: &child.Syncer{
-			Client: children, Foreign: foreign, APIReader: mgr.GetAPIReader(), Clock: clk, Types: types,
+			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk, Types: types,
 			LegacyManagers: options.LegacyFieldManagers, Pacer: pacer, Metrics: instruments,
 		},
 		Reporter: &report.Reporter{
-			Client: cached, Recorder: mgr.GetEventRecorder(ControllerName), Clock: clk, Types: types, Metrics: instruments,
+			Client: cached, Recorder: deps.recorder, Clock: clk, Types: types, Metrics: instruments,
 		},
 		Pacer:       pacer,
 		WriteBudget: options.WriteBudget,

@@ -135,6 +135,24 @@ func TestOptions(t *testing.T) {
 	}
 }
 
+func TestOptionsDefaults(t *testing.T) {
+	tuned := Options{
+		MaxConcurrentReconciles: 3, MinBackoff: time.Second, MaxBackoff: time.Hour,
+		WriteBudget: WriteBudget{Burst: 5, Interval: time.Second}, ReconciliationTimeout: time.Second,
+	}
+	defaults := Options{
+		MaxConcurrentReconciles: 1, MinBackoff: 500 * time.Millisecond, MaxBackoff: time.Minute,
+		WriteBudget: WriteBudget{Burst: 20, Interval: 10 * time.Second}, ReconciliationTimeout: time.Minute,
+	}
+	slow := defaults
+	slow.MinBackoff, slow.MaxBackoff = time.Hour, time.Hour
+	for _, test := range []struct{ given, want Options }{{Options{}, defaults}, {tuned, tuned}, {Options{MinBackoff: time.Hour}, slow}} {
+		if diff := cmp.Diff(test.want, test.given.withDefaults()); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+	}
+}
+
 // readiness records the checks of a manager.
 type readiness struct {
 	ctrl.Manager
