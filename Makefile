@@ -155,7 +155,7 @@ else
 	$(call go-test,,$(UNIT) $$($(GO) list ./... | grep -vE '^$(MODULE)/(test/|($(subst $(space),|,$(CONCURRENT)))$$)'))
 	$(call go-test,-C test/bench,./...)
 	$(call go-test,-C test/controlplane,./build/...)
-	$(call go-test,-C test/tools,./crdcompat ./crdreference ./chart)
+	$(call go-test,-C test/tools,./apicompat ./crdcompat ./crdreference ./chart)
 endif
 
 # The suites of stories mostly wait: their specs run in several processes, each with a control plane of its own, and several suites run
@@ -309,6 +309,16 @@ verify-deploy: $(TOOLS)/kustomize
 verify-crd: $(TOOLS)/crdcompat
 	@$(TOOLS)/crdcompat test/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/upgrade/testdata/accepted-changes.txt
 
+# Compares the exported Go API with every recorded release. Only the oldest one has accepted differences.
+.PHONY: verify-api-go
+verify-api-go: $(TOOLS)/apicompat
+	@$(TOOLS)/apicompat check . test/api/testdata test/api/testdata/2a943c5/go-api-accepted.txt
+
+.PHONY: record-api-go
+record-api-go: $(TOOLS)/apicompat
+	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
+	$(TOOLS)/apicompat record . test/api/testdata/$(VERSION)
+
 .PHONY: verify-scripts
 verify-scripts:
 	@test/verify/scripts.sh
@@ -354,6 +364,8 @@ $(TOOLS)/crdreference: $(tools-inputs) $(wildcard test/tools/crdreference/*.go)
 $(TOOLS)/chart: $(tools-inputs) $(wildcard test/tools/chart/*.go)
 	$(call install-tool,test/tools)
 $(TOOLS)/crdcompat: $(tools-inputs) $(wildcard test/tools/crdcompat/*.go)
+	$(call install-tool,test/tools)
+$(TOOLS)/apicompat: $(tools-inputs) $(wildcard test/tools/apicompat/*.go)
 	$(call install-tool,test/tools)
 # On its own: the linter's hundreds of dependencies must not choose the generators' ones.
 $(TOOLS)/golangci-lint: test/tools/lint/go.mod test/tools/lint/go.sum
