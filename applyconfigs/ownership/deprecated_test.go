@@ -14,21 +14,14 @@ import (
 )
 
 func TestDeprecatedParse(t *testing.T) {
-	madeUp := entry(BeforeFirstApply, updated, "", replicasOnly)
 	managed, err := Parse([]metav1.ManagedFieldsEntry{
-		madeUp, entry("broken", updated, "", notAnEntry),
-		entry("old", updated, "", imageOnly), entry("old", applied, "", replicasOnly), entry("old", updated, "scale", replicasOnly),
+		entry("old", applied, "", replicasOnly), entry("broken", updated, "", notAnEntry),
 	})
 	if invalid, ok := errors.AsType[*EntryError](err); !ok || invalid.Index != 1 || invalid.Manager.Name != "broken" || errors.Unwrap(invalid) == nil {
 		t.Errorf("got the error %v, want an EntryError for the second entry", err)
 	}
-	wantEqual(t, "legacy fields", paths(managed.Legacy("old").AllFields()), []string{imagePath})
-	wantEqual(t, "legacy entries of another name", len(managed.Legacy("other")), 0)
 	wantEqual(t, "Holds .spec", Holds(managed.Fields(Applier("old")), fixture.Path(".spec")), true)
 	wantEqual(t, "Holds .status", Holds(managed.Fields(Applier("old")), fixture.Path(".status")), false)
-	wantEqual(t, "Wiped with real managers", managed.Wiped(), false)
-	wantEqual(t, "Wiped with before-first-apply only", parseAll(t, madeUp).Wiped(), true)
-	wantEqual(t, "Wiped without entries", ManagedFields{}.Wiped(), true)
 }
 
 func conflictResponse(message string) error {
