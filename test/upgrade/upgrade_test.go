@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -120,6 +121,9 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*workload) {
 	GinkgoHelper()
 	By("releasing a new image")
+	plugin, err := harness.BuildPlugin(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	GinkgoT().Setenv("PATH", filepath.Dir(plugin)+string(os.PathListSeparator)+os.Getenv("PATH"))
 	const image = "registry.example/web:next"
 	all := scenarios()
 	var clientSide []string

@@ -113,8 +113,7 @@ custom-names:
 conflict:
   spec: {image: registry.example/web:1, replicas: 1}
   kubectl: [set image deployment/conflict app=registry.example/web:hotfix]
-  remedy:
-  - set image deployment/conflict app=registry.example/web:1 --field-manager=application-operator
+  remedy: [application take conflict --all --yes]
 yielded:
   spec: {image: registry.example/web:1, replicas: 1, conflictPolicy: Yield}
   kubectl: [scale deployment/yielded --replicas=2]
