@@ -43,6 +43,7 @@ type options struct {
 	apiBurst       int
 	http2          bool
 	printVersion   bool
+	deprecated     []string        // names of the deprecated flags that are set
 	selector       labels.Selector // nil: all Applications
 	controller     controllers.Options
 	log            zap.Options
@@ -91,6 +92,7 @@ func parseFlags(args []string, output io.Writer) (*options, error) {
 	flags.SetOutput(io.Discard)
 	ctrlconfig.RegisterFlags(flags)
 	o.register(flags)
+	o.registerDeprecated(flags)
 	l.register(flags)
 	flags.BoolVar(&o.printVersion, "version", false, "Print the version and exit.")
 	o.log.StacktraceLevel = zapcore.PanicLevel // most errors are answers of the API server

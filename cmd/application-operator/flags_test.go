@@ -54,6 +54,17 @@ func TestFlags(t *testing.T) {
 		{"legacy field managers", []string{"--legacy-field-managers=old operator, older"}, func(o *options) {
 			o.controller.LegacyFieldManagers = []string{"old operator", "older"}
 		}},
+		{"deprecated", []string{"--trusted-operator-namespaces", "a,b"}, func(o *options) { o.deprecated = []string{"trusted-operator-namespaces"} }},
+		{"released manifests with the components webhook, single-namespace and shard", []string{
+			"--leader-elect", "--metrics-bind-address=:8080", "--health-probe-bind-address=:8081",
+			"--webhook-bind-address=:9443", "--webhook-cert-dir=/etc/webhook",
+			"--metrics-bind-address=0", "--watch-namespaces=shop",
+			"--application-selector=application.mycompany.io/shard=shop",
+		}, func(o *options) {
+			o.leaderElect, o.metricsAddress, o.controller.Namespaces = true, "0", []string{"shop"}
+			o.webhookAddress, o.webhookPort, o.webhookCertDir = ":9443", 9443, "/etc/webhook"
+			o.selector, _ = labels.Parse("application.mycompany.io/shard=shop")
+		}},
 		{"version", []string{"--version"}, func(o *options) { o.printVersion = true }},
 		{"kubeconfig", []string{"--kubeconfig="}, func(*options) {}},
 		{"log", []string{"--zap-log-level=error", "--zap-devel=false", "--zap-encoder=json"}, func(*options) {}},
