@@ -92,7 +92,10 @@ func TestU7(t *testing.T) {
 // kube-state-metrics.
 func TestNamesOfMetrics(t *testing.T) {
 	known := map[string]bool{"up": true, "kube_deployment_status_replicas_available": true}
-	for _, match := range regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| (\\w+) ").FindAllStringSubmatch(string(read(t, component+"/metrics.md")), -1) {
+	for _, match := range regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| (\\w+) .*").FindAllStringSubmatch(string(read(t, component+"/metrics.md")), -1) {
+		if strings.Contains(match[0], "| Deprecated: ") {
+			continue // the shipped rules and dashboard must not use it
+		}
 		name := match[1]
 		if match[2] == "histogram" {
 			name += "_bucket"

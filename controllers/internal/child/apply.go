@@ -101,6 +101,7 @@ func (s *childSync) takeEither(ctx context.Context, planned *plan.Plan) (plan.Me
 // what a step met that the plan did not know of: what others hold makes the object invalid.
 func (s *childSync) takeSteps(ctx context.Context, steps []plan.Step) (plan.Met, error) {
 	result, last := s.result, (*ownership.Intent)(nil)
+	existed := result.Live != nil
 	for n, step := range steps {
 		answer, err := result.Live, error(nil)
 		if n == 0 || !isReached(step, answer) {
@@ -111,6 +112,9 @@ func (s *childSync) takeSteps(ctx context.Context, steps []plan.Step) (plan.Met,
 		}
 		if err != nil {
 			return nil, err
+		}
+		if existed && answer != result.Live { // re-creating a Deployment with its former replica count is not a hand-over
+			s.countHandover(step)
 		}
 		result.Live = answer
 		if step.Manager() != record.Operator {

@@ -38,6 +38,7 @@ func (s *childSync) migrate(ctx context.Context, live client.Object) (client.Obj
 	if err := s.patchRecord(ctx, migrated, "fold", patch); err != nil {
 		return nil, err
 	}
+	s.Metrics.Deprecated.Migrations.WithLabelValues(s.kind.Kind).Inc()
 	log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, s.kind.Kind, outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(names))
 	return migrated, nil
 }

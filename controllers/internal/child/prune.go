@@ -42,6 +42,7 @@ func (s *childSync) prune(ctx context.Context, live client.Object) error {
 		return err
 	}
 	result.Outcome = outcome.Deleted
+	s.Metrics.Deprecated.Deletions.WithLabelValues(result.Kind).Inc()
 	log.FromContext(ctx).Info("Pruned", outcome.KeyChild, result.Kind, outcome.KeyOutcome, result.Outcome)
 	return nil
 }

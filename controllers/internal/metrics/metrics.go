@@ -46,6 +46,7 @@ var (
 func All() []Metric {
 	return []Metric{
 		appliesMetric, elidedMetric, driftMetric, conflictsMetric, applicationsMetric, conditionsMetric, syncedSecondsMetric, readySecondsMetric,
+		deletionsMetric, migrationsMetric, handoversMetric,
 	}
 }
 
@@ -59,6 +60,7 @@ type Instruments struct {
 	Elided        *prometheus.CounterVec
 	DriftRepaired *prometheus.CounterVec
 	Synced, Ready prometheus.Histogram
+	Deprecated    DeprecatedCounters
 }
 
 // New returns the instruments, with a series for each kind and outcome.
@@ -69,6 +71,7 @@ func New() *Instruments {
 		DriftRepaired: driftMetric.counterVec(),
 		Synced:        syncedSecondsMetric.histogram(),
 		Ready:         readySecondsMetric.histogram(),
+		Deprecated:    newDeprecatedCounters(),
 	}
 	// A counter that is there from the beginning does not hide its first event from rate().
 	for _, kind := range knownKinds {
@@ -87,7 +90,10 @@ func New() *Instruments {
 
 // Collectors returns the instruments to be registered.
 func (m *Instruments) Collectors() []prometheus.Collector {
-	return []prometheus.Collector{m.Applies, m.Elided, m.DriftRepaired, m.Synced, m.Ready}
+	return []prometheus.Collector{
+		m.Applies, m.Elided, m.DriftRepaired, m.Synced, m.Ready,
+		m.Deprecated.Deletions, m.Deprecated.Migrations, m.Deprecated.Handovers,
+	}
 }
 
 func (m Metric) counterVec() *prometheus.CounterVec {

@@ -3,6 +3,7 @@ package metrics
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 	"time"
@@ -184,5 +185,39 @@ func TestDriftBeginsAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().DriftRepaired)
 	if diff := cmp.Diff(map[string]float64{driftMetric.Name + " Deployment": 0, driftMetric.Name + " Service": 0}, got); diff != "" {
 		t.Errorf("series (-want +got):\n%s", diff)
+	}
+}
+
+// TestReleasedSeriesExist: queries select series by label values, so each released value stays, and starts at zero.
+func TestReleasedSeriesExist(t *testing.T) {
+	got, _ := fixture.Gather(t, New().Collectors()...)
+	children, all := []string{"Deployment", "Service"}, []string{"Application", "Deployment", "Service"}
+	for _, c := range []struct {
+		series string // %s stands for the kind; label values are in the order of the label names
+		kinds  []string
+	}{
+		{"applies_total %s Created", all},
+		{"applies_total %s Configured", all},
+		{"applies_total %s Unchanged", all},
+		{"applies_total %s Conflict", all},
+		{"applies_total %s Terminating", all},
+		{"applies_total %s Rejected", all},
+		{"applies_total %s Deferred", all},
+		{"elided_applies_total %s Unchanged", all},
+		{"elided_applies_total %s Conflict", all},
+		{"elided_applies_total %s Paused", all},
+		{"elided_applies_total %s Unordered", all},
+		{"elided_applies_total %s Waiting", all},
+		{"deletions_total %s", children},
+		{"migrations_total %s", children},
+		{"handovers_total GivenUp %s", children},
+		{"handovers_total TakenBack %s", children},
+	} {
+		for _, kind := range c.kinds {
+			series := "application_operator_" + fmt.Sprintf(c.series, kind)
+			if value, exists := got[series]; !exists || value != 0 {
+				t.Errorf("%s: exists %t, value %g; want it to exist with 0", series, exists, value)
+			}
+		}
 	}
 }
