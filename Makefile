@@ -181,6 +181,11 @@ test-programs:
 	$(call run-test,gitops)
 	$(call run-test,oracle,-test.v)
 
+.PHONY: test-suites
+test-suites: $(ASSETS) ## Deprecated: use test-stories and test-programs, which this runs
+	@echo 'Warning: test-suites is deprecated; use make test-stories test-programs' >&2
+	@$(MAKE) --keep-going test-stories test-programs
+
 .PHONY: picture
 picture: $(ASSETS) ## Take the picture of the plugin's page for its README; needs Chromium
 	mkdir -p $(BIN)/screens
