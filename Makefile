@@ -106,6 +106,10 @@ record-release: $(ASSETS) ## Store what the operator writes as release VERSION=v
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
 	RECORD_RELEASE=$(VERSION) $(GO) test -count=1 ./test/upgrade -ginkgo.focus='Recording a release'
 
+.PHONY: record-api-surface
+record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/api/surface.txt, at a release
+	@$(GO) run ./test/apisurface -bin $(BIN) -record
+
 IMAGE ?= mycompany.io/application-operator
 PLATFORMS ?= linux/amd64,linux/arm64
 
@@ -290,7 +294,7 @@ lint: $(TOOLS)/golangci-lint ## Run the linters
 	@test/verify/lint.sh $(CODE)
 
 .PHONY: verify
-verify: verify-generate verify-tidy verify-deploy verify-crd verify-scripts verify-plugin vet lint verify-lint ## Check everything that needs no test run
+verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-plugin vet lint verify-lint ## Check everything that needs no test run
 
 .PHONY: vet
 vet: ## Vet the control plane's module, which is too large for the linter; that vets the others
@@ -313,6 +317,13 @@ verify-deploy: $(TOOLS)/kustomize
 .PHONY: verify-crd
 verify-crd: $(TOOLS)/crdcompat
 	@$(TOOLS)/crdcompat test/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/upgrade/testdata/accepted-changes.txt
+
+.PHONY: verify-api
+verify-api: verify-api-go verify-api-surface ## Check that no released Go name, flag, command, metric or other stable name was removed or changed
+
+.PHONY: verify-api-surface
+verify-api-surface: build
+	@$(GO) run ./test/apisurface -bin $(BIN)
 
 .PHONY: verify-scripts
 verify-scripts:

@@ -28,6 +28,8 @@ const (
 )
 
 // list is the document that JSON and YAML show. Items is never null.
+//
+//apisurface:json conflicts
 type list struct {
 	Items []Conflict `json:"items"`
 }

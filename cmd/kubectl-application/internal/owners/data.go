@@ -15,6 +15,8 @@ import (
 )
 
 // list is what --output=json and yaml print.
+//
+//apisurface:json owners
 type list struct {
 	Items []item `json:"items"`
 }

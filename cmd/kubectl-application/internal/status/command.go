@@ -85,10 +85,17 @@ func (o *options) reports(ctx context.Context, c *cli.Client, args []string) ([]
 	return List(o.Factory.Target, states, o.Redact)
 }
 
+// list is the document that --output=json and yaml print.
+//
+//apisurface:json status
+type list struct {
+	Items []*Report `json:"items"`
+}
+
 func (o *options) print(reports []*Report, one bool, now time.Time) error {
 	switch {
 	case o.Format != "" && o.Format != wide:
-		return encode.Write(o.Factory.Out, o.Format, map[string]any{"items": reports})
+		return encode.Write(o.Factory.Out, o.Format, list{Items: reports})
 	case one:
 		return writeOne(o.Factory.Out, o.Factory.Terminal(), reports[0], now)
 	case len(reports) == 0:

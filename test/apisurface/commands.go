@@ -1,0 +1,129 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	// goFlag matches a flag in the help of package flag: its name, its type and its usage text.
+	goFlag = regexp.MustCompile(`(?m)^  -(\S+)(?: (\S+))?(?:\n    )?\t(.*(?:\n    \t.*)*)`)
+	// cobraFlag matches a flag in the help of package pflag: its shorthand, name, type, value if given without one, and usage text.
+	cobraFlag = regexp.MustCompile(`(?m)^  (?:-(\w), |    )--([\w-]+)(?: ([^\s\[]+))?(?:\[=(\S+)\])?  +(.*)`)
+	// flagDefault matches the end of a usage text in both.
+	flagDefault = regexp.MustCompile(`\(default (\S+|".*")\)$`)
+	// commandList matches the list of commands in the plugin's help.
+	commandList = regexp.MustCompile(`(?m)^Commands:\n(?:  .*\n)+`)
+	commandName = regexp.MustCompile(`(?m)^  (\S+)`)
+)
+
+// help runs a binary without a kubeconfig. The home directory is fixed, because it is part of a default.
+func (t tree) help(binary string, args ...string) (string, error) {
+	command := exec.Command(filepath.Join(t.bin, binary), args...)
+	command.Env = []string{"HOME=/HOME", "KUBECONFIG=" + os.DevNull}
+	output, err := command.CombinedOutput()
+	if err != nil {
+		return "", fmt.Errorf("running %s: %w\n%s", command, err, output)
+	}
+	return string(output), nil
+}
+
+func (t tree) operatorFlags(s surface) error {
+	help, err := t.help("application-operator", "--help")
+	s.addGoFlags("operator-flag", help)
+	return err
+}
+
+// pluginCommands adds the commands in the plugin's help, and those recorded commands that still exist as aliases or hidden commands.
+func (t tree) pluginCommands(s, recorded surface) error {
+	const plugin, kind = "kubectl-application", "plugin-command "
+	overview, err := t.help(plugin, "--help")
+	if err != nil {
+		return err
+	}
+	global, err := t.help(plugin, "options")
+	if err != nil {
+		return err
+	}
+	s.addCobraFlags("plugin-flag *", global)
+
+	commands := []string{"completion"} // cobra's own, which is hidden
+	for _, match := range commandName.FindAllStringSubmatch(commandList.FindString(overview), -1) {
+		commands = append(commands, match[1])
+	}
+	for name := range recorded {
+		if command, is := strings.CutPrefix(name, kind); is && !slices.Contains(commands, command) {
+			commands = append(commands, command)
+		}
+	}
+	for _, command := range commands {
+		help, err := t.help(plugin, command, "--help")
+		if err != nil {
+			return err
+		}
+		if help == overview { // an unknown command
+			continue
+		}
+		s[kind+command] = ""
+		_, options, _ := strings.Cut(help, "\nOptions:\n")
+		s.addCobraFlags("plugin-flag "+command, options)
+		if _, has := s["plugin-flag "+command+" --output"]; !has {
+			continue
+		}
+		completions, err := t.help(plugin, "__complete", command, "--output", "")
+		if err != nil {
+			return err
+		}
+		formats, _, _ := strings.Cut(completions, ":") // cobra's directive follows
+		for line := range strings.Lines(formats) {
+			format, _, _ := strings.Cut(strings.TrimSpace(line), "\t")
+			s["plugin-format "+command+" "+format] = ""
+		}
+	}
+	return nil
+}
+
+func (s surface) addGoFlags(prefix, help string) {
+	for _, match := range goFlag.FindAllStringSubmatch(help, -1) {
+		s[prefix+" --"+match[1]] = flagProperties(match[2], match[3])
+	}
+}
+
+// addCobraFlags makes separate entries of a shorthand and of each choice in a type such as "a|b", so that a flag can gain them.
+func (s surface) addCobraFlags(prefix, help string) {
+	for _, match := range cobraFlag.FindAllStringSubmatch(help, -1) {
+		shorthand, name, valueType, implied := match[1], "--"+match[2], match[3], match[4]
+		if name == "--help" {
+			continue
+		}
+		if strings.Contains(valueType, "|") {
+			for choice := range strings.SplitSeq(valueType, "|") {
+				s[prefix+" "+name+"="+choice] = ""
+			}
+			valueType = "choice"
+		}
+		s[prefix+" "+name] = flagProperties(valueType, match[5])
+		if implied != "" {
+			s[prefix+" "+name] += " without-value=" + implied
+		}
+		if shorthand != "" {
+			s[prefix+" -"+shorthand] = name
+		}
+	}
+}
+
+// flagProperties returns the type and the default of a flag. Help omits the type of a Boolean flag, and a default that is the zero value.
+func flagProperties(valueType, usage string) string {
+	if valueType == "" {
+		valueType = "bool"
+	}
+	if match := flagDefault.FindStringSubmatch(usage); match != nil {
+		return valueType + " default=" + match[1]
+	}
+	return valueType
+}

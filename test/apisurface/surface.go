@@ -1,0 +1,64 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+)
+
+const header = `# The released surface, one entry a line: KIND NAME[: PROPERTIES].
+# "make verify-api-surface" fails if an entry is removed or changed. "make record-api-surface" adds new entries at a release.
+# See deploy/docs/stability.md.
+`
+
+// separator stands between the name of an entry and its properties.
+const separator = ": "
+
+// surface maps the kind and name of each entry, such as "operator-flag --v", to its properties, which may be empty.
+type surface map[string]string
+
+func readList(path string) (surface, error) {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	s := surface{}
+	for line := range strings.Lines(string(content)) {
+		if line = strings.TrimSpace(line); line == "" || strings.HasPrefix(line, "#") {
+			continue
+		}
+		name, properties, _ := strings.Cut(line, separator)
+		if _, listed := s[name]; listed {
+			return nil, fmt.Errorf("%s lists %s twice: delete one of the lines", path, name)
+		}
+		s[name] = properties
+	}
+	return s, nil
+}
+
+// String returns the entries as sorted lines.
+func (s surface) String() string {
+	var lines strings.Builder
+	for _, name := range s.names() {
+		lines.WriteString(strings.TrimSuffix(name+separator+s[name], separator) + "\n")
+	}
+	return lines.String()
+}
+
+func (s surface) names() []string { return slices.Sorted(maps.Keys(s)) }
+
+// breaksIn returns a message for each entry that current lacks or changes.
+func (s surface) breaksIn(current surface) []string {
+	var breaks []string
+	for _, name := range s.names() {
+		switch properties, exists := current[name]; {
+		case !exists:
+			breaks = append(breaks, name+" was removed: restore it and mark it as deprecated")
+		case properties != s[name]:
+			breaks = append(breaks, fmt.Sprintf("%s changed from (%s) to (%s): restore it, and give the new behavior a new name", name, s[name], properties))
+		}
+	}
+	return breaks
+}
