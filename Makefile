@@ -108,6 +108,10 @@ record-release: $(ASSETS) ## Record the objects of release VERSION (a tag or com
 	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
 		$(GO) test -count=1 $(BUILD_TESTS) ./test/upgrade -ginkgo.focus='Recording a release'
 
+.PHONY: record-api-surface
+record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/api/surface.txt, at a release
+	@$(GO) run ./test/apisurface -bin $(BIN) -record
+
 IMAGE ?= mycompany.io/application-operator
 PLATFORMS ?= linux/amd64,linux/arm64
 
@@ -182,6 +186,11 @@ test-programs:
 	$(call run-test,monitoring)
 	$(call run-test,gitops)
 	$(call run-test,oracle,-test.v)
+
+.PHONY: test-suites
+test-suites: $(ASSETS) ## Deprecated: use test-stories and test-programs, which this runs
+	@echo 'Warning: test-suites is deprecated; use make test-stories test-programs' >&2
+	@$(MAKE) --keep-going test-stories test-programs
 
 .PHONY: picture
 picture: $(ASSETS) ## Take the picture of the plugin's page for its README; needs Chromium
@@ -287,7 +296,7 @@ lint: $(TOOLS)/golangci-lint ## Run the linters
 	@test/verify/lint.sh $(CODE)
 
 .PHONY: verify
-verify: verify-generate verify-tidy verify-deploy verify-crd verify-scripts verify-plugin vet lint verify-lint ## Check everything that needs no test run
+verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-plugin vet lint verify-lint ## Check everything that needs no test run
 
 .PHONY: vet
 vet: ## Vet the control plane's module, which is too large for the linter; that vets the others
@@ -320,6 +329,13 @@ verify-api-go: $(TOOLS)/apicompat
 record-api-go: $(TOOLS)/apicompat
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
 	$(TOOLS)/apicompat record . test/api/testdata/$(VERSION)
+
+.PHONY: verify-api
+verify-api: verify-api-go verify-api-surface ## Check that no released Go name, flag, command, metric or other stable name was removed or changed
+
+.PHONY: verify-api-surface
+verify-api-surface: build
+	@$(GO) run ./test/apisurface -bin $(BIN)
 
 .PHONY: verify-scripts
 verify-scripts:
