@@ -102,11 +102,12 @@ release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and check
 		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
 
 .PHONY: record-release
-record-release: $(ASSETS) ## Record the objects of release VERSION (a tag or commit) for the upgrade tests; SOURCE names another checkout
+record-release: $(ASSETS) ## Record the objects and the stable names of release VERSION (a tag or commit); with SOURCE, only the objects of that checkout
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
 	$(GO) -C $(or $(SOURCE),.) build -o $(BIN)/test/recorded-operator ./cmd/application-operator
 	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
 		$(GO) test -count=1 $(BUILD_TESTS) ./test/upgrade -ginkgo.focus='Recording a release'
+	$(if $(SOURCE),,$(MAKE) record-api-go record-api-surface)
 
 .PHONY: record-api-surface
 record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/api/surface.txt, at a release
