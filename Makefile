@@ -63,7 +63,7 @@ ifeq ($(origin KUBECONFIG),command line)
 export KUBECONFIG
 run demo: export USE_EXISTING_CLUSTER = true
 else
-run demo: controlplane
+run demo: $(ASSETS)
 endif
 
 ##@ Use
