@@ -89,8 +89,8 @@ func TestDeprecatedSetupAgainstServer(t *testing.T) {
 	t.Run("manager with a Scope and no other tuning", func(t *testing.T) {
 		g, app := gomega.NewWithT(t), newApplication(t, "shop")
 		registry := ctrlmetrics.Registry
-		ctrlmetrics.Registry = prometheus.NewRegistry()       //nolint:reassign // the metrics can be registered only once
-		t.Cleanup(func() { ctrlmetrics.Registry = registry }) //nolint:reassign // restores the original
+		ctrlmetrics.Registry = prometheus.NewRegistry() // the metrics can be registered only once
+		t.Cleanup(func() { ctrlmetrics.Registry = registry })
 
 		// The caches can sync only if they are limited to the namespace in which this user has rights.
 		g.Expect(admin.Create(t.Context(), &rbacv1.RoleBinding{
