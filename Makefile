@@ -231,6 +231,10 @@ test-mutation: $(TOOLS)/gremlins ## Change MUTATION_FILES (20) random files, bit
 bench: $(TOOLS)/bench $(ASSETS) ## Compare the cost of the operator with that of other controllers; BENCH_FLAGS=-help lists more
 	@exec $(TOOLS)/bench $(BENCH_FLAGS)
 
+.PHONY: bench-ssa
+bench-ssa: $(ASSETS) ## Compare the requests and CPU of applyconfigs/ssa with Flux's library and a plain apply
+	$(GO) -C test/gitops test $(BUILD_TESTS) -run='^$$' -bench=. -benchtime=500x $(TEST_FLAGS) ./ssabench
+
 .PHONY: test-load
 test-load: $(TOOLS)/bench $(ASSETS) ## Edit a tenth of LOAD_SIZE (2000) Applications a minute, for LOAD_MINUTES (10), beside some that fail and a hot one
 	@exec $(TOOLS)/bench -only load -sizes $(or $(LOAD_SIZE),2000) -minutes $(or $(LOAD_MINUTES),10)
@@ -266,8 +270,8 @@ generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations
 	$(TOOLS)/applyconfiguration-gen --go-header-file /dev/null --openapi-schema $(GENERATED)/schema.json \
 		--output-dir $(GENERATED)/applyconfigs --output-pkg $(MODULE)/applyconfigs \
 		--external-applyconfigurations $(subst $(space),$(comma),$(strip $(borrowed-applyconfigs))) $(API)
-	rm -rf applyconfigs/utils.go applyconfigs/internal applyconfigs/application
-	mv $(GENERATED)/applyconfigs/* applyconfigs/
+	rm -rf applyconfigs/utils.go applyconfigs/internal/internal.go applyconfigs/application
+	cp -R $(GENERATED)/applyconfigs/. applyconfigs/
 	$(GO) run ./test/typeschemas > $(GENERATED)/schemas.go
 	mv $(GENERATED)/schemas.go applyconfigs/schemas/zz_generated.types.go
 

@@ -7,17 +7,15 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
@@ -27,63 +25,53 @@ type Children struct {
 	Deployment any
 	// Service is nil if none is wanted.
 	Service any
-	// decoration is what gives way to other managers, and stated what the partial objects say, by kind.
-	decoration, stated map[string]*fieldpath.Set
+
+	built *builtChildren
 }
 
-// ForApplication returns the children that app wants: what the fields of its spec ask for, with spec.deployment and
-// spec.service merged over it. Types knows the schemas of the children. The Application must come from the API server: its
-// UID goes into the owner references.
+// builtChildren has an entry for each wanted child.
+type builtChildren map[ID]builtChild
+
+// builtChild is the apply configuration of a child, with its partial object merged over it.
+type builtChild struct {
+	config any
+	// defaults are the fields that give way to other managers, and stated are those of the partial object.
+	defaults, stated *fieldpath.Set
+}
+
+// ForApplication returns the children that app asks for, with spec.deployment and spec.service merged over them. Types has their schemas.
+// The Application must come from the API server, because its UID goes into the owner references.
 //
-// The error is a *partial.InvalidError, with everything that is wrong in both, if spec.deployment or spec.service cannot
-// be merged. Only a change of the spec helps then.
+// If the spec is invalid, the error is a *partial.InvalidError with every problem.
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
-	invalid := beyondApply(&app.Spec)
-	children := &Children{decoration: map[string]*fieldpath.Set{}, stated: map[string]*fieldpath.Set{}}
-	merge := func(part override, raw *runtime.RawExtension, config any) (any, error) {
-		merged, stated, err := part.merge(types, app, raw, config)
+	invalid, built := beyondApply(&app.Spec), builtChildren{}
+	for _, child := range Table {
+		var config any
+		var err error
+		if child.Wanted(app) {
+			if config, err = child.build(app, built); err != nil {
+				return nil, err
+			}
+		}
+		merged, stated, err := child.partial.merge(types, app, config)
 		if problems := (*partial.InvalidError)(nil); errors.As(err, &problems) {
 			invalid.Join(problems)
-			return config, nil
+			merged = config
+		} else if err != nil {
+			return nil, err
 		}
-		_, decoration := byDefault(app, part.kind.Kind)
-		children.decoration[part.kind.Kind], children.stated[part.kind.Kind] = decoration.Difference(stated).Union(rewrittenIn(stated)), stated
-		return merged, err
+		if merged != nil {
+			_, defaults := byDefault(app, child.Kind.Kind)
+			built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(stated).Union(rewrittenIn(stated))}
+		}
 	}
-
-	deployment, err := Deployment(app)
-	if err != nil {
-		return nil, err
-	}
-	if children.Deployment, err = merge(deploymentOverride, app.Spec.Deployment, deployment); err != nil {
-		return nil, err
-	}
-	var service any
-	if config := Service(app); config != nil {
-		followPortName(app, children.Deployment, config)
-		service = config
-	}
-	if children.Service, err = merge(serviceOverride, app.Spec.Service, service); err != nil {
-		return nil, err
-	}
-	if children.Service != nil && isPortless(children.Service) {
+	if service, wanted := built[ServiceID]; wanted && isPortless(service.config) {
 		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, or ports in spec.service.spec.ports"})
 	}
 	if err := invalid.OrNil(); err != nil {
 		return nil, err
 	}
-	return children, nil
-}
-
-// followPortName makes the Service lead to the name that spec.deployment gives to spec.port.
-func followPortName(app *v1alpha1.Application, deployment any, service *corev1ac.ServiceApplyConfiguration) {
-	merged, isMerged := deployment.(*unstructured.Unstructured)
-	if !isMerged || app.Spec.Port == nil {
-		return
-	}
-	if name, isNamed := ownership.ValueAt(merged.Object, portNamePath(app)).(string); isNamed {
-		service.Spec.Ports[0].WithTargetPort(intstr.FromString(name))
-	}
+	return &Children{Deployment: built[DeploymentID].config, Service: built[ServiceID].config, built: &built}, nil
 }
 
 // isPortless reports whether a Service has neither a port nor leave to be without.
@@ -103,11 +91,15 @@ func (c *Children) Intent(types apimanagedfields.TypeConverter, kind string) (*o
 	if config == nil {
 		return nil, nil
 	}
+	return intentOf(types, config, (*c.built)[childOfKind(kind).ID].defaults)
+}
+
+func intentOf(types apimanagedfields.TypeConverter, config any, defaults *fieldpath.Set) (*ownership.Intent, error) {
 	intent, err := ownership.NewIntent(types, record.Operator, config)
 	if err != nil {
 		return nil, err
 	}
-	return intent.WithDefaults(c.decoration[kind].Difference(portsInUse(intent, c.decoration[kind]))), nil
+	return intent.WithDefaults(defaults.Difference(portsInUse(intent, defaults))), nil
 }
 
 // portsInUse returns those of some fields that are the name of a container's port by which a probe or hook of the container knows it.
@@ -135,28 +127,40 @@ func portsInUse(intent *ownership.Intent, fields *fieldpath.Set) *fieldpath.Set 
 // probedPort is the field of a probe's or hook's handler that holds the port.
 var probedPort = fieldpath.FieldNameElement("port")
 
-// Intents returns an intent for each child that app wants, by kind. The error is that of ForApplication, or wraps
-// ownership.ErrInvalid.
-func Intents(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map[string]*ownership.Intent, error) {
+// Build returns an intent for each child that app asks for. The error is that of ForApplication, or wraps ownership.ErrInvalid.
+func Build(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map[ID]*ownership.Intent, error) {
 	children, err := ForApplication(types, app)
 	if err != nil {
 		return nil, err
 	}
-	intents, invalid := map[string]*ownership.Intent{}, &partial.InvalidError{}
-	for _, kind := range Kinds {
-		intent, err := children.Intent(types, kind.Kind)
-		if err != nil {
+	intents, invalid := map[ID]*ownership.Intent{}, &partial.InvalidError{}
+	for _, child := range Table {
+		built, wanted := (*children.built)[child.ID]
+		if !wanted {
+			continue
+		}
+		if intents[child.ID], err = intentOf(types, built.config, built.defaults); err != nil {
 			return nil, err
 		}
-		if intent != nil {
-			intents[kind.Kind] = intent
-			contradictions(app, intent, children.stated[kind.Kind], invalid)
-		}
+		contradictions(app, intents[child.ID], built.stated, invalid)
 	}
 	if err := invalid.OrNil(); err != nil {
 		return nil, err
 	}
 	return intents, nil
+}
+
+// Intents is Build, keyed by kind.
+func Intents(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map[string]*ownership.Intent, error) {
+	byID, err := Build(types, app)
+	if err != nil {
+		return nil, err
+	}
+	byKind := map[string]*ownership.Intent{}
+	for _, intent := range byID {
+		byKind[intent.Kind()] = intent
+	}
+	return byKind, nil
 }
 
 // contradictions reports what of a partial object excludes what other fields of the spec set.
@@ -165,7 +169,7 @@ func contradictions(app *v1alpha1.Application, intent *ownership.Intent, stated 
 		return
 	}
 	sources := SourcesOf(app)
-	for _, c := range plan.Contradictions(intent, intent.Fields().Difference(stated)) {
+	for _, c := range planner.Contradictions(intent, intent.Fields().Difference(stated)) {
 		if problems.Full() {
 			problems.More++
 			continue

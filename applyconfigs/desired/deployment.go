@@ -38,3 +38,5 @@ func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfigurati
 	}
 	return deployment, nil
 }
+
+func buildDeployment(app *v1alpha1.Application, _ builtChildren) (any, error) { return Deployment(app) }

@@ -22,6 +22,8 @@ type override struct {
 	kind *Kind
 	// field is the path in the Application.
 	field string
+	// raw returns its value.
+	raw func(*v1alpha1.ApplicationSpec) *runtime.RawExtension
 	// needs is the field of the spec without which there is no child.
 	needs string
 	// ignored reports what of a merged child the API server would not heed, nor refuse.
@@ -35,8 +37,14 @@ const (
 )
 
 var (
-	deploymentOverride = override{kind: DeploymentKind, field: deploymentField, ignored: ignoredOfDeployment}
-	serviceOverride    = override{kind: ServiceKind, field: serviceField, needs: "spec.expose", ignored: ignoredOfService}
+	deploymentOverride = override{
+		kind: DeploymentKind, field: deploymentField, ignored: ignoredOfDeployment,
+		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Deployment },
+	}
+	serviceOverride = override{
+		kind: ServiceKind, field: serviceField, needs: "spec.expose", ignored: ignoredOfService,
+		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Service },
+	}
 )
 
 // path is that of the field in the Application.
@@ -44,11 +52,11 @@ func (o override) path() fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", strings.TrimPrefix(o.field, "spec."))
 }
 
-// merge merges the partial object in raw over config and returns the result, which is config itself if there is nothing
+// merge merges the partial object over config and returns the result, which is config itself if there is nothing
 // to merge, and the fields that the object states. Nothing is merged by halves: the error is a *partial.InvalidError that
 // names every problem.
-func (o override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, raw *runtime.RawExtension, config any) (merged any, stated *fieldpath.Set, err error) {
-	none := fieldpath.NewSet()
+func (o override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
+	none, raw := fieldpath.NewSet(), o.raw(&app.Spec)
 	if raw == nil || len(raw.Raw) == 0 {
 		return config, none, nil
 	}

@@ -2,10 +2,12 @@ package desired
 
 import (
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
 // Service returns the Service that app wants, but for what spec.service adds, or nil if it wants none.
@@ -23,6 +25,17 @@ func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 		WithLabels(labelsOf(app)).
 		WithOwnerReferences(controllerReference(app)).
 		WithSpec(spec)
+}
+
+// buildService is Service, and follows spec.deployment if that renames spec.port.
+func buildService(app *v1alpha1.Application, earlier builtChildren) (any, error) {
+	service := Service(app)
+	if deployment, isMerged := earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && app.Spec.Port != nil {
+		if name, isNamed := ownership.ValueAt(deployment.Object, portNamePath(app)).(string); isNamed {
+			service.Spec.Ports[0].WithTargetPort(intstr.FromString(name))
+		}
+	}
+	return service, nil
 }
 
 // servicePort returns the port that leads to spec.port: by name, so that while a new port number rolls out each pod is

@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 
@@ -56,16 +55,11 @@ func SourcesOf(app *v1alpha1.Application) *Sources {
 // Held. It returns false for what follows from the Application's name, or from the very fact that there is a child, and
 // for what is not for users to set.
 func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
-	var part override
-	var given *runtime.RawExtension
-	switch kind {
-	case DeploymentKind.Kind:
-		part, given = deploymentOverride, s.app.Spec.Deployment
-	case ServiceKind.Kind:
-		part, given = serviceOverride, s.app.Spec.Service
-	default:
+	child := childOfKind(kind)
+	if child == nil {
 		return Source{}, false
 	}
+	part, given := child.partial, child.partial.raw(&s.app.Spec)
 	if len(path) == 0 || path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app)) || ownership.IsKey(path) {
 		return Source{}, false
 	}

@@ -26,10 +26,15 @@ func (i *Intent) Fits(live Object) bool {
 
 // FitsBut returns the desired fields that have another value in live, and whether that is all by which it does not fit.
 func (i *Intent) FitsBut(live Object) (changed *fieldpath.Set, fits bool) {
-	changed = fieldpath.NewSet()
 	if isNil(live) || !i.isRecorded(live) {
-		return changed, false
+		return fieldpath.NewSet(), false
 	}
+	return i.ChangedValues(live)
+}
+
+// ChangedValues is FitsBut without the check of ownership. Live must not be nil.
+func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) {
+	changed = fieldpath.NewSet()
 	object, err := value.NewValueReflect(live)
 	if err != nil {
 		return changed, false

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -75,8 +76,8 @@ func newIntent(kind kind, manager managedfields.Manager, config *typed.TypedValu
 // ones go through JSON.
 func ToContent(config any) (map[string]any, error) {
 	switch given := config.(type) {
-	case *unstructured.Unstructured:
-		config = given.Object
+	case runtime.Unstructured: // also client.ApplyConfigurationFromUnstructured, whose content the converter would not copy
+		config = given.UnstructuredContent()
 	case runtime.ApplyConfiguration:
 		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(given)
 		if err != nil {
@@ -100,6 +101,9 @@ func (i *Intent) Manager() managedfields.Manager { return i.manager }
 
 // Kind returns the kind of the object.
 func (i *Intent) Kind() string { return i.kind.gvk.Kind }
+
+// GroupVersionKind returns the API version and kind of the object.
+func (i *Intent) GroupVersionKind() schema.GroupVersionKind { return i.kind.gvk }
 
 // Fields returns the set that the manager owns once the intent is applied. It must not be changed.
 func (i *Intent) Fields() *fieldpath.Set { return i.fields }

@@ -1,182 +1,98 @@
+// Package plan computes the unforced applies that take a child of an Application to its desired state. It is pure. To send a plan, or to
+// plan for other kinds, use package ssa, which has the same planner.
 package plan
 
 import (
-	"fmt"
-	"slices"
-
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// Plan is how to get from a live child to an intent.
+// Plan lists the applies that take a live child to an intent.
 type Plan struct {
-	// Steps are the applies to send, in this order, each under its own manager. There are none if the child is as wanted
-	// already, or Blocked.
+	// Steps are the applies to send, in order, each under its own manager. There are none if the child matches, or the plan is blocked.
 	Steps []Step
-	// Otherwise are other steps to the same end, for when a policy denies the first of Steps, which changes no value, for what the child is
-	// now. They begin with all new values but that of the replicas. There are none if other values would have to wait, too: pods of an edit
-	// that is applied by halves may do harm.
+	// Otherwise is always empty.
+	//
+	// Deprecated: there is no second plan for a denied first step. Report the denial.
 	Otherwise []Step
-	// Conflicts are the contested fields with their owners, sorted.
+	// Conflicts are the conflicting fields with their owners, sorted.
 	Conflicts []ownership.Conflict
-	// Blocked: there are conflicts, and nothing is applied. That is the policy, or one of them is firm.
+	// Blocked is set if the conflicts prevent every apply.
 	Blocked bool
-	// Difference is what the child differs in from what is to be applied.
+	// Difference is the difference between the child and the intent without its yielded fields.
 	Difference ownership.Difference
-	// Fits: the child is as wanted, and has nothing beside that anybody needs to be told.
+	// Fits is set if the child matches and has no further list items in its spec.
 	Fits bool
 }
 
 // Step is one apply.
 type Step struct {
 	*ownership.Intent
-	// Pinned: the step repeats values of the live object, or leaves the replicas to their other owners. It holds for the version
-	// of the object that the plan was made for, or that the step before led to, and must carry its resourceVersion: what somebody
-	// wrote since would be reverted otherwise, and not every write leaves an owner to conflict with (a scale to zero does not).
+	// Pinned is set if the apply must carry the resourceVersion of the live object, or of the previous step's response. That is so for
+	// every step but a creation.
 	Pinned bool
 }
 
-// For plans how to get from live, which is nil for a child that does not exist, to the intent.
-//
-// The error says that live does not fit the intent's kind.
+type (
+	// Exclusion is a live field that the manager cannot remove, and that is invalid beside a desired one.
+	Exclusion = planner.Exclusion
+	// Contradiction is a pair of mutually exclusive fields in one intent.
+	Contradiction = planner.Contradiction
+)
+
+// Met are the exclusions that only a rejection by the API server revealed.
+type Met []Exclusion
+
+// Conflicts returns the conflicting fields.
+func (m Met) Conflicts() []ownership.Conflict { return planner.Conflicts(m) }
+
+// For plans the applies from live, which is nil if the child does not exist, to the intent. It fails if live does not fit the kind's schema.
 func For(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy) (*Plan, error) {
 	return After(types, intent, live, policy, nil)
 }
 
-// After is For once applies have met what counts as contested, although live does not show it.
+// After is For with the exclusions that ExplainRefusal returned.
 func After(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, met Met) (*Plan, error) {
-	if live == nil {
-		difference, err := intent.Compare(nil)
-		return &Plan{Steps: []Step{{Intent: intent}}, Difference: difference}, err
-	}
-	if changed, fits := intent.FitsBut(live); fits && len(met) == 0 && !IsHandedOver(live) {
-		plan := &Plan{Difference: ownership.UpToDate(), Fits: changed.Empty()}
-		if plan.Fits {
-			return plan, nil
-		}
-		if isPlain(intent, live, changed) {
-			plan.Steps, plan.Difference.Changed = []Step{{Intent: intent}}, changed
-			return plan, nil
-		}
-	}
-	asked, err := intent.YieldDefaults(live)
+	p, err := planner.New(intent, live, planner.Options{Types: types, Yield: policy == v1alpha1.ConflictYield, Known: met})
 	if err != nil {
 		return nil, err
 	}
-	if asked, err = completed(asked, live); err != nil {
-		return nil, err
-	}
-	if asked != intent {
-		return After(types, asked, live, policy, met)
-	}
-	difference, err := intent.Compare(live)
-	if err != nil {
-		return nil, err
-	}
-	plan := &Plan{Difference: difference}
-	state, err := observe(types, intent, live)
-	if err != nil {
-		return nil, err
-	}
-	state.met = met
-	if plan.Difference.Empty() && plan.Difference.Omitted.Empty() && len(met) == 0 {
-		return plan, state.steps(plan, intent, nil)
-	}
-	// What others want as empty as the operator does is no conflict, and cannot be applied.
-	rest, err := intent.WithoutOmitted(live)
-	if err != nil {
-		return nil, err
-	}
-	if rest != intent {
-		return After(types, rest, live, policy, met)
-	}
-	exclusions, err := state.contest(plan, intent)
-	if err != nil {
-		return nil, err
-	}
-	if len(plan.Conflicts) > 0 {
-		if plan.Blocked = policy != v1alpha1.ConflictYield || slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm); plan.Blocked {
-			return plan, nil
-		}
-		if intent, err = intent.Without(plan.Conflicts); err != nil {
-			return nil, err
-		}
-		if intent, err = state.giveWay(intent, exclusions); err != nil {
-			return nil, err
-		}
-		if plan.Difference, err = intent.Compare(live); err != nil {
-			return nil, err
-		}
-	}
-	return plan, state.steps(plan, intent, exclusions)
+	return &Plan{Steps: stepsOf(p), Conflicts: p.Conflicts, Blocked: p.Blocked, Difference: p.Difference, Fits: p.Fits}, nil
 }
 
-// contest fills the plan's conflicts and returns the exclusions to the rest of the intent. What only the operator's own
-// hand-over manager holds is no conflict: it lets go.
-func (s *state) contest(plan *Plan, intent *ownership.Intent) ([]Exclusion, error) {
-	merged, foretold, err := intent.Merge(s.live)
-	if err != nil {
-		return nil, fmt.Errorf("foretelling the apply: %w", err)
+func stepsOf(p *planner.Plan) (steps []Step) {
+	for n, intent := range p.Steps {
+		steps = append(steps, Step{Intent: intent, Pinned: n > 0 || p.Live != nil})
 	}
-	foretold = append(foretold, s.scaledToZero(intent)...)
-	if len(foretold) > 0 {
-		if intent, err = intent.Without(foretold); err != nil {
-			return nil, err
-		}
-		if merged, _, err = intent.Merge(s.live); err != nil {
-			return nil, fmt.Errorf("foretelling the apply: %w", err)
-		}
-	}
-	exclusions := []Exclusion(s.met)
-	if merged != nil { // if not, the API server refuses the apply, and it is planned anew
-		exclusions = s.exclusions(intent, merged)
-	}
-	type holding struct {
-		field string
-		owner managedfields.Manager
-	}
-	known := map[holding]bool{}
-	for _, c := range foretold {
-		known[holding{c.Field, c.Owner()}] = true
-		if c.Owner() != record.Handover {
-			plan.Conflicts = append(plan.Conflicts, c)
-		}
-	}
-	for _, o := range exclusions {
-		for _, holder := range o.holders {
-			// A discriminator may be contested for its own sake already.
-			if !known[holding{holder.Field, holder.Owner()}] {
-				plan.Conflicts = append(plan.Conflicts, holder)
-			}
-		}
-	}
-	plan.Conflicts = ownership.SortConflicts(plan.Conflicts)
-	return exclusions, nil
+	return steps
 }
 
-// steps fills the plan's steps for an intent that has no conflicts.
-func (s *state) steps(plan *Plan, intent *ownership.Intent, exclusions []Exclusion) error {
-	left := leftovers(intent, exclusions).Union(s.copiedAccount(intent))
-	claim, err := s.claim(left.Union(s.handedOver(intent)))
-	if err != nil {
-		return fmt.Errorf("planning to claim what the operator does not own: %w", err)
-	}
-	handover, err := s.handover(intent)
-	if err != nil {
-		return fmt.Errorf("planning the hand-over: %w", err)
-	}
-	plan.Steps = slices.Concat(claim, handover)
-	if plan.Difference.Empty() {
-		return nil
-	}
-	last := Step{Intent: intent, Pinned: len(handover) == 0 && s.leaves(intent)}
-	plan.Steps = append(plan.Steps, last)
-	if len(handover) > 0 && left.Empty() {
-		plan.Otherwise, err = s.valuesFirst(handover, last)
-	}
+// KeepReplicas changes the plan of a creation so that the Deployment starts with the given count, unless the intent sets one.
+func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32) error {
+	creation := &planner.Plan{Steps: []*ownership.Intent{p.Steps[0].Intent}}
+	err := creation.KeepReplicas(types, replicas)
+	p.Steps = append(stepsOf(creation), p.Steps[1:]...)
 	return err
 }
+
+// ExplainRefusal maps the causes of a rejected apply to the fields that other managers, or nobody, own at or near them. Complete is false
+// if a cause lies in the intent itself. Yielded are the conflicts whose fields were omitted from the intent.
+func ExplainRefusal(
+	intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause, yielded []ownership.Conflict,
+) (found Met, complete bool, err error) {
+	return planner.Diagnose(intent, live, causes, yielded)
+}
+
+// Contradictions returns the fields of an intent that exclude one of the given fields of the same intent.
+func Contradictions(intent *ownership.Intent, some *fieldpath.Set) []Contradiction {
+	return planner.Contradictions(intent, some)
+}
+
+// IsHandedOver reports whether the operator's hand-over manager has an entry in an object.
+func IsHandedOver(live ownership.Object) bool { return planner.IsHandedOver(live, record.Operator) }

@@ -1,8 +1,7 @@
-package plan_test
+package planner_test
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +15,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/test/fixture"
 )
 
 const (
@@ -310,48 +308,6 @@ func TestCrash(t *testing.T) {
 	}
 }
 
-// TestOtherwise plays the other steps of each plan that has some: they begin with what may mend a violation, and lead to the same.
-func TestOtherwise(t *testing.T) {
-	const beginning = "{replicas: 3, " + selector + "}"
-	for _, c := range []struct {
-		name, wanted     string
-		handedOver       bool
-		steps, otherwise string
-		replicas         int32
-		owner            string
-	}{
-		{"replicas leave the spec", "{" + image2 + "}", false, "handover operator", "operator handover operator", 3, v1alpha1.FieldManagerHandover},
-		{"replicas come back", "{replicas: 5, " + image2 + "}", true, "operator handover operator", "operator handover operator", 5, v1alpha1.FieldManager},
-		{"nothing else changes", "{" + selector + "}", false, "handover operator", "", 3, v1alpha1.FieldManagerHandover},
-		{"nothing else changes, coming back", "{replicas: 5, " + selector + "}", true, "operator handover operator", "", 5, v1alpha1.FieldManager},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			s := newServer(t)
-			s.apply(v1alpha1.FieldManager, beginning)
-			if c.handedOver {
-				play(t, s, planned(t, "{"+selector+"}", s.live(), ""), 3)
-			}
-			planned := planned(t, c.wanted, s.live(), "")
-			otherwise := &plan.Plan{Steps: planned.Otherwise}
-			if steps(planned) != c.steps || steps(otherwise) != c.otherwise {
-				t.Fatalf("steps are %q, otherwise %q", steps(planned), steps(otherwise))
-			}
-			if c.otherwise == "" {
-				return
-			}
-			play(t, s, &plan.Plan{Steps: otherwise.Steps[:1]}, 3)
-			if live := s.live(); live.Spec.Template.Spec.Containers[0].Image != "nginx:2" || *live.Spec.Replicas != 3 || !otherwise.Steps[0].Pinned {
-				t.Errorf("the first step leads to %+v, pinned: %t", live.Spec, otherwise.Steps[0].Pinned)
-			}
-			play(t, s, &plan.Plan{Steps: otherwise.Steps[1:]}, 3)
-			if got := *s.live().Spec.Replicas; got != c.replicas || !slices.Equal(s.owners(path), []string{c.owner}) {
-				t.Errorf("%d replicas, owned by %v", got, s.owners(path))
-			}
-			expectRest(t, s, planTest{wanted: c.wanted})
-		})
-	}
-}
-
 // TestScaledToZeroOnWipedRecord: where nobody owns anything, a count of 0 says nothing of who set it.
 func TestScaledToZeroOnWipedRecord(t *testing.T) {
 	s := newServer(t)
@@ -465,27 +421,11 @@ func planned(t *testing.T, wanted string, live ownership.Object, policy v1alpha1
 		t.Fatal(err)
 	}
 	for n, step := range planned.Steps {
-		if want := isOnTheWay(planned, n) || n == 0 && givesUpReplicas(t, step, live); step.Pinned != want {
+		if want := live != nil; step.Pinned != want {
 			t.Errorf("step %d of %q: pinned is %t, want %t", n+1, steps(planned), step.Pinned, want)
 		}
 	}
 	return planned
-}
-
-// isOnTheWay tells whether a step is one to the operator's last: it holds live values, or has the hand-over manager let go.
-func isOnTheWay(planned *plan.Plan, n int) bool {
-	return planned.Steps[n].Manager() == handover || slices.ContainsFunc(planned.Steps[n+1:], func(later plan.Step) bool { return later.Manager() == operator })
-}
-
-// givesUpReplicas tells whether a step leaves the replicas to others, who must not have let go of them since.
-func givesUpReplicas(t *testing.T, step plan.Step, live ownership.Object) bool {
-	t.Helper()
-	managed, err := managedfields.Parse(live.GetManagedFields())
-	if err != nil {
-		t.Fatal(err)
-	}
-	replicas := fixture.Path(path)
-	return step.Manager() == operator && managed.Fields(operator).Has(replicas) && !step.Fields().Has(replicas)
 }
 
 func steps(planned *plan.Plan) string {

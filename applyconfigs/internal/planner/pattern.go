@@ -1,4 +1,4 @@
-package plan
+package planner
 
 import (
 	"slices"
@@ -7,21 +7,21 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// pattern stands for all paths of one shape. An element is the name of a field, or anyItem.
+// pattern matches all paths of one shape. An element is a field name or anyItem.
 type pattern []string
 
-// anyItem stands for each item of a list with keys.
+// anyItem matches each item of a keyed list.
 const anyItem = "*"
 
-// at reads a pattern as in spec.ports.*: no field that it can name has a dot in its name.
+// at parses a pattern such as spec.ports.*.
 func at(path string) pattern { return strings.Split(path, ".") }
 
 func (p pattern) with(more ...string) pattern { return append(slices.Clip(p), more...) }
 
-// in returns the paths of that shape that are in the set or hold something in it, sorted.
+// in returns the matching paths that are in the set or have children in it, sorted.
 func (p pattern) in(fields *fieldpath.Set) []fieldpath.Path { return p.under(nil, fields) }
 
-// under returns them for a part of the set.
+// under is like in, for the subset below parent.
 func (p pattern) under(parent fieldpath.Path, fields *fieldpath.Set) (found []fieldpath.Path) {
 	if len(p) == 0 {
 		return []fieldpath.Path{parent.Copy()}

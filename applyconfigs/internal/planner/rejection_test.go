@@ -1,4 +1,4 @@
-package plan_test
+package planner_test
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/test/corpus"
@@ -306,7 +307,7 @@ func FuzzRefused(f *testing.F) {
 		f.Add(string(cause.Type), cause.Field, cause.Message)
 	}
 	var once sync.Once
-	var explain func(...metav1.StatusCause) (plan.Met, bool)
+	var explain func(...metav1.StatusCause) ([]planner.Exclusion, bool)
 	f.Fuzz(func(t *testing.T, kind, field, message string) {
 		once.Do(func() {
 			s := newServer(t)
@@ -315,7 +316,7 @@ func FuzzRefused(f *testing.F) {
 				volumeMounts: [{mountPath: /a, readOnly: true}]}]}}}`)
 			wanted := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}, ports: [{containerPort: 81, name: http}]", ""))
 			var err error
-			if explain, err = plan.Explainer(wanted, s.live()); err != nil {
+			if explain, err = planner.Explainer(wanted, s.live()); err != nil {
 				t.Fatal(err)
 			}
 		})
@@ -323,7 +324,7 @@ func FuzzRefused(f *testing.F) {
 		if complete != (len(found) > 0) {
 			t.Errorf("complete: %t, %+v", complete, found)
 		}
-		for _, conflict := range found.Conflicts() {
+		for _, conflict := range planner.Conflicts(found) {
 			if conflict.Manager != "other" {
 				t.Errorf("%s is blamed for %s", conflict.Manager, conflict.Field)
 			}

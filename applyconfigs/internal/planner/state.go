@@ -1,4 +1,4 @@
-package plan
+package planner
 
 import (
 	"fmt"
@@ -11,35 +11,35 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// state is what a plan starts from.
+// state is the decoded live object that a plan starts from.
 type state struct {
+	kind
 	types   apimanagedfields.TypeConverter
 	live    ownership.Object
 	content map[string]any
 	managed managedfields.Entries
-	// recorded: it can be told who owns what. It cannot if that was wiped, or has an entry that cannot be read.
-	recorded bool
-	self     managedfields.Manager
-	// met is what applies have met that live does not show.
-	met Met
-	// identity is an apply configuration with nothing in it but which object it is.
-	identity *unstructured.Unstructured
+	// tracked is false if managedFields were cleared or have an entry that cannot be decoded.
+	tracked        bool
+	self, handover managedfields.Manager
+	known          []Exclusion
+	intent         *ownership.Intent
 }
 
-func observe(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object) (*state, error) {
+func observe(intent *ownership.Intent, live ownership.Object, o Options) (*state, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(live)
 	if err != nil {
 		return nil, fmt.Errorf("reading the live object: %w", err)
 	}
-	// An entry that cannot be read makes the API server forget all of them; the intent's own methods know.
 	managed, err := managedfields.Parse(live.GetManagedFields())
-	recorded := err == nil && len(managed) > 0
-	return &state{types: types, live: live, content: content, managed: managed, recorded: recorded, self: intent.Manager(), identity: identityOf(intent)}, nil
+	return &state{
+		kind: kindOf(intent), types: o.Types, live: live, content: content, managed: managed, tracked: err == nil && len(managed) > 0,
+		self: intent.Manager(), handover: HandoverManager(intent.Manager()), known: o.Known, intent: intent,
+	}, nil
 }
 
+// identityOf returns an apply configuration that only names the intent's object.
 func identityOf(intent *ownership.Intent) *unstructured.Unstructured {
 	object := intent.Object()
 	identity := &unstructured.Unstructured{Object: map[string]any{}}
@@ -49,15 +49,15 @@ func identityOf(intent *ownership.Intent) *unstructured.Unstructured {
 	return identity
 }
 
-// value returns what the live object has at a path, or nil.
+// value returns the live value at a path, or nil.
 func (s *state) value(path fieldpath.Path) any { return ownership.ValueAt(s.content, path) }
 
-// shared reports whether others, too, own a field.
+// shared reports whether another manager owns a field.
 func (s *state) shared(path fieldpath.Path) bool {
-	return slices.ContainsFunc(s.managed.Owners(path), func(e managedfields.Entry) bool { return e.Manager != s.self && e.Manager != record.Handover })
+	return slices.ContainsFunc(s.managed.Owners(path), func(e managedfields.Entry) bool { return e.Manager != s.self && e.Manager != s.handover })
 }
 
-// owns reports whether a manager holds a field.
+// owns reports whether a manager owns a field.
 func (s *state) owns(manager managedfields.Manager, path fieldpath.Path) bool {
 	return s.managed.Fields(manager).Has(path)
 }

@@ -1,4 +1,4 @@
-package plan
+package planner
 
 import (
 	"fmt"
@@ -11,105 +11,104 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// rule is something that the API server's validation demands of fields that may have several owners: no single apply
-// violates it, but two together can. The schema does not tell these rules.
+// rule is a constraint of the API server's validation that the schema does not express. The applies of two managers can violate it
+// together.
 type rule interface {
-	// exclusions returns what stands against the desired fields in the object that an apply of them would lead to.
-	exclusions(merged *ownership.Merged, desired *fieldpath.Set) []Exclusion
+	// exclusions returns the fields of the merged object that exclude desired fields.
+	exclusions(merged *ownership.Merged, desired *fieldpath.Set, self managedfields.Manager) []Exclusion
 }
 
-// atMostOne: of these fields of one struct, one at most may be set. It is a union without a discriminator.
+// atMostOne is a union without a discriminator: at most one of its members may be set.
 type atMostOne struct {
 	of      pattern
 	members []string
 }
 
-func (r atMostOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set) []Exclusion {
+func (r atMostOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _ managedfields.Manager) []Exclusion {
 	var found []Exclusion
 	for _, parent := range r.of.in(merged.Fields()) {
-		var wanted, standing []fieldpath.Path
+		var wanted, obstacle []fieldpath.Path
 		for _, member := range r.members {
 			switch path := child(parent, member); {
 			case managedfields.Holds(desired, path):
 				wanted = append(wanted, path)
 			case managedfields.Holds(merged.Fields(), path):
-				standing = append(standing, path)
+				obstacle = append(obstacle, path)
 			}
 		}
-		for _, path := range standing {
+		for _, path := range obstacle {
 			if len(wanted) > 0 {
-				found = append(found, Exclusion{desired: wanted, standing: path})
+				found = append(found, Exclusion{desired: wanted, obstacle: path})
 			}
 		}
 	}
 	return found
 }
 
-// onlyWith: a field may be set only beside one value of another, its discriminator.
+// onlyWith allows a member only with one value of its discriminator.
 type onlyWith struct {
 	discriminator fieldpath.Path
 	value         string
 	member        fieldpath.Path
 }
 
-func (r onlyWith) exclusions(merged *ownership.Merged, desired *fieldpath.Set) []Exclusion {
+func (r onlyWith) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _ managedfields.Manager) []Exclusion {
 	if !merged.Fields().Has(r.discriminator) || merged.Value(r.discriminator) == r.value || !managedfields.Holds(merged.Fields(), r.member) {
 		return nil
 	}
 	switch wanted := managedfields.Holds(desired, r.member); {
 	case desired.Has(r.discriminator) && !wanted:
-		return []Exclusion{{desired: []fieldpath.Path{r.discriminator}, standing: r.member}}
+		return []Exclusion{{desired: []fieldpath.Path{r.discriminator}, obstacle: r.member}}
 	case !desired.Has(r.discriminator) && wanted:
-		return []Exclusion{{desired: []fieldpath.Path{r.member}, standing: r.discriminator}}
+		return []Exclusion{{desired: []fieldpath.Path{r.member}, obstacle: r.discriminator}}
 	default:
-		return nil // somebody else's matter, or the intent's own contradiction
+		return nil // the intent sets both fields or neither
 	}
 }
 
-// needsOne: a struct that is set needs one of these fields. What others own of it can outlive the field.
+// needsOne requires one of some fields in a struct. The parts that other managers own can outlive that field.
 type needsOne struct {
 	of     pattern
 	fields []string
 }
 
-func (r needsOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set) []Exclusion {
+func (r needsOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _ managedfields.Manager) []Exclusion {
 	var found []Exclusion
 	for _, path := range r.of.in(merged.Fields()) {
 		complete := slices.ContainsFunc(r.fields, func(field string) bool { return managedfields.Holds(merged.Fields(), child(path, field)) })
 		if !complete && !managedfields.Holds(desired, path) {
-			found = append(found, Exclusion{standing: path})
+			found = append(found, Exclusion{obstacle: path})
 		}
 	}
 	return found
 }
 
-// ownName: the items of a list have other keys, but each must have a name of its own.
-type ownName struct {
+// uniqueName requires distinct names in a list that has other keys.
+type uniqueName struct {
 	of pattern
-	// all: an item may lack a name only if it is alone.
+	// all requires a name in each item if there are several.
 	all bool
 }
 
 const nameField = "name"
 
-func (r ownName) exclusions(merged *ownership.Merged, desired *fieldpath.Set) (found []Exclusion) {
+func (r uniqueName) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _ managedfields.Manager) (found []Exclusion) {
 	for _, list := range r.of[:len(r.of)-1].in(merged.Fields()) {
 		found = append(found, r.exclusionsIn(list, merged, desired)...)
 	}
 	return found
 }
 
-func (r ownName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, desired *fieldpath.Set) (found []Exclusion) {
+func (r uniqueName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, desired *fieldpath.Set) (found []Exclusion) {
 	type named struct {
 		path fieldpath.Path
 		name any
 	}
 	var wanted []fieldpath.Path
 	var others []named
-	owners := map[any][]fieldpath.Path{} // of the names in wanted items
+	owners := map[any][]fieldpath.Path{} // the desired items, by name
 	for _, item := range (pattern{anyItem}).under(list, managedfields.Inside(merged.Fields(), list)) {
 		name := merged.Value(child(item, nameField))
 		if managedfields.Holds(desired, item) {
@@ -118,34 +117,32 @@ func (r ownName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, des
 			others = append(others, named{item, name})
 		}
 	}
-	nameless := len(wanted) == 1 && len(owners[nil]) == 1 // of several, the intent itself would be wrong
+	nameless := len(wanted) == 1 && len(owners[nil]) == 1 // with several, the intent itself is invalid
 	for _, other := range others {
 		switch sameName := owners[other.name]; {
 		case other.name == nil || nameless:
 			if r.all && len(wanted) > 0 {
-				found = append(found, Exclusion{desired: wanted, standing: other.path, contested: other.path})
+				found = append(found, Exclusion{desired: wanted, obstacle: other.path, contested: other.path})
 			}
 		case len(sameName) > 0:
-			found = append(found, Exclusion{desired: sameName, standing: other.path, contested: child(other.path, nameField)})
+			found = append(found, Exclusion{desired: sameName, obstacle: other.path, contested: child(other.path, nameField)})
 		}
 	}
 	return found
 }
 
-// oneProgram: a container that the manager gives up for a new one of the same program goes, or the program would run twice. The API
-// server allows that.
+// oneProgram prevents a renamed container from running beside its predecessor, which the API server would allow.
 type oneProgram struct {
 	containers pattern
-	// required: the manager always has one of them in a Deployment that it has applied.
+	// required is set if the manager always applies at least one such container.
 	required bool
 }
 
 var selectorPath = fieldpath.MakePathOrDie("spec", "selector")
 
-func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set) []Exclusion {
-	before, live := merged.Owners().Fields(record.Operator), merged.Owners().AllFields()
-	// Somebody has renamed the manager's container: what an update removes, it removes from all managers. The selector is the manager's
-	// since its first apply, for good.
+func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set, self managedfields.Manager) []Exclusion {
+	before, live := merged.Owners().Fields(self), merged.Owners().AllFields()
+	// An update that renames the container removes it from all managers. Owning the selector shows that the manager has applied before.
 	isRenamed := r.required && before.Has(selectorPath) && len(r.containers.in(before)) == 0
 	var added, left []fieldpath.Path
 	for _, container := range r.containers.in(merged.Fields()) {
@@ -158,7 +155,7 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set)
 	}
 	sameProgram := func(container fieldpath.Path) string {
 		program := programOf(merged, container)
-		if isRenamed { // other processes of the program may well run beside it
+		if isRenamed { // the same image may also run with another command
 			program += fmt.Sprint(merged.Value(child(container, "command")), merged.Value(child(container, "args")))
 		}
 		return program
@@ -170,12 +167,12 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set)
 	}
 	var found []Exclusion
 	for _, container := range left {
-		others := added // what is left of a container without an image cannot stand at all
+		others := added // a container without an image is invalid anyway
 		if program := sameProgram(container); program != "" {
 			others = ofProgram[program]
 		}
 		if len(others) > 0 {
-			found = append(found, Exclusion{desired: others, standing: container, contested: child(container, imageField)})
+			found = append(found, Exclusion{desired: others, obstacle: container, contested: child(container, imageField)})
 		}
 	}
 	return found
@@ -183,8 +180,7 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set)
 
 const imageField = "image"
 
-// programOf returns the last part of the name of a container's image, without tag and digest: a program that moves to another registry
-// is still the same.
+// programOf returns the last segment of a container's image name, without registry, tag and digest.
 func programOf(merged *ownership.Merged, container fieldpath.Path) string {
 	image, _ := merged.Value(child(container, imageField)).(string)
 	name, _, _ := strings.Cut(image[strings.LastIndex(image, "/")+1:], "@")
@@ -192,30 +188,7 @@ func programOf(merged *ownership.Merged, container fieldpath.Path) string {
 	return name
 }
 
-// rules are the rules by kind.
-var rules = map[string][]rule{
-	"Deployment": append(podRules(at("spec.template.spec")), onlyWith{
-		discriminator: fieldpath.MakePathOrDie("spec", "strategy", "type"),
-		value:         "RollingUpdate",
-		member:        fieldpath.MakePathOrDie("spec", "strategy", "rollingUpdate"),
-	}),
-	"Service": {
-		ownName{of: at("spec.ports.*"), all: true},
-		// What else depends on the type is dropped by the API server with the type.
-		onlyWith{
-			discriminator: fieldpath.MakePathOrDie("spec", "type"),
-			value:         "LoadBalancer",
-			member:        fieldpath.MakePathOrDie("spec", "loadBalancerSourceRanges"),
-		},
-		onlyWith{
-			discriminator: fieldpath.MakePathOrDie("spec", "type"),
-			value:         "LoadBalancer",
-			member:        fieldpath.MakePathOrDie("metadata", "annotations", "service.beta.kubernetes.io/load-balancer-source-ranges"),
-		},
-	},
-}
-
-// podRules are those of a pod's spec.
+// podRules returns the rules of a pod spec.
 func podRules(pod pattern) []rule {
 	rules := []rule{
 		atMostOne{of: pod.with("volumes", anyItem), members: members(corev1.VolumeSource{})},
@@ -232,7 +205,7 @@ func containerRules(container pattern) []rule {
 	rules := []rule{
 		atMostOne{of: env, members: []string{"value", "valueFrom"}},
 		atMostOne{of: env.with("valueFrom"), members: members(corev1.EnvVarSource{})},
-		ownName{of: container.with("ports", anyItem)},
+		uniqueName{of: container.with("ports", anyItem)},
 	}
 	for _, probe := range []string{"livenessProbe", "readinessProbe", "startupProbe"} {
 		rules = append(rules, handlerRules(container.with(probe), members(corev1.ProbeHandler{}))...)
@@ -243,7 +216,7 @@ func containerRules(container pattern) []rule {
 	return rules
 }
 
-// handlerRules: a probe or hook has exactly one handler, and one by network needs a port.
+// handlerRules require exactly one handler in a probe or hook, and a port in a network handler.
 func handlerRules(of pattern, handlers []string) []rule {
 	rules := []rule{atMostOne{of: of, members: handlers}, needsOne{of: of, fields: handlers}}
 	for _, handler := range handlers {

@@ -1,4 +1,4 @@
-package plan
+package planner
 
 import (
 	"fmt"
@@ -10,10 +10,19 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// completed returns the intent with the lists that the API server has completed as they are: of a Service with two IP
-// families, a spec may name the first one alone. To apply the short list again would be to take the rest away.
+// Remaining returns the difference between the Target and the API server's response to the last step.
+func (p *Plan) Remaining(response ownership.Object) (ownership.Difference, error) {
+	target, err := completed(p.Target, response)
+	if err != nil {
+		return ownership.Difference{}, err
+	}
+	return target.Compare(response)
+}
+
+// completed returns the intent with the live values of the lists that the API server has extended. A spec may name only the first IP family
+// of a dual-stack Service, and applying that list again would remove the second.
 func completed(intent *ownership.Intent, live ownership.Object) (*ownership.Intent, error) {
-	if policy, _ := intent.Value(ipFamilyPolicyPath); policy == string(corev1.IPFamilyPolicySingleStack) {
+	if policy, _ := intent.Value(ipFamilyPolicyPath); !kindOf(intent).dualStack || policy == string(corev1.IPFamilyPolicySingleStack) {
 		return intent, nil
 	}
 	lists := fieldpath.NewSet()

@@ -1,4 +1,4 @@
-package plan
+package planner
 
 import (
 	"fmt"
@@ -13,33 +13,18 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// Met is what applies have met that live does not show: what the API server's validation did not accept together.
-type Met []Exclusion
-
-// Conflicts returns the contested fields.
-func (m Met) Conflicts() (conflicts []ownership.Conflict) {
-	for _, e := range m {
-		conflicts = append(conflicts, e.holders...)
-	}
-	return conflicts
-}
-
-// ExplainRefusal works out why the API server refused an apply of the intent to live as invalid: from the fields that it names to
-// those that other managers, or nobody, own at or beside them. That is no rule of one kind of object, but what the answer says.
-// Complete tells whether it explains the whole refusal: if not, something is wrong with the intent itself. Yielded are the conflicts for
-// which the intent lacks what was asked for.
-//
-// The error says that live does not fit the intent's kind.
-func ExplainRefusal(
+// Diagnose derives exclusions from the causes with which the API server rejected an apply as invalid. It looks for fields of other
+// managers, or without an owner, at or near the rejected ones, and works on any kind. If complete is false, the intent itself is invalid.
+// Yielded are the conflicts whose fields the intent omits. It fails if live does not fit the schema.
+func Diagnose(
 	intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause, yielded []ownership.Conflict,
-) (found Met, complete bool, err error) {
+) (found []Exclusion, complete bool, err error) {
 	if live == nil || len(causes) == 0 {
 		return nil, false, nil
 	}
-	r, err := newRefusal(intent, live, yielded)
+	r, err := newRejection(intent, live, yielded)
 	if r == nil {
 		return nil, false, err
 	}
@@ -47,8 +32,8 @@ func ExplainRefusal(
 	return found, complete, nil
 }
 
-// newRefusal returns nil if the apply has conflicts, so that the API server would not have validated it.
-func newRefusal(intent *ownership.Intent, live ownership.Object, yielded []ownership.Conflict) (*refusal, error) {
+// newRejection returns nil if the apply has conflicts, so that the API server would not have validated it.
+func newRejection(intent *ownership.Intent, live ownership.Object, yielded []ownership.Conflict) (*rejection, error) {
 	merged, conflicts, err := intent.Merge(live)
 	if err != nil || len(conflicts) > 0 {
 		return nil, err
@@ -57,7 +42,7 @@ func newRefusal(intent *ownership.Intent, live ownership.Object, yielded []owner
 	if err != nil {
 		return nil, err
 	}
-	r := &refusal{
+	r := &rejection{
 		intent: intent, merged: merged, set: difference.Changed.Union(difference.Omitted), near: map[string][]fieldpath.Path{}, values: map[string]map[any][]fieldpath.Path{},
 		released: difference.Extra.Difference(merged.Fields()), left: difference.Extra.Intersection(merged.Fields()),
 	}
@@ -67,15 +52,15 @@ func newRefusal(intent *ownership.Intent, live ownership.Object, yielded []owner
 }
 
 // explain returns the exclusions behind the causes, and whether each cause has one.
-func (r *refusal) explain(causes []metav1.StatusCause) (found Met, complete bool) {
+func (r *rejection) explain(causes []metav1.StatusCause) (found []Exclusion, complete bool) {
 	complete = true
-	told := map[string]bool{}
+	seen := map[string]bool{}
 	for _, cause := range causes {
 		at := r.merged.Locate(cause.Field)
 		if cause.Type == metav1.CauseTypeFieldValueDuplicate {
 			same := r.duplicates(at)
-			if key := fmt.Sprint(len(same), same[0]); !told[key] { // each of them may be refused
-				told[key] = true
+			if key := fmt.Sprint(len(same), same[0]); !seen[key] { // each duplicate may have its own cause
+				seen[key] = true
 				exclusions := r.clash(same)
 				complete = complete && len(exclusions) > 0
 				found = append(found, exclusions...)
@@ -83,7 +68,7 @@ func (r *refusal) explain(causes []metav1.StatusCause) (found Met, complete bool
 			continue
 		}
 		e := r.exclusion(at, cause)
-		if len(e.desired) == 0 || len(e.standing) == 0 {
+		if len(e.desired) == 0 || len(e.obstacle) == 0 {
 			complete = false
 			continue
 		}
@@ -92,39 +77,37 @@ func (r *refusal) explain(causes []metav1.StatusCause) (found Met, complete bool
 	return found, complete
 }
 
-// against returns the exclusion with holders that tell what it is against.
+// against returns the exclusion with the excluded field recorded in its conflicts.
 func (e Exclusion) against() Exclusion {
 	place := e.place()
 	against := place.String()
-	for i := range e.holders {
-		e.holders[i].Against, e.holders[i].AgainstPath, e.holders[i].Refused = against, place, true
+	for i := range e.conflicts {
+		e.conflicts[i].Against, e.conflicts[i].AgainstPath, e.conflicts[i].Refused = against, place, true
 	}
 	return e
 }
 
-// refusal is what is known of an apply that was refused. The API server may name many fields of large objects, so what holds for all
-// is worked out once.
-type refusal struct {
+// rejection indexes a rejected apply once, because the API server may name many fields of a large object.
+type rejection struct {
 	intent *ownership.Intent
 	merged *ownership.Merged
-	// set are the fields that the apply gives another value, released those that it makes vanish, and left those that it
-	// leaves to others who own them as well.
+	// set are the fields that the apply changes, released those that it removes, and left those that it leaves to other owners.
 	set, released, left *fieldpath.Set
 	// changed are the leaves of set and released.
 	changed []fieldpath.Path
-	// others are the entries of everybody but the operator, and theirs those with only the leaves that the intent has not.
+	// others are the entries of the other managers. theirs has only their leaves that the intent lacks.
 	others, theirs managedfields.Entries
-	// unowned are the fields that nobody owns and the intent has not.
+	// unowned are the fields without an owner that the intent lacks.
 	unowned *fieldpath.Set
-	// near is what touched found, by the part of the object.
+	// near caches the results of touched by path.
 	near map[string][]fieldpath.Path
-	// values are the fields of a shape by their value, as far as duplicates asked for them.
+	// values caches the results of valuesOf.
 	values map[string]map[any][]fieldpath.Path
 }
 
-// defaults returns the fields that have the API server's default, and would have it without any owner. So they stand in nobody's way:
-// whoever created the object may own them without having asked for them. That is not so if another value was asked for.
-func (r *refusal) defaults(yielded []ownership.Conflict) *fieldpath.Set {
+// defaults returns the fields that have their server default, unless the caller wanted another value. They are no obstacle: the creator of
+// the object owns them without having set them.
+func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for _, d := range neverAbsent {
 		if r.merged.Value(d.path) == d.value && !slices.ContainsFunc(yielded, func(c ownership.Conflict) bool { return c.Path.Equals(d.path) }) {
@@ -134,7 +117,7 @@ func (r *refusal) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	return found
 }
 
-// neverAbsent are the fields that limit others, and that the API server sets to a default if nobody does, whatever else the object has.
+// neverAbsent are the fields that limit other fields and always get a default.
 var neverAbsent = []struct {
 	path  fieldpath.Path
 	value any
@@ -152,10 +135,10 @@ func isNeverAbsent(path fieldpath.Path) bool {
 	return false
 }
 
-// findOthers fills in what others hold, but for these defaults.
-func (r *refusal) findOthers(defaults *fieldpath.Set) {
+// findOthers indexes the fields of other managers, except for the defaults.
+func (r *rejection) findOthers(defaults *fieldpath.Set) {
 	r.others = r.merged.Owners().Filter(func(e managedfields.Entry) bool {
-		return e.Manager != r.intent.Manager() && e.Manager != record.Handover
+		return e.Manager != r.intent.Manager() && e.Manager != HandoverManager(r.intent.Manager())
 	})
 	foreign := r.merged.Fields().Difference(r.intent.Fields()).Difference(defaults)
 	for _, entry := range r.others {
@@ -172,27 +155,25 @@ func (r *refusal) findOthers(defaults *fieldpath.Set) {
 	r.unowned = r.merged.Fields().Difference(owned)
 }
 
-// exclusion returns what stands there, held by others or by nobody, and makes a field invalid, and what the intent wants in its stead.
-// Either may be missing.
-func (r *refusal) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclusion {
+// exclusion returns the obstacle behind one cause, and the desired fields that it excludes. Either may be missing.
+func (r *rejection) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclusion {
 	words, near := wordsOnOthers(cause.Message), at
 	if cause.Type == metav1.CauseTypeFieldValueNotFound {
-		near = nil // what is missing stands elsewhere
+		near = nil // the missing item is elsewhere
 	}
-	e := Exclusion{desired: r.touched(near, words), holders: r.holders(at, words)}
+	e := Exclusion{desired: r.touched(near, words), conflicts: r.holders(at, words)}
 	switch {
 	case len(e.desired) == 0:
-	case len(e.holders) > 0:
-		e.standing = e.desired[0]
+	case len(e.conflicts) > 0:
+		e.obstacle = e.desired[0]
 	case managedfields.Holds(r.intent.Fields(), e.desired[0]):
-		e.standing = r.leftover(at, words)
+		e.obstacle = r.leftover(at, words)
 	}
 	return e
 }
 
-// duplicates returns the fields that have a value which only one may have, in a stable order. They are the nearest ones: the names of
-// ports differ within a container, those of containers within a pod.
-func (r *refusal) duplicates(at fieldpath.Path) (same []fieldpath.Path) {
+// duplicates returns the nearest fields with the same value, sorted: port names are unique in a container, and container names in a pod.
+func (r *rejection) duplicates(at fieldpath.Path) (same []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.valuesOf(shapeOf(at))[keyOf(r.merged.Value(at))] {
 		if path.Equals(at) {
@@ -215,7 +196,7 @@ func (r *refusal) duplicates(at fieldpath.Path) (same []fieldpath.Path) {
 }
 
 // valuesOf returns the fields of a shape by their value.
-func (r *refusal) valuesOf(shape string) map[any][]fieldpath.Path {
+func (r *rejection) valuesOf(shape string) map[any][]fieldpath.Path {
 	if r.values[shape] == nil {
 		byValue := map[any][]fieldpath.Path{}
 		r.merged.Fields().Iterate(func(path fieldpath.Path) {
@@ -229,7 +210,7 @@ func (r *refusal) valuesOf(shape string) map[any][]fieldpath.Path {
 	return r.values[shape]
 }
 
-// keyOf returns what stands for a value in a map.
+// keyOf returns a comparable form of a value.
 func keyOf(value any) any {
 	switch value.(type) {
 	case map[string]any, []any:
@@ -239,26 +220,26 @@ func keyOf(value any) any {
 	}
 }
 
-// clash returns what the intent has not of fields that cannot all be there, if it has some of these.
-func (r *refusal) clash(same []fieldpath.Path) (found []Exclusion) {
+// clash returns an exclusion for each duplicate that the intent lacks, if the intent has one of the duplicates.
+func (r *rejection) clash(same []fieldpath.Path) (found []Exclusion) {
 	var desired []fieldpath.Path
 	for _, path := range same {
 		place := path
 		if ownership.IsKey(path) {
-			place = path[:len(path)-1] // an item comes and goes with its keys
+			place = path[:len(path)-1] // a key stands for its item
 		}
 		if r.intent.Fields().Has(path) {
 			desired = append(desired, place)
 			continue
 		}
-		e := Exclusion{standing: place}
+		e := Exclusion{obstacle: place}
 		for _, entry := range r.others {
 			if managedfields.Holds(entry.Fields, place) {
-				e.holders = append(e.holders, ownership.NewConflict(place, entry))
+				e.conflicts = append(e.conflicts, ownership.NewConflict(place, entry))
 			}
 		}
-		if len(e.holders) == 0 {
-			e.standing = path // all else of an item goes with its keys
+		if len(e.conflicts) == 0 {
+			e.obstacle = path // the other fields of an item are removed with its keys
 		}
 		found = append(found, e)
 	}
@@ -272,7 +253,7 @@ func (r *refusal) clash(same []fieldpath.Path) (found []Exclusion) {
 	return found
 }
 
-// shapeOf returns a path without what tells the items of lists apart. All containers of a pod have one shape.
+// shapeOf returns a path without its list keys. All containers of a pod have one shape.
 func shapeOf(path fieldpath.Path) string {
 	var names []string
 	for _, element := range path {
@@ -285,9 +266,9 @@ func shapeOf(path fieldpath.Path) string {
 	return strings.Join(names, "/")
 }
 
-// touched returns those changes of the apply that the API server's words mention. If they mention none, it is what the apply releases or,
-// if that is nothing, sets to another value, as near to the refused field as there is something.
-func (r *refusal) touched(at fieldpath.Path, words []string) []fieldpath.Path {
+// touched returns the changes of the apply that the message mentions. Without any, it returns the released fields nearest to the rejected
+// one, or else the changed ones.
+func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path {
 	if named := r.named(at, words); len(named) > 0 {
 		return named
 	}
@@ -299,7 +280,7 @@ func (r *refusal) touched(at fieldpath.Path, words []string) []fieldpath.Path {
 				near = managedfields.LeavesWithin(r.set, at[:n])
 			}
 			if len(near) > 0 {
-				near = append(near, managedfields.LeavesWithin(r.left, at[:n])...) // which may need it
+				near = append(near, managedfields.LeavesWithin(r.left, at[:n])...) // they may depend on it
 			}
 			r.near[part] = near
 		}
@@ -310,10 +291,9 @@ func (r *refusal) touched(at fieldpath.Path, words []string) []fieldpath.Path {
 	return nil
 }
 
-// named returns the changes that the API server's words mention, as near to the refused field as there are some, and what may need them.
-// Nearer to a refused field of somebody else, something may change that has nothing to do with it, such as the image. If the refused field
-// itself changes, only that counts.
-func (r *refusal) named(at fieldpath.Path, words []string) (named []fieldpath.Path) {
+// named returns the nearest changes that the message mentions, and the shared fields that may depend on them. A nearer change, such as the
+// image, may be unrelated. If the rejected field itself changes, only that counts.
+func (r *rejection) named(at fieldpath.Path, words []string) (named []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.changed {
 		shared := 0
@@ -334,13 +314,13 @@ func (r *refusal) named(at fieldpath.Path, words []string) (named []fieldpath.Pa
 	return append(named, managedfields.LeavesWithin(r.left, at[:nearest])...)
 }
 
-// holders returns what others hold of the refused field. If the intent has a part in that, it returns only what the words of
-// the API server mention, of the field or of what surrounds it.
-func (r *refusal) holders(at fieldpath.Path, words []string) []ownership.Conflict {
+// holders returns the parts of the rejected field that other managers own. If the intent has a share in it, only the nearby fields that the
+// message mentions count.
+func (r *rejection) holders(at fieldpath.Path, words []string) []ownership.Conflict {
 	if len(at) == 0 {
 		return nil
 	}
-	// A part that the intent has nothing of is theirs alone: what is left of a container whose image has gone, for instance.
+	// A part that the intent lacks entirely belongs to the others, such as the rest of a container without an image.
 	for n := len(at); n > 1 && !managedfields.Holds(r.intent.Fields(), at[:n]); n-- {
 		if held := r.held(at[:n], func(fieldpath.Path) bool { return true }); len(held) > 0 {
 			return held
@@ -354,8 +334,8 @@ func (r *refusal) holders(at fieldpath.Path, words []string) []ownership.Conflic
 	return nil
 }
 
-// held returns the fields within a part of the object that others hold and the intent has not.
-func (r *refusal) held(part fieldpath.Path, selected func(fieldpath.Path) bool) (held []ownership.Conflict) {
+// held returns the fields in a part of the object that other managers own and the intent lacks.
+func (r *rejection) held(part fieldpath.Path, selected func(fieldpath.Path) bool) (held []ownership.Conflict) {
 	for _, entry := range r.theirs {
 		take := func(path fieldpath.Path) {
 			if selected(path) {
@@ -374,10 +354,9 @@ func (r *refusal) held(part fieldpath.Path, selected func(fieldpath.Path) bool) 
 	return ownership.SortConflicts(held)
 }
 
-// leftover returns the field that the words of the API server mention, if nobody owns it: what is left of a manager that is forgotten,
-// or what admission added. The key of an item is none: to remove it is to remove all of the item. Neither is a field that is never absent:
-// to remove it is to have the default, which may be no better.
-func (r *refusal) leftover(at fieldpath.Path, words []string) fieldpath.Path {
+// leftover returns an unowned field that the message mentions, such as one that admission added. A list key does not count, because
+// removing it removes the item, and neither does a field that would only get its default.
+func (r *rejection) leftover(at fieldpath.Path, words []string) fieldpath.Path {
 	for n := len(at); n > 0 && len(words) > 0; n-- {
 		for _, path := range managedfields.LeavesWithin(r.unowned, at[:n]) {
 			if !ownership.IsKey(path) && mentioned(path, n, words) && !isNeverAbsent(path) {
@@ -388,21 +367,20 @@ func (r *refusal) leftover(at fieldpath.Path, words []string) fieldpath.Path {
 	return nil
 }
 
-// maxDistance is how far below what surrounds a refused field another one may be that the API server calls by its name alone:
-// of resources.requests, for instance, it tells the limits.memory. What surrounds nearly everything, as the spec does, has it at hand.
+// maxDistance is how far below the common ancestor a field may be that a message calls by its name alone. A cause for resources.requests
+// mentions limits.memory, for example.
 const maxDistance = 2
 
-// mentioned reports whether the API server's words on a field name another one, which is within the part of that length that
-// they share.
+// mentioned reports whether a message names a field whose path has shared elements in common with the rejected one.
 func mentioned(path fieldpath.Path, shared int, words []string) bool {
 	name := path[len(path)-1].FieldName
 	// Many names are general words as well: value, name, type, path.
 	return name != nil && len(path)-shared <= min(maxDistance, shared) && slices.Contains(words, *name)
 }
 
-// wordsOnOthers returns the words of a message that may be about other fields than the refused one.
+// wordsOnOthers returns the words of a message that may name other fields.
 func wordsOnOthers(message string) []string {
-	// What comes before the last colon is the kind of the mistake, and the value. A pattern is for the value alone.
+	// The text before the last colon has the error type and the value. A regular expression concerns only the value.
 	end := strings.LastIndex(message, ": ")
 	if end < 0 || strings.Contains(message[end:], "regex used for validation") {
 		return nil
@@ -411,11 +389,11 @@ func wordsOnOthers(message string) []string {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_./", r) // as in nvidia.com/gpu
 	})
 	if slices.Contains(words, "externally-accessible") {
-		words = append(words, "type") // by which a Service is
+		words = append(words, "type") // the type decides whether a Service is
 	}
 	if slices.Contains(words, "HostPID") {
-		words = append(words, "hostPID") // other names as Go has them are values: ClusterIP
+		words = append(words, "hostPID") // other capitalized words are values, such as ClusterIP
 	}
-	// A container's own is meant: that of the pod can only be Always.
+	// The message means the container's restartPolicy; that of the pod is fixed.
 	return slices.DeleteFunc(words, func(word string) bool { return word == "restartPolicy" })
 }

@@ -1,0 +1,41 @@
+package planner
+
+import (
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner. A released field is
+// therefore restored from its copy. If both are set, serviceAccountName wins.
+var (
+	accountPath    = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName")
+	oldAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
+)
+
+// heldAccount returns an exclusion if the intent sets serviceAccount, and another manager owns a different serviceAccountName.
+func (s *state) heldAccount(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
+	wanted, isWanted := intent.Value(oldAccountPath)
+	if live := s.value(accountPath); !s.hasPods || !isWanted || intent.Fields().Has(accountPath) || live == nil || live == wanted {
+		return nil
+	}
+	e := Exclusion{desired: []fieldpath.Path{oldAccountPath}, obstacle: accountPath}
+	if e.conflicts = s.holders(owners, &e); len(e.conflicts) == 0 {
+		return nil
+	}
+	return []Exclusion{e}
+}
+
+// copiedAccount returns both fields if the manager alone owns one of them, and the intent releases it or changes serviceAccount.
+func (s *state) copiedAccount(intent *ownership.Intent) *fieldpath.Set {
+	_, isWanted := intent.Value(accountPath)
+	wanted, isWantedByOld := intent.Value(oldAccountPath)
+	live, owned := s.value(oldAccountPath), s.owns(s.self, oldAccountPath)
+	switch {
+	case !s.hasPods, s.value(accountPath) == nil, live == nil, s.shared(accountPath), s.shared(oldAccountPath),
+		owned == s.owns(s.self, accountPath), isWanted, isWantedByOld && (!owned || wanted == live):
+		return fieldpath.NewSet()
+	}
+	return fieldpath.NewSet(accountPath, oldAccountPath)
+}

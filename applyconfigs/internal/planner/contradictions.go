@@ -1,0 +1,33 @@
+package planner
+
+import (
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Contradiction is a field that excludes another field of the same intent.
+type Contradiction struct {
+	Field, Beside fieldpath.Path
+}
+
+// Contradictions returns the fields of an intent that exclude some of its other fields. They may come from different sources, each valid by
+// itself.
+func Contradictions(intent *ownership.Intent, some *fieldpath.Set) (found []Contradiction) {
+	for _, r := range kindOf(intent).rules {
+		switch r.(type) {
+		case atMostOne, uniqueName:
+		default:
+			continue // the API server explains the other rules better
+		}
+		for _, e := range r.exclusions(intent.Alone(), some, intent.Manager()) {
+			switch {
+			case e.contested == nil:
+				found = append(found, Contradiction{e.obstacle, e.desired[0]})
+			case !e.contested.Equals(e.obstacle): // a duplicate name, not a missing one
+				found = append(found, Contradiction{e.contested, e.desired[0]})
+			}
+		}
+	}
+	return found
+}

@@ -1,0 +1,132 @@
+package planner
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Exclusion is a part of the live object that is incompatible with the intent, and that an apply would not remove because the manager is
+// not its sole owner. An example is rollingUpdate in a Deployment whose strategy becomes Recreate.
+type Exclusion struct {
+	// desired are the fields or items of the intent that it excludes, if any. Exclusions may share this slice, which keeps memory linear.
+	desired []fieldpath.Path
+	// obstacle is the field or item that has to be removed first.
+	obstacle fieldpath.Path
+	// contested is the path to report if another manager owns it. Otherwise all owned fields of the obstacle are reported.
+	contested fieldpath.Path
+
+	// conflicts are the parts of it that other managers own.
+	conflicts []ownership.Conflict
+}
+
+// Conflicts returns the conflicts of all exclusions.
+func Conflicts(exclusions []Exclusion) (conflicts []ownership.Conflict) {
+	for _, e := range exclusions {
+		conflicts = append(conflicts, e.conflicts...)
+	}
+	return conflicts
+}
+
+// place returns the desired field that is excluded, or else the obstacle.
+func (e *Exclusion) place() fieldpath.Path {
+	if len(e.desired) > 0 {
+		return e.desired[0]
+	}
+	return e.obstacle
+}
+
+// exclusions returns the exclusions in the predicted result of an apply.
+func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) []Exclusion {
+	var found []Exclusion
+	for _, rule := range s.rules {
+		found = append(found, rule.exclusions(merged, intent.Fields(), s.self)...)
+	}
+	against := fieldpath.NewSet()
+	for _, e := range found {
+		if len(e.desired) > 0 {
+			against.Insert(e.obstacle)
+		}
+	}
+	// An incomplete struct that also excludes a desired field counts once.
+	found = slices.DeleteFunc(found, func(e Exclusion) bool { return len(e.desired) == 0 && against.Has(e.obstacle) })
+	for i := range found {
+		found[i].conflicts = s.holders(merged.Owners(), &found[i])
+	}
+	found = append(found, s.known...)
+	return append(found, s.heldAccount(merged.Owners(), intent)...)
+}
+
+// holders returns the fields of an exclusion that other managers own.
+func (s *state) holders(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
+	var exact, within []ownership.Conflict
+	place := e.place()
+	against := place.String()
+	for _, entry := range owners {
+		if entry.Manager == s.self || entry.Manager == s.handover {
+			continue
+		}
+		hold := func(path fieldpath.Path) ownership.Conflict {
+			conflict := ownership.NewConflict(path, entry)
+			conflict.Against, conflict.AgainstPath = against, place
+			return conflict
+		}
+		if entry.Fields.Has(e.contested) {
+			exact = append(exact, hold(e.contested))
+		}
+		for _, path := range managedfields.LeavesWithin(entry.Fields, e.obstacle) {
+			within = append(within, hold(path))
+		}
+	}
+	if len(exact) > 0 {
+		return exact
+	}
+	return within
+}
+
+// withoutExcluded removes the fields that other managers exclude from the intent. The manager's own share of an obstacle keeps its live
+// values, so that the obstacle stays valid.
+func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
+	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
+	obstacle, drop := placesOf(exclusions)
+	kept, own := fieldpath.NewSet(), s.managed.Fields(s.self)
+	obstacle.Union(drop).Iterate(func(place fieldpath.Path) {
+		for _, path := range managedfields.LeavesWithin(own, place) {
+			kept.Insert(path)
+		}
+	})
+	rest, err := intent.WithoutFields(drop)
+	if err != nil || kept.Empty() {
+		return rest, err
+	}
+	return rest.WithLive(s.live, kept)
+}
+
+// unownedExclusions returns the obstacles without an owner, and the fields that they exclude.
+func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldpath.Set {
+	obstacle, desired := placesOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
+		isWanted := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
+		return len(e.conflicts) > 0 || len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isWanted)
+	}))
+	return obstacle.Union(desired)
+}
+
+// placesOf returns the obstacles and the desired fields that they exclude.
+func placesOf(exclusions []Exclusion) (obstacle, desired *fieldpath.Set) {
+	obstacle, desired = fieldpath.NewSet(), fieldpath.NewSet()
+	known := map[*fieldpath.Path]bool{} // slices that exclusions share
+	for _, e := range exclusions {
+		obstacle.Insert(e.obstacle)
+		if len(e.desired) == 0 || known[&e.desired[0]] {
+			continue
+		}
+		known[&e.desired[0]] = true
+		for _, path := range e.desired {
+			desired.Insert(path)
+		}
+	}
+	return obstacle, desired
+}

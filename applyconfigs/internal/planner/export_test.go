@@ -1,0 +1,28 @@
+package planner
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Explainer returns Diagnose for one apply. The merge, which takes nearly all of its time, is done only once.
+func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.StatusCause) ([]Exclusion, bool), error) {
+	r, err := newRejection(intent, live, nil)
+	return func(causes ...metav1.StatusCause) ([]Exclusion, bool) {
+		clear(r.near)
+		clear(r.values)
+		return r.explain(causes)
+	}, err
+}
+
+// IsPlain reports whether an edit takes the shortcut.
+var IsPlain = isPlain
+
+// BlockOnTakenFields returns the plan of the shortcut for conflicts, or nil.
+func BlockOnTakenFields(intent *ownership.Intent, live ownership.Object) *Plan {
+	if plan := (&Plan{Desired: intent, Live: live, Target: intent}); plan.blockOnTakenFields() {
+		return plan
+	}
+	return nil
+}

@@ -1,0 +1,101 @@
+package planner
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// The hand-over follows https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership: a second manager keeps
+// the replica count while nobody else owns it.
+
+var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
+
+// defaultReplicas is the API server's default.
+const defaultReplicas = 1
+
+// HandoverManager returns the manager that keeps the replica count after another one has released it.
+func HandoverManager(of managedfields.Manager) managedfields.Manager {
+	return managedfields.Applier(of.Name + "-handover")
+}
+
+// IsHandedOver reports whether the hand-over manager of a manager has an entry in an object.
+func IsHandedOver(live ownership.Object, by managedfields.Manager) bool {
+	handover := HandoverManager(by).Name
+	return slices.ContainsFunc(live.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == handover })
+}
+
+// handoverSteps returns the apply of the hand-over manager that precedes the intent, if one is needed.
+//
+// To release the count, the hand-over manager first shares its live value, and loses it with the next write of any other manager.
+//
+// To reclaim the count, the manager first shares its live value (see reclaimedReplicas), and the hand-over manager releases it. Only
+// then does the intent change the value: if the hand-over manager changed it, a mutating policy could turn that into a conflict.
+func (s *state) handoverSteps(intent *ownership.Intent) ([]*ownership.Intent, error) {
+	live, handedOver := s.value(replicasPath), s.owns(s.handover, replicasPath)
+	switch _, desired := intent.Value(replicasPath); {
+	case !s.scalable:
+	case desired && handedOver:
+		return handoverStep(s.types, intent, nil)
+	case !desired && live != nil && !handedOver && s.owns(s.self, replicasPath) && !s.shared(replicasPath):
+		return handoverStep(s.types, intent, live)
+	}
+	return nil, nil
+}
+
+// handoverStep returns the step in which the hand-over manager applies the replicas, or releases them if they are nil.
+func handoverStep(types apimanagedfields.TypeConverter, intent *ownership.Intent, replicas any) ([]*ownership.Intent, error) {
+	object := identityOf(intent)
+	if replicas != nil {
+		object.Object["spec"] = map[string]any{"replicas": replicas}
+	}
+	step, err := ownership.NewIntent(types, HandoverManager(intent.Manager()), object)
+	return []*ownership.Intent{step}, err
+}
+
+// reclaimedReplicas returns the replica count if the intent sets it and only the hand-over manager owns it.
+func (s *state) reclaimedReplicas(intent *ownership.Intent) *fieldpath.Set {
+	if _, desired := intent.Value(replicasPath); desired && s.owns(s.handover, replicasPath) && !s.owns(s.self, replicasPath) {
+		return fieldpath.NewSet(replicasPath)
+	}
+	return fieldpath.NewSet()
+}
+
+// KeepReplicas changes the plan of a creation so that the object starts with the given count, and then hands the count over. A re-created
+// Deployment with the default count would stop nearly all the pods that it adopts. The call has no effect if the intent sets the count.
+func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32) error {
+	intent := p.Steps[0]
+	if _, desired := intent.Value(replicasPath); desired || replicas == defaultReplicas || !kindOf(intent).scalable {
+		return nil
+	}
+	object := intent.Object()
+	if err := unstructured.SetNestedField(object.Object, int64(replicas), "spec", "replicas"); err != nil {
+		return fmt.Errorf("keeping the replicas: %w", err)
+	}
+	counted, err := ownership.NewIntent(types, intent.Manager(), object)
+	if err != nil {
+		return err
+	}
+	share, err := handoverStep(types, intent, int64(replicas))
+	p.Steps = slices.Concat([]*ownership.Intent{counted}, share, p.Steps)
+	return err
+}
+
+// scaledToZero returns a conflict if the intent sets a count and somebody has scaled the object to zero. A scale to zero records no owner,
+// so its only trace is an unowned 0. An owner that released a 0 leaves the same trace; waiting is safer than starting a stopped workload.
+func (s *state) scaledToZero(intent *ownership.Intent) []ownership.Conflict {
+	count, desired := intent.Value(replicasPath)
+	if !s.scalable || !s.tracked || !desired || count == int64(0) || s.value(replicasPath) != int64(0) || len(s.managed.Owners(replicasPath)) > 0 {
+		return nil
+	}
+	return []ownership.Conflict{ownership.NewConflict(replicasPath, managedfields.Entry{
+		Manager: managedfields.ScaledToZero, APIVersion: intent.GroupVersionKind().GroupVersion().String(),
+	})}
+}

@@ -1,0 +1,183 @@
+package planner
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Plan lists the applies that take a live object to its desired state. It is valid for one resourceVersion of that object.
+type Plan struct {
+	// Desired and Live are the inputs. Live is nil if the object does not exist.
+	Desired *ownership.Intent
+	Live    ownership.Object
+	// Target is Desired without the fields that are yielded to other managers.
+	Target *ownership.Intent
+	// Steps are the applies to send, in order, each under its own manager. There are none if Live matches Target or the plan is blocked.
+	Steps []*ownership.Intent
+	// Conflicts are the conflicting fields with their owners, sorted. Unless the plan is blocked, they are yielded.
+	Conflicts []ownership.Conflict
+	// Blocked is set if the conflicts prevent every apply.
+	Blocked bool
+	// Difference is the difference between Live and Target.
+	Difference ownership.Difference
+	// Fits is set if Live matches Target and has no further list items in its spec.
+	Fits bool
+}
+
+// Options are the inputs of a plan besides the two objects.
+type Options struct {
+	// Types has the schema of the kind.
+	Types apimanagedfields.TypeConverter
+	// Yield omits conflicting fields and applies the rest.
+	Yield bool
+	// Known are the exclusions that Diagnose derived from rejected applies.
+	Known []Exclusion
+}
+
+// New plans the applies from live, which is nil if the object does not exist, to desired. It fails if live does not fit the kind's schema.
+func New(desired *ownership.Intent, live ownership.Object, o Options) (*Plan, error) {
+	plan := &Plan{Desired: desired, Live: live, Target: desired}
+	return plan, plan.compute(o)
+}
+
+// compute fills the plan for its current Target. It starts again whenever it has narrowed the Target.
+func (p *Plan) compute(o Options) (err error) {
+	if p.Live == nil {
+		p.Steps = []*ownership.Intent{p.Target}
+		p.Difference, err = p.Target.Compare(nil)
+		return err
+	}
+	if len(o.Known) == 0 && (p.takeShortcut() || !o.Yield && p.blockOnTakenFields()) {
+		return nil
+	}
+	narrowed, err := p.Target.YieldDefaults(p.Live)
+	if err == nil {
+		narrowed, err = completed(narrowed, p.Live)
+	}
+	if err != nil || narrowed != p.Target {
+		return p.restart(narrowed, o, err)
+	}
+	if p.Difference, err = p.Target.Compare(p.Live); err != nil {
+		return err
+	}
+	state, err := observe(p.Target, p.Live, o)
+	if err != nil {
+		return err
+	}
+	if p.Difference.Empty() && p.Difference.Omitted.Empty() && len(o.Known) == 0 {
+		return state.addSteps(p, nil)
+	}
+	// An empty string that another manager also owns is no conflict, but the API server would report one.
+	if narrowed, err = p.Target.WithoutOmitted(p.Live); err != nil || narrowed != p.Target {
+		return p.restart(narrowed, o, err)
+	}
+	exclusions, err := state.addConflicts(p)
+	if err != nil {
+		return err
+	}
+	if len(p.Conflicts) > 0 {
+		if p.Blocked = !o.Yield || slices.ContainsFunc(p.Conflicts, state.cannotYield); p.Blocked {
+			return nil
+		}
+		if err := state.yield(p, exclusions); err != nil {
+			return err
+		}
+	}
+	return state.addSteps(p, exclusions)
+}
+
+func (p *Plan) restart(target *ownership.Intent, o Options, err error) error {
+	if err != nil {
+		return err
+	}
+	p.Target = target
+	return p.compute(o)
+}
+
+// addConflicts fills the plan's conflicts, and returns the exclusions of the remaining fields. A field of the hand-over manager is no
+// conflict, because the plan releases it.
+func (s *state) addConflicts(plan *Plan) ([]Exclusion, error) {
+	intent := plan.Target
+	merged, direct, err := intent.Merge(s.live)
+	if err != nil {
+		return nil, fmt.Errorf("predicting the apply: %w", err)
+	}
+	direct = append(direct, s.scaledToZero(intent)...)
+	if len(direct) > 0 {
+		if intent, err = intent.Without(direct); err != nil {
+			return nil, err
+		}
+		if merged, _, err = intent.Merge(s.live); err != nil {
+			return nil, fmt.Errorf("predicting the apply: %w", err)
+		}
+	}
+	exclusions := s.known
+	if merged != nil { // otherwise the API server rejects the apply, and the caller plans again
+		exclusions = s.exclusions(intent, merged)
+	}
+	type claim struct {
+		field string
+		owner managedfields.Manager
+	}
+	listed := map[claim]bool{}
+	for _, c := range direct {
+		listed[claim{c.Field, c.Owner()}] = true
+		if c.Owner() != s.handover {
+			plan.Conflicts = append(plan.Conflicts, c)
+		}
+	}
+	for _, e := range exclusions {
+		for _, c := range e.conflicts {
+			if !listed[claim{c.Field, c.Owner()}] { // a discriminator may be a direct conflict, too
+				plan.Conflicts = append(plan.Conflicts, c)
+			}
+		}
+	}
+	plan.Conflicts = ownership.SortConflicts(plan.Conflicts)
+	return exclusions, nil
+}
+
+var ownerReferencesPath = fieldpath.MakePathOrDie("metadata", "ownerReferences")
+
+// cannotYield reports whether omitting a field would defeat the apply: the old container would keep running, or an adopted object would
+// stay without its controller.
+func (s *state) cannotYield(c ownership.Conflict) bool {
+	return c.IsFirm() || managedfields.IsWithin(c.Path, ownerReferencesPath) && metav1.GetControllerOfNoCopy(s.live) == nil
+}
+
+// yield removes the conflicting fields from the plan's Target.
+func (s *state) yield(plan *Plan, exclusions []Exclusion) (err error) {
+	if plan.Target, err = plan.Target.Without(plan.Conflicts); err != nil {
+		return err
+	}
+	if plan.Target, err = s.withoutExcluded(plan.Target, exclusions); err != nil {
+		return err
+	}
+	plan.Difference, err = plan.Target.Compare(s.live)
+	return err
+}
+
+// addSteps fills the plan's steps for a Target without conflicts.
+func (s *state) addSteps(plan *Plan, exclusions []Exclusion) error {
+	target := plan.Target
+	claim, err := s.claimSteps(unownedExclusions(target, exclusions).Union(s.copiedAccount(target)).Union(s.reclaimedReplicas(target)))
+	if err != nil {
+		return fmt.Errorf("planning the claim of unowned fields: %w", err)
+	}
+	handover, err := s.handoverSteps(target)
+	if err != nil {
+		return fmt.Errorf("planning the hand-over: %w", err)
+	}
+	plan.Steps = slices.Concat(claim, handover)
+	if !plan.Difference.Empty() {
+		plan.Steps = append(plan.Steps, target)
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package planner
+
+import (
+	"bytes"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+var specField = fieldpath.MakePathOrDie("spec")[0]
+
+// takeShortcut fills the plan without running a merge, if the object needs no apply or a plain one. That covers most reconciles.
+func (p *Plan) takeShortcut() bool {
+	changed, fits := p.Target.FitsBut(p.Live)
+	if !fits || IsHandedOver(p.Live, p.Target.Manager()) || !changed.Empty() && !isPlain(p.Target, p.Live, changed) {
+		return false
+	}
+	p.Difference, p.Fits = ownership.UpToDate(), changed.Empty()
+	if !p.Fits {
+		p.Steps, p.Difference.Changed = []*ownership.Intent{p.Target}, changed
+	}
+	return true
+}
+
+// blockOnTakenFields fills the plan without running a merge, if other managers have only changed some values of the spec, as kubectl scale
+// does. That covers most conflicts.
+func (p *Plan) blockOnTakenFields() bool {
+	self, fields, kind := p.Target.Manager(), p.Target.Fields(), kindOf(p.Target)
+	changed, fits := p.Target.ChangedValues(p.Live)
+	if !fits || changed.Empty() || IsHandedOver(p.Live, self) || !p.Target.WithoutDefaults(changed).Equals(changed) {
+		return false
+	}
+	var conflicts []ownership.Conflict
+	taken, managed := fieldpath.NewSet(), managedfields.Recorded(p.Live)
+	changed.Iterate(func(path fieldpath.Path) {
+		fits = fits && path[0].Equals(specField) && !isPivotal(kind, path)
+		for _, owner := range managed.Owners(path) {
+			if owner.Manager != self {
+				taken.Insert(path)
+				conflicts = append(conflicts, ownership.NewConflict(path, owner))
+			}
+		}
+	})
+	version := p.Target.GroupVersionKind().GroupVersion().String()
+	if !fits || taken.Empty() || !managed.Fields(self).Equals(fields.Difference(taken)) ||
+		slices.ContainsFunc(managed, func(e managedfields.Entry) bool { return e.APIVersion != version }) {
+		return false
+	}
+	p.Difference = ownership.UpToDate()
+	p.Difference.Changed, p.Difference.Missing, p.Conflicts, p.Blocked = changed, taken, ownership.SortConflicts(conflicts), true
+	return true
+}
+
+// isPlain reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the spec, and no other
+// manager owns a part of it.
+func isPlain(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
+	for _, entry := range live.GetManagedFields() {
+		if managedfields.ManagerOf(&entry) != intent.Manager() && mayHoldSpec(&entry) {
+			return false
+		}
+	}
+	kind, plain := kindOf(intent), true
+	changed.Iterate(func(path fieldpath.Path) {
+		plain = plain && path[0].Equals(specField) && !isPivotal(kind, path)
+	})
+	return plain
+}
+
+// mayHoldSpec reports whether an entry has fields of the spec.
+func mayHoldSpec(entry *metav1.ManagedFieldsEntry) bool {
+	return entry.FieldsV1 == nil || bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`))
+}
+
+// isPivotal reports whether other fields depend on the value of a field.
+func isPivotal(kind kind, path fieldpath.Path) bool {
+	switch {
+	case path.Equals(accountPath), path.Equals(oldAccountPath):
+		return true
+	case path.Equals(ipFamiliesPath), path.Equals(clusterIPsPath): // which may have to be completed
+		return true
+	case ptr.Deref(path[len(path)-1].FieldName, "") == nameField: // it may be that of another item, which nobody owns
+		return true
+	}
+	for _, r := range kind.rules {
+		if with, ok := r.(onlyWith); ok && path.Equals(with.discriminator) {
+			return true
+		}
+	}
+	return false
+}
