@@ -1,0 +1,214 @@
+package ssa
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/internal/planner"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/wire"
+)
+
+// maxReplans bounds how often one call plans again after a rejection.
+const maxReplans = 3
+
+// Execute sends the steps of a plan. If the API server rejects one because of fields that the plan could not know about, Execute plans
+// again: fields of other managers become conflicts, and unowned ones are removed.
+func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, error) {
+	before, options := plan.Live, planner.Options{Types: a.types(), Yield: o.OnConflict == Yield}
+	for replans := 0; ; replans++ {
+		object, rejected, err := a.sendSteps(ctx, plan, o)
+		if err == nil {
+			return a.conclude(plan, before, object, o)
+		}
+		found, complete := a.diagnose(rejected, object, err, plan.Conflicts)
+		failed := Result{Object: object, Conflicts: ownership.SortConflicts(append(planner.Conflicts(found), plan.Conflicts...))}
+		if !complete {
+			if rejected != nil && o.Memo != nil && !apierrors.IsConflict(err) {
+				*o.Memo = Memo{key: o.Key, conflicts: failed.Conflicts}
+			}
+			return failed, err
+		}
+		options.Known = append(options.Known, found...)
+		next, planErr := planner.New(plan.Desired, object, options)
+		switch {
+		case planErr != nil:
+			return failed, planErr
+		case replans == maxReplans && len(failed.Conflicts) == 0:
+			return failed, err
+		case replans == maxReplans:
+			next.Steps, next.Blocked = nil, true
+		}
+		plan = next
+	}
+}
+
+// sendSteps sends each step on the response to the previous one. It returns the latest object, and the step that the API server rejected.
+func (a *Applier) sendSteps(ctx context.Context, plan *Plan, o Options) (client.Object, *ownership.Intent, error) {
+	var object client.Object = plan.Live
+	for n, step := range plan.Steps {
+		if n > 0 && (o.DryRun || isApplied(step, object)) {
+			continue
+		}
+		if o.Preserve != nil && step.Manager() == a.manager() {
+			var err error
+			if step, err = step.WithLive(object, o.Preserve); err != nil {
+				return object, nil, err
+			}
+		}
+		if o.BeforeWrite != nil {
+			if err := o.BeforeWrite(ctx); err != nil {
+				return object, nil, err
+			}
+		}
+		if o.Memo != nil {
+			o.Memo.expire()
+		}
+		response, err := a.send(ctx, step, object, o.DryRun)
+		if o.AfterWrite != nil {
+			o.AfterWrite(step, actionOf(object, response), err)
+		}
+		if err != nil {
+			return object, step, err
+		}
+		// Decoding managedFields takes dozens of times their size, and another client may have added an entry.
+		if err := managedfields.CheckSize(response); err != nil && o.Memo != nil {
+			return object, nil, err
+		}
+		object = response
+	}
+	return object, nil, nil
+}
+
+// isApplied reports whether the earlier steps have made a step a no-op, as when the replicas are reclaimed at their live count.
+func isApplied(step *ownership.Intent, live client.Object) bool {
+	difference, err := step.Compare(live)
+	return err == nil && difference.Empty()
+}
+
+// send applies one intent to one version of an object, or creates the object if live is nil.
+func (a *Applier) send(ctx context.Context, intent *ownership.Intent, live client.Object, dryRun bool) (client.Object, error) {
+	object := intent.Object()
+	if live != nil {
+		object.SetUID(live.GetUID())
+		object.SetResourceVersion(live.GetResourceVersion())
+	} else {
+		// The API server ignores the version when it creates the object. An object that exists after all has a later one, and is not changed.
+		object.SetResourceVersion("1")
+	}
+	response := a.newResponse(intent, live)
+	config, options := wire.NewConfiguration(object, response), client.ApplyOptions{FieldManager: intent.Manager().Name}
+	if dryRun {
+		// A dry run has no resourceVersion that a cache could wait for.
+		options.ApplyOptions([]client.ApplyOption{client.DryRunAll, client.DisableReadYourWritesConsistency})
+	}
+	if !a.Client.Scheme().Recognizes(intent.GroupVersionKind()) {
+		return a.sendUnstructured(ctx, config, &options)
+	}
+	if a.Subresource != "" {
+		return response, a.Client.SubResource(a.Subresource).Apply(ctx, config, &client.SubResourceApplyOptions{ApplyOptions: options})
+	}
+	return response, a.Client.Apply(ctx, config, &options)
+}
+
+// sendUnstructured applies a kind that the client's scheme does not know, for which Client.Apply cannot encode its options.
+// client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
+func (a *Applier) sendUnstructured(ctx context.Context, config *wire.Configuration, o *client.ApplyOptions) (client.Object, error) {
+	response := config.Object()
+	body, err := config.MarshalJSON()
+	if err != nil {
+		return response, fmt.Errorf("encoding the apply configuration: %w", err)
+	}
+	patch, options := client.RawPatch(types.ApplyPatchType, body), client.PatchOptions{FieldManager: o.FieldManager, DryRun: o.DryRun}
+	options.DisableReadYourWritesConsistency = o.DisableReadYourWritesConsistency
+	if a.Subresource != "" {
+		return response, a.Client.SubResource(a.Subresource).Patch(ctx, response, patch, &client.SubResourcePatchOptions{PatchOptions: options})
+	}
+	return response, a.Client.Patch(ctx, response, patch, &options)
+}
+
+// newResponse returns an empty object of the type of live. For a creation, it has the type that the client's scheme knows.
+func (a *Applier) newResponse(intent *ownership.Intent, live client.Object) client.Object {
+	if live != nil {
+		return reflect.New(reflect.TypeOf(live).Elem()).Interface().(client.Object)
+	}
+	registered, _ := a.Client.Scheme().New(intent.GroupVersionKind())
+	if typed, isObject := registered.(client.Object); isObject {
+		return typed
+	}
+	return &unstructured.Unstructured{}
+}
+
+func actionOf(before, after client.Object) Action {
+	switch {
+	case before == nil:
+		return Created
+	case before.GetResourceVersion() == after.GetResourceVersion():
+		return Unchanged
+	default:
+		return Configured
+	}
+}
+
+// diagnose returns the live fields behind a rejection, and whether they explain all of it.
+func (a *Applier) diagnose(step *ownership.Intent, live client.Object, err error, yielded []ownership.Conflict) (found []planner.Exclusion, complete bool) {
+	var rejection apierrors.APIStatus
+	if step == nil || live == nil || step.Manager() != a.manager() || !errors.As(err, &rejection) {
+		return nil, false
+	}
+	status := rejection.Status()
+	if status.Details == nil || strings.HasPrefix(status.Message, "admission webhook ") {
+		return nil, false
+	}
+	causes := slices.DeleteFunc(slices.Clone(status.Details.Causes), func(c metav1.StatusCause) bool { return c.Field == "" })
+	slices.SortFunc(causes, func(a, b metav1.StatusCause) int {
+		return cmp.Or(strings.Compare(a.Field, b.Field), strings.Compare(a.Message, b.Message))
+	})
+	switch {
+	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict):
+		found = planner.DiagnoseConflict(step, live, causes)
+		return found, len(found) > 0
+	case apierrors.IsInvalid(err) && a.Subresource == "" && !slices.ContainsFunc(causes, isOfReplacedObject):
+		found, complete, _ = planner.Diagnose(step, live, causes, yielded) // the rejection is the error to return
+		return found, complete
+	default:
+		return nil, false
+	}
+}
+
+func isOfReplacedObject(cause metav1.StatusCause) bool { return cause.Field == "metadata.uid" }
+
+// conclude returns the result of a plan whose steps have all succeeded, and stores it in the memo.
+func (a *Applier) conclude(plan *Plan, before, object client.Object, o Options) (result Result, err error) {
+	result = Result{Action: actionOf(before, object), Object: object, Conflicts: plan.Conflicts, Remaining: ownership.UpToDate()}
+	if o.DryRun && result.Action == Unchanged && object != before && a.Digest(object) != a.Digest(before) {
+		result.Action = Configured // a dry run does not advance the resourceVersion
+	}
+	switch {
+	case plan.Blocked:
+		result.Action = Blocked
+	case o.Memo == nil:
+	case len(plan.Steps) == 0:
+		result.Remaining, result.Exact = plan.Difference, plan.Fits && plan.Target == plan.Desired
+	default:
+		if result.Exact = plan.Desired.Fits(object); !result.Exact {
+			result.Remaining, err = plan.Remaining(object)
+		}
+	}
+	if err == nil && o.Memo != nil && o.Key != "" && (!o.DryRun || len(plan.Steps) == 0) {
+		a.remember(o.Memo, o.Key, plan.Desired, result)
+	}
+	return result, err
+}

@@ -1,0 +1,115 @@
+package ssa
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"sync"
+
+	"k8s.io/utils/lru"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Memo stores the last result for one object. The result holds as long as the desired state and the content of the object stay the same,
+// so a no-op that cannot be proved locally, or a conflict that only the API server can find, costs one request per process.
+//
+// A Memo is keyed by content, never by a resourceVersion or generation: those repeat after an etcd restore. The zero value is empty. It is
+// not safe for concurrent use.
+type Memo struct {
+	key  string
+	live [sha256.Size]byte
+	// metadata lists the desired label and annotation keys if the object matched exactly. Only those keys are in the digest then.
+	metadata []string
+	// action is Unchanged or Blocked, or empty after a rejection.
+	action    Action
+	conflicts []ownership.Conflict
+	remaining *ownership.Difference
+}
+
+// expire keeps the result as the last known one, which is current for no object.
+func (m *Memo) expire() { clear(m.live[:]) }
+
+// maxConflicts bounds the memory of a memo. More conflicts are computed again, unless that would take a request.
+const maxConflicts = 64
+
+// Recall returns the result that a memo has for a key. If it is current for live, the caller need neither build nor plan the desired state.
+// A result that is not current is the last known one. It has no Action if there is none, or if the last request was rejected.
+func (a *Applier) Recall(memo *Memo, key string, live client.Object) (result Result, current bool) {
+	if memo.key == "" || memo.key != key || !exists(live) {
+		return Result{}, false
+	}
+	result = Result{Action: memo.action, Object: live, Conflicts: memo.conflicts, Remaining: ownership.UpToDate(), Exact: memo.metadata != nil}
+	if memo.remaining != nil {
+		result.Remaining = *memo.remaining
+	}
+	return result, memo.live == a.digest(live, memo.metadata)
+}
+
+// remember stores a result. An apply is idempotent, so repeating it on its own result would change nothing.
+func (a *Applier) remember(memo *Memo, key string, desired *ownership.Intent, result Result) {
+	*memo = Memo{}
+	if len(result.Conflicts) > maxConflicts && !slices.ContainsFunc(result.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
+		return
+	}
+	*memo = Memo{key: key, action: Unchanged, conflicts: result.Conflicts}
+	if result.Action == Blocked {
+		memo.action = Blocked
+	}
+	if !result.Remaining.Empty() {
+		memo.remaining = new(result.Remaining)
+	}
+	if result.Exact {
+		memo.metadata = metadataKeys(desired)
+	}
+	memo.live = a.digest(result.Object, memo.metadata)
+}
+
+// metadataKeys returns the keys of the desired labels and annotations. The result is never nil.
+func metadataKeys(desired *ownership.Intent) []string {
+	keys, metadata := []string{}, desired.Fields().WithPrefix(fieldpath.FieldNameElement("metadata"))
+	for _, field := range []string{"labels", "annotations"} {
+		metadata.WithPrefix(fieldpath.FieldNameElement(field)).Members.Iterate(func(key fieldpath.PathElement) { keys = append(keys, *key.FieldName) })
+	}
+	return keys
+}
+
+func keyOf(desired *ownership.Intent, policy Policy) (string, error) {
+	hash := sha256.New()
+	if err := json.NewEncoder(hash).Encode(desired.Object().Object); err != nil {
+		return "", fmt.Errorf("encoding the apply configuration: %w", err)
+	}
+	return fmt.Sprintf("%x/%d", hash.Sum(nil), policy), nil
+}
+
+// maxMemos bounds the memos of an Applier.
+const maxMemos = 10_000
+
+// memos are the memos that Apply uses by default, by UID. Only results that a local comparison cannot reproduce are kept.
+type memos struct {
+	once  sync.Once
+	cache *lru.Cache
+}
+
+// of returns a copy of the memo of an object.
+func (m *memos) of(live client.Object) *Memo {
+	m.once.Do(func() { m.cache = lru.New(maxMemos) })
+	var memo Memo
+	if live != nil {
+		kept, _ := m.cache.Get(live.GetUID())
+		memo, _ = kept.(Memo)
+	}
+	return &memo
+}
+
+func (m *memos) keep(result Result, memo *Memo) {
+	m.once.Do(func() { m.cache = lru.New(maxMemos) })
+	if memo.remaining != nil || len(memo.conflicts) > 0 {
+		m.cache.Add(result.Object.GetUID(), *memo)
+	} else {
+		m.cache.Remove(result.Object.GetUID())
+	}
+}

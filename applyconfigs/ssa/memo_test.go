@@ -1,0 +1,64 @@
+package ssa_test
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/ssa"
+)
+
+// memoOf returns the memo, under the key "key", of a plan that needs no request.
+func memoOf(t *testing.T, applier *ssa.Applier, desired runtime.ApplyConfiguration, live client.Object) *ssa.Memo {
+	t.Helper()
+	intent, err := applier.Intent(desired)
+	must(t, err)
+	plan, err := applier.Plan(intent, live, ssa.Abort)
+	must(t, err)
+	if len(plan.Steps) > 0 {
+		t.Fatalf("got %d steps, want none", len(plan.Steps))
+	}
+	memo := &ssa.Memo{}
+	_, err = applier.Execute(t.Context(), plan, ssa.Options{Memo: memo, Key: "key"})
+	must(t, err)
+	return memo
+}
+
+func TestMemo(t *testing.T) {
+	applier, conflicting := &ssa.Applier{FieldManager: fieldManager}, desiredDeployment()
+	conflicting.Spec.WithMinReadySeconds(10)
+	for _, c := range changes {
+		forEachForm(t, c.name, func(t *testing.T, as form) {
+			changed := liveDeployment()
+			c.change(changed)
+
+			result, current := applier.Recall(memoOf(t, applier, desiredDeployment(), as(liveDeployment())), "key", as(changed))
+			if result.Action != ssa.Unchanged || !result.Exact || current == c.exact {
+				t.Errorf("no-op: got %s, exact %t, current %t; want Unchanged, true, %t", result.Action, result.Exact, current, !c.exact)
+			}
+			result, current = applier.Recall(memoOf(t, applier, conflicting, as(liveDeployment())), "key", as(changed))
+			if result.Action != ssa.Blocked || len(result.Conflicts) != 1 || current == c.digest {
+				t.Errorf("conflict: got %s by %v, current %t; want Blocked by one field, %t", result.Action, result.Conflicts, current, !c.digest)
+			}
+		})
+	}
+}
+
+func TestRecallWithoutAResult(t *testing.T) {
+	applier := &ssa.Applier{FieldManager: fieldManager}
+	filled := memoOf(t, applier, desiredDeployment(), liveDeployment())
+	for name, c := range map[string]struct {
+		memo *ssa.Memo
+		key  string
+		live client.Object
+	}{
+		"empty memo":     {&ssa.Memo{}, "", liveDeployment()},
+		"other key":      {filled, "other", liveDeployment()},
+		"deleted object": {filled, "key", nil},
+	} {
+		if result, current := applier.Recall(c.memo, c.key, c.live); current || result.Action != "" {
+			t.Errorf("%s: got action %q and current %t, want neither", name, result.Action, current)
+		}
+	}
+}

@@ -1,0 +1,31 @@
+package ssa_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestReadmeShowsTheExample(t *testing.T) {
+	example := between(t, "example_test.go", "\n)\n\n", "\nfunc Example()")
+	if diff := cmp.Diff(example, between(t, "README.md", "```go\n", "```")); diff != "" {
+		t.Errorf("the first Go block of README.md differs from example_test.go (-example +README):\n%s", diff)
+	}
+}
+
+// between returns the text of a file from the first start marker to the next end marker.
+func between(t *testing.T, file, start, end string) string {
+	t.Helper()
+	content, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(content), start)
+	text, _, found := strings.Cut(rest, end)
+	if !found {
+		t.Fatalf("%s has no text between %q and %q", file, start, end)
+	}
+	return text
+}
