@@ -1,0 +1,68 @@
+# A Router has defaults inside an atomic list, so the stored list never equals the applied one.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: routers.example.com
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Router, plural: routers}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources: {status: {}}
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                first: {type: string}
+                second: {type: string}
+                routes:
+                  type: array
+                  x-kubernetes-list-type: atomic
+                  items:
+                    type: object
+                    properties:
+                      path: {type: string}
+                      weight: {type: integer, default: 1}
+            status:
+              type: object
+              properties:
+                phase: {type: string}
+---
+# A Widget is served at two versions, and managedFields record each owner at the version of its request.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: widgets.example.com
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Widget, plural: widgets}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      subresources: {status: {}}
+      schema: &schema
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                first: {type: string}
+                second: {type: string}
+            status:
+              type: object
+              properties:
+                phase: {type: string}
+    - name: v1beta1
+      served: true
+      storage: false
+      subresources: {status: {}}
+      schema: *schema
