@@ -9,6 +9,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -124,6 +125,23 @@ var _ = Describe("diff", func() {
 				"#   contested: .spec.replicas is 5, wanted 2, owned by \"kubectl\" (Update, subresource scale)\n" +
 				"#   what would end that" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
 		}
+	})
+
+	It("B1: agrees with the operator that a Deployment waits for its Service", func(ctx SpecContext) {
+		const spec = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
+		const next = "{image: 'registry.example/web:2', port: 8080, portName: http, expose: ClusterIP}"
+		const waits = "is not updated until the Service can follow"
+		given(ctx, spec)
+		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
+		Expect(env.MergeYAML(ctx, "kubectl-patch", service, "{spec: {type: NodePort}}")).To(Succeed())
+
+		r := diffFile(ctx, next)
+		Expect(r.code).To(Equal(1), r.stderr)
+		Expect(r.stdout).To(And(ContainSubstring(waits), Not(ContainSubstring("web:2"))))
+		write(ctx, next)
+		Eventually(ctx, func(ctx context.Context) string {
+			return kubectl(ctx, "", "get", "appl/web", "--output=jsonpath={.status.message}", "--namespace="+namespace).stdout
+		}).Should(ContainSubstring(waits))
 	})
 
 	It("shows under Yield what is applied, and what is left to others", func(ctx SpecContext) {

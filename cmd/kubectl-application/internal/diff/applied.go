@@ -52,6 +52,8 @@ type Outcome struct {
 
 	// fromFile: the Application is as a file says, and not as it is in the cluster. isNew: it is not there at all.
 	fromFile, isNew bool
+	// plan is nil unless the operator may apply to the child.
+	plan *plan.Plan
 }
 
 // GivenUp is a field that the operator owns and would give up.
@@ -74,11 +76,6 @@ var (
 	operator = managedfields.Applier(v1alpha1.FieldManager)
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
-
-// applied returns what the Application would do to one of its children, or nil if it neither wants nor has such a child.
-func applied(ctx context.Context, c *cli.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object cli.Object) (*Outcome, error) {
-	return Foretell(ctx, c, func() (*children.Child, error) { return children.ReadOne(ctx, c, app, application, object) })
-}
 
 // Foretell returns what the operator would do to a child, by the API server's answer to an unforced dry run. Nil means that the
 // child is neither wanted nor the Application's. The child is read anew if somebody has changed it between the read and the dry run: that
@@ -120,7 +117,7 @@ func foretell(ctx context.Context, c *cli.Client, child *children.Child, pinned 
 	if err != nil {
 		return nil, err
 	}
-	outcome.Conflicts = plan.Conflicts
+	outcome.Conflicts, outcome.plan = plan.Conflicts, plan
 	switch {
 	case plan.Blocked && slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm):
 		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is contested, and not even conflictPolicy Yield gives that up"

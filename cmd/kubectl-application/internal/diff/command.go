@@ -11,7 +11,6 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 )
@@ -150,15 +149,12 @@ func (o *options) show(ctx context.Context, c *cli.Client, d *differ, s *subject
 	}
 	there := *c
 	there.Namespace = s.app.Namespace
-	for _, object := range children.Objects {
-		outcome, err := applied(ctx, &there, s.app, s.application, object)
-		if err != nil {
-			return false, err
-		}
-		if outcome != nil && outcome.Effect == Unchanged && outcome.Reason != "" {
+	outcomes, failure := outcomesOf(ctx, &there, s)
+	for _, outcome := range outcomes {
+		if outcome.Effect == Unchanged && outcome.Reason != "" {
 			fmt.Fprintln(o.factory.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
 		}
-		if outcome == nil || !outcome.Differs() {
+		if !outcome.Differs() {
 			continue
 		}
 		if comment := s.comment(); comment != "" && !differs {
@@ -177,5 +173,5 @@ func (o *options) show(ctx context.Context, c *cli.Client, d *differ, s *subject
 			return false, err
 		}
 	}
-	return differs, nil
+	return differs, failure
 }

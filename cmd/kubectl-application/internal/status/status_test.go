@@ -190,7 +190,7 @@ func pausedRollout(s *state.State) {
 	s.Deployment.Spec.Paused = true
 	s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
 		Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonProgressing, ObservedGeneration: s.App.Generation,
-		Message: `Deployment web is paused by field manager "kubectl-rollout": its rollout goes on once its .spec.paused is no longer true`,
+		Message: `Deployment web is paused by field manager "kubectl-rollout": its rollout continues once its .spec.paused is no longer true`,
 	})
 }
 

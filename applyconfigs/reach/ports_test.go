@@ -1,0 +1,72 @@
+package reach
+
+import (
+	"fmt"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/test/fixture"
+)
+
+// reachedByName reports whether a Service reaches the ports of that name and protocol.
+func reachedByName(pods *corev1.PodTemplateSpec, name string, protocol corev1.Protocol, ports int) map[servicePort]bool {
+	service := &corev1.ServiceSpec{}
+	for n := range ports {
+		service.Ports = append(service.Ports, corev1.ServicePort{Port: int32(n + 1), TargetPort: intstr.FromString(name), Protocol: protocol})
+	}
+	return reachedPorts(service, pods, func(int32) bool { return false })
+}
+
+// TestReachedPortsByProtocol: a Service finds a port by its name and protocol.
+func TestReachedPortsByProtocol(t *testing.T) {
+	pods := &corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8443}}}}}}
+	for protocol, want := range map[corev1.Protocol]bool{"": true, corev1.ProtocolTCP: true, corev1.ProtocolUDP: false} {
+		if got := count(reachedByName(pods, "app", protocol, 1)) == 1; got != want {
+			t.Errorf("%q: %t", protocol, got)
+		}
+	}
+}
+
+// TestReachedPortsOfMany: however many ports and containers there are, the containers are gone through once.
+func TestReachedPortsOfMany(t *testing.T) {
+	fixture.ExpectLinear(t, 200, func(size int) func() map[servicePort]bool {
+		pods := &corev1.PodTemplateSpec{}
+		for n := range size {
+			pods.Spec.Containers = append(pods.Spec.Containers, corev1.Container{Name: fmt.Sprint("c", n)})
+		}
+		return func() map[servicePort]bool { return reachedByName(pods, "none", "", size) }
+	})
+}
+
+// TestReachedPortsByNumber: pods may listen on a port that they do not declare, but a name has to be declared.
+func TestReachedPortsByNumber(t *testing.T) {
+	for target, want := range map[string]int{"80": 1, "81": 0, "http": 0} {
+		service := &corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1, TargetPort: intstr.Parse(target)}}}
+		if got := count(reachedPorts(service, &corev1.PodTemplateSpec{}, func(number int32) bool { return number != 81 })); got != want {
+			t.Errorf("target %s: %d ports lead to the pods, want %d", target, got, want)
+		}
+	}
+}
+
+func TestServiceVerdictWithoutKnownPods(t *testing.T) {
+	for _, c := range []struct {
+		name       string
+		deployment *Child
+		service    ownership.Object
+		want       Verdict
+	}{
+		{"an update waits for an unread Deployment", &Child{ReadFailed: true}, fixture.Service(), Wait},
+		{"a creation does not", &Child{ReadFailed: true}, nil, Proceed},
+		{"no Deployment exists", &Child{Stuck: true}, fixture.Service(), Proceed},
+	} {
+		service := &Child{Live: c.service, Steps: make([]*ownership.Intent, 1)}
+		got, err := Check(desired.ServiceID, map[desired.ID]*Child{desired.DeploymentID: c.deployment, desired.ServiceID: service})
+		if err != nil || got != c.want || service.Stuck != (c.want == Wait) {
+			t.Errorf("%s: verdict %d, stuck %t, %v", c.name, got, service.Stuck, err)
+		}
+	}
+}
