@@ -104,7 +104,8 @@ linters:
         # The rooms: what each may import of ours. An import that runs up, or across, is none of these. See controllers/README.md.
         pure:
           list-mode: lax
-          files: ["**/applyconfigs/*/*.go", "**/controllers/internal/outcome/**", "**/controllers/internal/status/**", "!**/applyconfigs/application/**", "!$test"]
+          files: ["**/applyconfigs/*/*.go", "**/applyconfigs/internal/planner/**", "**/controllers/internal/outcome/**", "**/controllers/internal/status/**",
+            "!**/applyconfigs/application/**", "!**/applyconfigs/ssa/**", "!$test"]
           allow:
             - k8s.io/client-go/applyconfigurations
             - k8s.io/client-go/util/csaupgrade
@@ -163,6 +164,37 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: is no room below this one
+        room-planner:
+          list-mode: lax
+          files: ["**/applyconfigs/internal/planner/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/managedfields
+            - mycompany.io/application-operator/applyconfigs/ownership
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: the planner knows nothing of Applications
+        room-ssa:
+          list-mode: lax
+          files: ["**/applyconfigs/ssa/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/internal/planner
+            - mycompany.io/application-operator/applyconfigs/managedfields
+            - mycompany.io/application-operator/applyconfigs/ownership
+            - mycompany.io/application-operator/applyconfigs/wire
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: ssa knows nothing of Applications
+        room-reach:
+          list-mode: lax
+          files: ["**/applyconfigs/reach/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/desired
+            - mycompany.io/application-operator/applyconfigs/managedfields
+            - mycompany.io/application-operator/applyconfigs/ownership
+            - mycompany.io/application-operator/applyconfigs/plan
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: is no room below this one
         room-desired:
           list-mode: lax
           files: ["**/applyconfigs/desired/**", "!$test"]
@@ -171,9 +203,9 @@ linters:
             - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/partial
-            - mycompany.io/application-operator/applyconfigs/plan
             - mycompany.io/application-operator/applyconfigs/printable
             - mycompany.io/application-operator/applyconfigs/record
+            - mycompany.io/application-operator/applyconfigs/internal/planner
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
@@ -182,9 +214,9 @@ linters:
           list-mode: lax
           files: ["**/applyconfigs/plan/**", "!$test"]
           allow:
-            - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/record
+            - mycompany.io/application-operator/applyconfigs/internal/planner
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
@@ -251,6 +283,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/printable
             - mycompany.io/application-operator/applyconfigs/record
+            - mycompany.io/application-operator/applyconfigs/reach
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:
@@ -265,7 +298,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/printable
             - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/wire
+            - mycompany.io/application-operator/applyconfigs/ssa
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/metrics
             - mycompany.io/application-operator/controllers/internal/outcome
@@ -283,8 +316,8 @@ linters:
             - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/plan
-            - mycompany.io/application-operator/applyconfigs/wire
+            - mycompany.io/application-operator/applyconfigs/reach
+            - mycompany.io/application-operator/applyconfigs/ssa
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/metrics
             - mycompany.io/application-operator/controllers/internal/outcome
@@ -297,11 +330,9 @@ linters:
           files: ["**/controllers/application/**", "!$test"]
           allow:
             - mycompany.io/application-operator/applyconfigs/application
-            - mycompany.io/application-operator/applyconfigs/desired
-            - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/record
-            - mycompany.io/application-operator/applyconfigs/wire
+            - mycompany.io/application-operator/applyconfigs/ssa
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/child
             - mycompany.io/application-operator/controllers/internal/metrics
@@ -323,6 +354,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/record
             - mycompany.io/application-operator/applyconfigs/plan
             - mycompany.io/application-operator/applyconfigs/schemas
+            - mycompany.io/application-operator/applyconfigs/reach
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/outcome
             - mycompany.io/application-operator/controllers/internal/status
@@ -486,7 +518,7 @@ linters:
       - path: (_test\.go$|^test/)
         linters: [forbidigo]
       # The way of writing is a rule for the operator alone.
-      - path-except: ^(controllers|cmd/application-operator)/
+      - path-except: ^(applyconfigs/ssa|controllers|cmd/application-operator)/
         linters: [forbidigo]
         text: "apply or delete:"
       # Upstream releases its libraries as v0.0.0 to itself, and so do we; nobody imports these modules.

@@ -73,7 +73,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 			client: r.Client, apiReader: reader, foreign: reader,
 			recorder: cmp.Or[events.EventRecorder](r.Recorder, &events.FakeRecorder{}),
 			clock:    cmp.Or[clock.PassiveClock](r.Clock, clock.RealClock{}),
-			wake:     func(client.ObjectKey) {}, // without a queue, each Application waits for its own retry time
 		}, new(Options{}.withDefaults()))
 	})
 	return r.delegate.Reconcile(ctx, req)

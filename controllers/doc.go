@@ -1,6 +1,4 @@
-// Package controllers builds the rooms of the operator and wires them.
+// Package controllers registers the Application controller with a manager.
 //
-// Data flows one way: event, application (the steps), child (one child to its desired state), outcome, status (what is to be told),
-// report (tell it). Nothing here reads an object in order to write it back, nothing forces a conflict, nothing sleeps or
-// polls.
+// README.md describes the stages of a reconcile and the packages that implement them.
 package controllers

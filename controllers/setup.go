@@ -7,7 +7,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/client-go/tools/events"
 	"k8s.io/client-go/util/workqueue"
@@ -16,7 +15,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -25,6 +23,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/schemas"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/application"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/metrics"
@@ -53,7 +52,7 @@ type Options struct {
 	// further failure. Default: 500 ms.
 	MinBackoff time.Duration
 	// MaxBackoff bounds that delay, and so the time that the operator takes to notice that people have fixed what is
-	// no event: rights, a quota, a webhook. Where several Applications of a namespace fail for it, they take turns: one tries in that time.
+	// no event: rights, a quota, a webhook.
 	// Default: one minute, and at least MinBackoff.
 	MaxBackoff time.Duration
 	// WriteBudget bounds the writes for one Application that nobody asked for. Default: a burst of 20, then one every 10 seconds.
@@ -107,9 +106,6 @@ func ClientOptions() client.Options {
 	return client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: new(true)}}
 }
 
-// wokenBuffer is how many Applications may be woken at a time.
-const wokenBuffer = 64
-
 // SetupWithManager registers the reconciler with mgr, whose cache must have been built with CacheByObject. Its client should be built
 // with ClientOptions; otherwise a stale read can cause a redundant request.
 func SetupWithManager(mgr ctrl.Manager, options Options) error {
@@ -126,16 +122,9 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	if err := mgr.Add(&cacheFiller{own: mgr.GetCache(), foreign: foreign}); err != nil {
 		return fmt.Errorf("setting up the caches: %w", err)
 	}
-	woken := make(chan event.GenericEvent, wokenBuffer)
-	wake := func(key client.ObjectKey) {
-		select {
-		case woken <- event.GenericEvent{Object: &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}}:
-		default: // it comes in its turn
-		}
-	}
 	r := newReconciler(dependencies{
 		client: mgr.GetClient(), apiReader: mgr.GetAPIReader(), foreign: foreign,
-		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{}, wake: wake,
+		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{},
 	}, &options)
 	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(mgr.GetCache(), mgr.Elected())) {
 		if err := ctrlmetrics.Registry.Register(collector); err != nil {
@@ -145,8 +134,7 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		For(&v1alpha1.Application{}).
-		WatchesRawSource(source.Channel(woken, &handler.EnqueueRequestForObject{})).
-		WithOptions(options.forController())
+		WithOptions(options.forController(r.RateLimiter()))
 	for _, child := range desired.Kinds {
 		// A child, and what stands in its place, has the name of its Application.
 		byName := &handler.EnqueueRequestForObject{}
@@ -164,8 +152,6 @@ type dependencies struct {
 	apiReader, foreign client.Reader
 	recorder           events.EventRecorder
 	clock              clock.PassiveClock
-	// wake enqueues an Application ahead of its retry time.
-	wake func(client.ObjectKey)
 }
 
 // newReconciler creates the reconciler with everything that it uses.
@@ -176,18 +162,19 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	cached := &readsOwnWrites{Client: deps.client, behind: deps.client}
 	children := &readsOwnWrites{Client: deps.client, behind: deps.apiReader}
 	instruments := metrics.New()
-	pacer := &pace.Pacer{Backoff: options.backoff(), Shared: pace.NewShared(options.backoff(), deps.wake)}
+	pacer := &pace.Pacer{Min: options.MinBackoff, Max: options.MaxBackoff}
 	return &application.Reconciler{
 		Client:  cached,
 		Clock:   clk,
 		Types:   types,
-		Intents: child.NewIntents(types, clk),
+		Intents: &child.Intents{Types: types},
 		Children: &child.Syncer{
-			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk, Types: types,
+			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk,
+			Applier:        &ssa.Applier{Client: children, Types: types, FieldManager: v1alpha1.FieldManager},
 			LegacyManagers: options.LegacyFieldManagers, Pacer: pacer, Metrics: instruments,
 		},
 		Reporter: &report.Reporter{
-			Client: cached, Recorder: deps.recorder, Clock: clk, Types: types, Metrics: instruments,
+			Client: cached, APIReader: deps.apiReader, Recorder: deps.recorder, Clock: clk, Types: types, Metrics: instruments,
 		},
 		Pacer:       pacer,
 		WriteBudget: options.WriteBudget,
@@ -201,17 +188,13 @@ func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	return webhook.Setup(mgr, options.LegacyFieldManagers)
 }
 
-func (o Options) forController() controller.Options {
+func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request]) controller.Options {
 	return controller.Options{
 		// Twice as many, so that some are left when that many hang. See pace.Turns.
 		MaxConcurrentReconciles: 2 * o.MaxConcurrentReconciles,
 		// An edit passes all that is reconciled since the operator has just started, or every ten hours.
 		UsePriorityQueue:      new(true),
 		ReconciliationTimeout: o.ReconciliationTimeout,
-		RateLimiter:           workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](o.MinBackoff, o.MaxBackoff),
+		RateLimiter:           limiter,
 	}
-}
-
-func (o Options) backoff() pace.Backoff {
-	return pace.Backoff{Least: o.MinBackoff, Most: o.MaxBackoff}
 }

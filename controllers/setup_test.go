@@ -20,7 +20,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/fixture"
@@ -102,36 +101,13 @@ func identifiers(t *testing.T, folders ...string) []string {
 	return names
 }
 
-func TestOptions(t *testing.T) {
-	type summary struct {
-		Concurrent     int
-		Timeout        time.Duration
-		Delays         []time.Duration
-		AfterLongTime  time.Duration
-		AfterForgotten time.Duration
+func TestControllerOptions(t *testing.T) {
+	got := Options{MaxConcurrentReconciles: 7, ReconciliationTimeout: time.Second}.forController(nil)
+	if got.MaxConcurrentReconciles != 14 || got.ReconciliationTimeout != time.Second {
+		t.Errorf("%d workers, timeout %s", got.MaxConcurrentReconciles, got.ReconciliationTimeout)
 	}
-	summarize := func(o Options) summary {
-		c := o.forController()
-		if c.UsePriorityQueue == nil || !*c.UsePriorityQueue {
-			t.Error("an edit waits for all that is reconciled since the operator has started")
-		}
-		request := reconcile.Request{NamespacedName: fixture.WebKey}
-		s := summary{Concurrent: c.MaxConcurrentReconciles, Timeout: c.ReconciliationTimeout}
-		for range 3 {
-			s.Delays = append(s.Delays, c.RateLimiter.When(request))
-		}
-		for range 100 {
-			s.AfterLongTime = c.RateLimiter.When(request)
-		}
-		c.RateLimiter.Forget(request)
-		s.AfterForgotten = c.RateLimiter.When(request)
-		return s
-	}
-	const ms = time.Millisecond
-	want := summary{14, time.Second, []time.Duration{10 * ms, 20 * ms, 30 * ms}, 30 * ms, 10 * ms}
-	got := summarize(Options{MaxConcurrentReconciles: 7, MinBackoff: 10 * ms, MaxBackoff: 30 * ms, ReconciliationTimeout: time.Second})
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("(-want +got):\n%s", diff)
+	if got.UsePriorityQueue == nil || !*got.UsePriorityQueue {
+		t.Error("without the priority queue, an edit waits for the initial reconciles of all Applications")
 	}
 }
 

@@ -97,8 +97,8 @@ func withReplicas(d *appsv1.Deployment) {
 	}}
 }
 
-// TestPinnedStep: a step that repeats a live value is bound to the version that it was read at, and only such a step is.
-func TestPinnedStep(t *testing.T) {
+// Each step carries the resourceVersion that it was planned on, or that of the response to the previous step.
+func TestStepsCarryResourceVersion(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	live := fixture.Deployment(withReplicas)
 	s.has(live)
@@ -109,8 +109,8 @@ func TestPinnedStep(t *testing.T) {
 	if got := s.versions["hand over Deployment"]; got != live.ResourceVersion {
 		t.Errorf("the hand-over was bound to version %q, want %q", got, live.ResourceVersion)
 	}
-	if got := s.versions["apply Deployment"]; got != "" {
-		t.Errorf("the intent was bound to version %q: a conflict is all that may stop it", got)
+	if got := s.versions["apply Deployment"]; got != "1001" {
+		t.Errorf("the apply was bound to version %q, want that of the hand-over's response", got)
 	}
 }
 
@@ -150,7 +150,7 @@ func TestPinnedStepRefused(t *testing.T) {
 
 // TestViolation: a policy came into force that the Deployment violates. What changes only its owners is denied, whatever the spec corrects.
 func TestViolation(t *testing.T) {
-	const advice = "If this is about Deployment web as it is now"
+	const advice = "If the denial is about Deployment web as it is now"
 	recreating := func(s *server) {
 		s.cached["Application"].(*v1alpha1.Application).Spec.Deployment = fixture.RawJSON(`{"spec": {"strategy": {"type": "Recreate"}}}`)
 	}
@@ -163,7 +163,7 @@ func TestViolation(t *testing.T) {
 		advised  bool
 	}{
 		{"the replicas are left to others", func(*server) {}, "hand over Deployment", fixture.DeniedByAdmissionPolicy(),
-			[]string{"hand over Deployment", "apply Deployment", "hand over Deployment"}, false},
+			[]string{"hand over Deployment"}, true},
 		{"and the strategy changes", recreating, "apply Deployment", fixture.DeniedByAdmissionPolicy(), []string{"apply Deployment"}, true},
 		{"a right is missing instead", func(*server) {}, "hand over Deployment", fixture.DeniedByRBAC(), []string{"hand over Deployment"}, false},
 	} {
@@ -174,9 +174,14 @@ func TestViolation(t *testing.T) {
 				d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1))}}
 			}))
 			c.change(s)
+			r.Pacer.Min = time.Minute
 			s.fails[c.denied] = c.answer
-			if _, err := reconcileOnce(t, r); err != nil {
-				t.Fatal(err)
+			for range 2 { // the second reconcile is in the back-off
+				if _, err := reconcileOnce(t, r); err != nil {
+					t.Fatal(err)
+				}
+				showStatus(t, r, s)
+				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min / 2))
 			}
 			expectRequests(t, s, append(c.requests, "apply status")...)
 			if got := fixture.Condition(t, s.status, "Synced"); got.Reason != v1alpha1.ReasonForbidden || strings.Contains(got.Message, advice) != c.advised {

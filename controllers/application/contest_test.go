@@ -428,30 +428,16 @@ func TestRestoredWhateverElseIsWrong(t *testing.T) {
 	}
 }
 
-// TestCacheBehindIsNoDrift: of several namespaces, the cache may show a child as it was before the operator's own last write.
-func TestCacheBehindIsNoDrift(t *testing.T) {
-	r, s, events := newReconciler(t)
-	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
-	reconcileTwice := func() {
-		t.Helper()
-		for range 2 {
-			if _, err := reconcileOnce(t, r); err != nil {
-				t.Fatal(err)
-			}
-			showStatus(t, r, s)
-		}
+// With several namespaces, the cache may show a child as it was before the operator's last write. The API server rejects the stale apply.
+func TestStaleCacheIsNoDrift(t *testing.T) {
+	r, s := appAtRest(t, false)
+	spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "of the previous spec" })
+	s.fails["apply Deployment"] = fixture.StaleVersion()
+	if _, err := reconcileOnce(t, r); err != nil {
+		t.Fatal(err)
 	}
-	reconcileTwice()
-	if got := drifts(t, r, "Deployment"); got != 0 || s.count("apply Deployment") != 2 {
-		t.Errorf("%v drifts counted while the cache does not show a new Deployment; requests %v", got, s.requests)
-	}
-	spoil(t, s, func(d *appsv1.Deployment) {
-		d.UID, d.ResourceVersion = "new-uid", "5"
-		d.Spec.Template.Spec.Containers[0].Image = "of the spec before"
-	})
-	s.requests = nil
-	reconcileTwice()
-	if got := drifts(t, r, "Deployment"); got != 0 || len(events.Events) > 0 || s.count("apply Deployment") != 2 {
-		t.Errorf("%v drifts counted, Events %v; requests %v", got, events.Notes, s.requests)
+	expectRequests(t, s, "apply Deployment")
+	if got := drifts(t, r, "Deployment"); got != 0 {
+		t.Errorf("%v drifts counted", got)
 	}
 }

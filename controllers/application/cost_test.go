@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -89,7 +88,6 @@ func BenchmarkWrites(b *testing.B) {
 	}{
 		{"create", func(r *Reconciler, s *server, _ int) {
 			r.memories.of = nil
-			r.Intents = child.NewIntents(r.Children.Types, r.Clock)
 			app := fixture.App()
 			app.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: byApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)}}
 			s.cached["Application"] = app
@@ -115,7 +113,6 @@ func BenchmarkWrites(b *testing.B) {
 		}, []string{"apply status"}},
 		{"restart", func(r *Reconciler, _ *server, _ int) {
 			r.memories.of = nil
-			r.Intents = child.NewIntents(r.Children.Types, r.Clock)
 		}, nil},
 	} {
 		b.Run(c.name, func(b *testing.B) {

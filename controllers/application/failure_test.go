@@ -1,20 +1,18 @@
 package application
 
 import (
-	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/go-logr/logr/funcr"
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/controllers/internal/pace"
-	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -40,7 +38,7 @@ func TestReportFailureTwice(t *testing.T) {
 		}
 		app.ManagedFields = others
 		recordOwner(t, app, intent)
-		if err := r.reportFailure(t.Context(), app, remembered(r, app), fixture.DeniedByRBAC()); !errors.Is(err, report.ErrTold) {
+		if err := r.reportFailure(t.Context(), app, remembered(r, app), (&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
 			t.Fatalf("returned %v", err)
 		}
 		app.Status = fixture.AsStored(t, s.status)
@@ -64,7 +62,7 @@ func TestReportFailureTwice(t *testing.T) {
 // TestPanic: whatever fault of the operator a spec brings to light, users are told.
 func TestPanic(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	r.Intents = child.NewIntents(nil, r.Clock) // the first look at what the spec wants is a nil dereference
+	r.Intents.Types = nil // the first look at what the spec wants is a nil dereference
 	defer func() {
 		if recover() == nil {
 			t.Error("controller-runtime does not learn of the panic")
@@ -76,16 +74,38 @@ func TestPanic(t *testing.T) {
 	_, _ = reconcileOnce(t, r)
 }
 
-// TestLogFailure: a request that failed is logged once, and not at each reconcile that remembers it.
-func TestLogFailure(t *testing.T) {
+func TestFailureIsLoggedOncePerRequest(t *testing.T) {
 	for _, c := range []struct {
 		err   error
 		lines int
-	}{{fixture.DeniedByRBAC(), 1}, {pace.Hold(fixture.DeniedByRBAC()), 0}, {outcome.ErrApplicationGone, 0}, {nil, 0}} {
+	}{{fixture.DeniedByRBAC(), 1}, {fixture.StaleVersion(), 0}, {nil, 0}} {
+		r, s, _ := newReconciler(t)
+		s.fails["apply Deployment"] = c.err
 		lines := 0
-		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(string) { lines++ }, funcr.Options{}))
-		if logFailure(ctx, &outcome.Result{Err: c.err}, fixture.Start); lines != c.lines {
+		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(line string) { lines += strings.Count(line, `"msg":"Failed"`) }, funcr.Options{}))
+		for range 2 {
+			if _, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: fixture.WebKey}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if lines != c.lines {
 			t.Errorf("%v: %d lines, want %d", c.err, lines, c.lines)
 		}
+	}
+}
+
+// The work queue has no back-off of its own: after an error, it follows the retry of the status.
+func TestRateLimiterFollowsRetry(t *testing.T) {
+	r, s, _ := newReconciler(t)
+	s.fails["apply status"] = fixture.WebhookFailed(1)
+	for _, want := range []time.Duration{time.Second, 2 * time.Second, 4 * time.Second} {
+		if _, err := reconcileOnce(t, r); err == nil {
+			t.Fatal("the failure of the status is not returned")
+		}
+		got := r.RateLimiter().When(ctrl.Request{NamespacedName: fixture.WebKey})
+		if got > want || got < want*8/10 {
+			t.Errorf("retry in %s, want %s", got, want)
+		}
+		s.clock.SetTime(s.clock.Now().Add(got))
 	}
 }

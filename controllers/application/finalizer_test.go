@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -94,28 +95,20 @@ func TestFinalizerComesFirst(t *testing.T) {
 	}
 }
 
-// TestContestedFinalizerIsNoError: it is the user's to end, and looked at ever later.
+// TestContestedFinalizerIsNoError: the user has to resolve it, which causes an event.
 func TestContestedFinalizerIsNoError(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaning()
 	app.Finalizers = nil
 	app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("helm", byApply, `{"f:metadata":{"f:finalizers":{}}}`)}
 	s.has(app)
-	for range 12 {
-		next, err := reconcileOnce(t, r)
-		if next == 0 || err != nil {
-			t.Fatalf("the next try in %s, %v", next, err)
-		}
-		s.clock.SetTime(s.clock.Now().Add(next))
+	if err := reconcileWeb(t, r); err != nil {
+		t.Fatal(err)
 	}
 	if synced := fixture.Condition(t, s.status, "Synced"); synced.Reason != v1alpha1.ReasonFieldConflict {
 		t.Errorf("Synced: %+v", synced)
 	}
-	if took := s.clock.Since(fixture.Start); took < 10*time.Minute {
-		t.Errorf("12 looks in %s", took)
-	}
 
-	s.clock.SetTime(s.clock.Now().Add(-time.Minute)) // the release is an event, and does not wait for the next look
 	released := app.DeepCopy()
 	released.ManagedFields = nil
 	s.has(released)
@@ -124,7 +117,7 @@ func TestContestedFinalizerIsNoError(t *testing.T) {
 	}
 	s.has(released.DeepCopy())
 	s.fails["apply status"] = fixture.StaleVersion()
-	if next, err := reconcileOnce(t, r); next == 0 || next > r.Pacer.Backoff.Least || err != nil {
+	if next, err := reconcileOnce(t, r); next == 0 || next > r.Pacer.Min || err != nil {
 		t.Errorf("after a success and a lost race: the next try in %s, %v", next, err)
 	}
 }
@@ -144,6 +137,9 @@ func TestLostRaceThatLasts(t *testing.T) {
 		r, s, _ := newReconciler(t)
 		app := orphaning()
 		app.Finalizers, app.ManagedFields = nil, nil
+		if c.request == "apply status" {
+			app = fixture.App() // an apply of the finalizer would give it a new resourceVersion each time
+		}
 		s.has(app)
 		s.fails[c.request] = c.answer
 		for n := range 5 {
@@ -152,7 +148,7 @@ func TestLostRaceThatLasts(t *testing.T) {
 					t.Errorf("%s, %v: try %d: the next in %s, %v", c.request, c.answer, n, next, err)
 				}
 			}
-			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Backoff.Most))
+			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 		}
 		if c.request != "apply status" && !strings.Contains(s.status.Message, "the API server answered 404") {
 			t.Errorf("%s: told %q", c.request, s.status.Message)
@@ -213,7 +209,7 @@ func TestDropFinalizer(t *testing.T) {
 		s.fails["patch Application"] = c.answer
 		app := orphaning()
 		app.Finalizers = []string{"example.com/backup", v1alpha1.Finalizer}
-		if err := r.dropFinalizer(t.Context(), app, remembered(r, app)); !errors.Is(err, c.want) {
+		if err := r.patchFinalizers(t.Context(), app, remembered(r, app), record.DropFinalizer); !errors.Is(err, c.want) {
 			t.Errorf("answered %v: returned %v", c.answer, err)
 		}
 		want := `[{"op":"test","path":"/metadata/finalizers/1","value":"application.mycompany.io/orphan"},` +

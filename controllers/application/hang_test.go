@@ -20,7 +20,7 @@ func TestHangingIsTold(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t)
 		answers := r.Client.(client.WithWatch)
-		r.Children.Client = interceptor.NewClient(answers, interceptor.Funcs{
+		r.Children.Applier.Client = interceptor.NewClient(answers, interceptor.Funcs{
 			Apply: func(ctx context.Context, _ client.WithWatch, _ runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 				<-ctx.Done()
 				return ctx.Err()

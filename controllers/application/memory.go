@@ -3,79 +3,94 @@ package application
 import (
 	"crypto/sha256"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
 )
 
-// memory is what the process remembers of one Application. None of it is stored: after a restart it is worked out, or
-// tried, anew. What was computed from something is remembered beside a digest of that, never beside a generation or a
-// resourceVersion: when etcd is put back in time, these are given out again, for other content.
+// memory is the state that the process keeps for one Application. Nothing of it is stored: after a restart it is computed again. Results
+// are keyed by digests of content, because generations and resourceVersions repeat after an etcd restore.
 //
-// Only the reconcile of the Application uses it, and there is one at a time.
+// Only the reconcile of the Application writes it, and there is one at a time.
 type memory struct {
-	key      client.ObjectKey
 	uid      types.UID
-	children map[string]*child.Memory // by kind
-	told     report.Memory
-	// budget bounds the writes to the children: pods that come and go, which the status tells of, must not hold them up.
-	budget pace.Budget
-	// finalizer bounds the writes of the finalizer: those that are refused must not hold up a child either.
-	finalizer pace.Budget
-	// attempts are those to get as far as a status that tells of the children.
-	attempts pace.Attempts
+	children child.Memory
+	reported report.Memory
+	// The children, the status and the finalizer have separate budgets, so that none of them can use up another's.
+	finalizerBudget pace.Budget
+	// finalizerRetry is the back-off of the finalizer, and statusRetry that of the status and of the operator's own errors.
+	finalizerRetry, statusRetry pace.Retry
+	// next is the time of the next reconcile, or nil if that waits for an event. The work queue reads it concurrently.
+	next atomic.Pointer[time.Time]
 }
 
-// child returns what is remembered of the child of a kind.
-func (m *memory) child(kind *desired.Kind) *child.Memory {
-	if m.children[kind.Kind] == nil {
-		m.children[kind.Kind] = &child.Memory{App: m.key, Budget: &m.budget}
-	}
-	return m.children[kind.Kind]
-}
-
-// fill gives the whole of all budgets to a spec that is new.
+// fill restores all budgets if the spec has changed.
 func (m *memory) fill(options pace.WriteBudget, spec [sha256.Size]byte) {
-	m.budget.Fill(options, spec)
-	m.finalizer.Fill(options, spec)
-	m.told.Budget.Fill(options, spec)
+	m.children.Budget.Fill(options, spec)
+	m.finalizerBudget.Fill(options, spec)
+	m.reported.Budget.Fill(options, spec)
 }
 
-// memories hold one memory for each Application. The zero value is empty.
+// pickNext sets next to the earliest retry. One that was already due when the reconcile started belongs to a stage that was not reached.
+func (m *memory) pickNext(started, now time.Time) {
+	times := append(m.children.Retries(), m.finalizerRetry.At(), m.statusRetry.At())
+	if _, wait := m.children.Budget.Cause(now); wait > 0 {
+		times = append(times, now.Add(wait))
+	}
+	var next *time.Time
+	for i, at := range times {
+		if at.After(started) && (next == nil || at.Before(*next)) {
+			next = &times[i]
+		}
+	}
+	m.next.Store(next)
+}
+
+// untilNext returns the time until the next reconcile, or 0 for none.
+func (m *memory) untilNext(now time.Time) time.Duration {
+	next := m.next.Load()
+	if next == nil {
+		return 0
+	}
+	return max(next.Sub(now), time.Millisecond)
+}
+
+// memories has the memory of each Application. The zero value is empty.
 type memories struct {
 	mu sync.Mutex
 	of map[client.ObjectKey]*memory
 }
 
-// recall returns the memory of app. For a new Application of the name it is a new one, and what it replaces, if there was
-// another before, is to be forgotten.
-func (m *memories) recall(app *v1alpha1.Application) (_, replaced *memory) {
+// get returns the memory of an Application. A new Application with the name of an earlier one gets an empty memory.
+func (m *memories) get(app *v1alpha1.Application) *memory {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	key := client.ObjectKeyFromObject(app)
-	known := m.of[key]
-	if known != nil && known.uid == app.UID {
-		return known, nil
-	}
 	if m.of == nil {
 		m.of = map[client.ObjectKey]*memory{}
 	}
-	fresh := &memory{key: key, uid: app.UID, children: map[string]*child.Memory{}}
-	m.of[key] = fresh
-	return fresh, known
+	if known := m.of[key]; known == nil || known.uid != app.UID {
+		m.of[key] = &memory{uid: app.UID}
+	}
+	return m.of[key]
 }
 
-// forget drops what is remembered of the Application of that key, and returns it.
-func (m *memories) forget(app client.ObjectKey) *memory {
+// find returns the memory for a key, or nil.
+func (m *memories) find(key client.ObjectKey) *memory {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	forgotten := m.of[app]
-	delete(m.of, app)
-	return forgotten
+	return m.of[key]
+}
+
+func (m *memories) forget(key client.ObjectKey) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	delete(m.of, key)
 }

@@ -47,7 +47,7 @@ func TestReconcileIsCounted(t *testing.T) {
 			if diff := cmp.Diff(c.want, change(before, after)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
-			r.forget(r.memories.forget(fixture.WebKey))
+			r.memories.forget(fixture.WebKey)
 			after, _ = fixture.Gather(t, r.Metrics.Collectors()...)
 			for series := range after {
 				if _, initial := before[series]; !initial {

@@ -142,7 +142,7 @@ func BenchmarkNoOp(b *testing.B) {
 
 // remembered returns the memory of app, with a full budget.
 func remembered(r *Reconciler, app *v1alpha1.Application) *memory {
-	mem, _ := r.memories.recall(app)
+	mem := r.memories.get(app)
 	mem.fill(r.WriteBudget, [32]byte{})
 	return mem
 }
@@ -150,11 +150,10 @@ func remembered(r *Reconciler, app *v1alpha1.Application) *memory {
 // desiredBy returns what app wants of its children.
 func desiredBy(t testing.TB, r *Reconciler, app *v1alpha1.Application) *child.Desired {
 	t.Helper()
-	want, done, err := r.Intents.For(app)
+	want, err := r.Intents.For(app)
 	if err != nil {
 		t.Fatal(err)
 	}
-	done()
 	return want
 }
 

@@ -35,10 +35,6 @@ func TestOrphan(t *testing.T) {
 				s.stored[child].SetDeletionTimestamp(&metav1.Time{Time: fixture.Start})
 			}
 		}, nil, "Deployment web and Service web"},
-		{"all goes with the namespace", func(_ *v1alpha1.Application, s *server) {
-			clear(s.stored)
-			s.fails["try Deployment"] = fixture.NamespaceTerminating()
-		}, nil, ""},
 		{"both were never made, for a quota or a pause", func(app *v1alpha1.Application, s *server) {
 			app.Status.Conditions[0].Status = metav1.ConditionFalse
 			clear(s.stored)
@@ -84,7 +80,6 @@ func TestOrphan(t *testing.T) {
 			if err := reconcileWeb(t, r); err != nil {
 				t.Fatal(err)
 			}
-			s.requests = slices.DeleteFunc(s.requests, func(r string) bool { return r == "try Deployment" })
 			expectRequests(t, s, slices.Concat(c.patched, []string{"patch Application"})...)
 			switch {
 			case c.lost == "" && len(events.Events) > 0:
@@ -168,7 +163,7 @@ func refusedReleaseWaits(t *testing.T, answer error) {
 			if sent := pods == 0; sent && err != nil {
 				continue // controller-runtime plans the next try
 			}
-			if next == 0 || next > r.Pacer.Backoff.Most || err != nil {
+			if next == 0 || next > r.Pacer.Max || err != nil {
 				t.Fatalf("the next try in %s, %v", next, err)
 			}
 		}

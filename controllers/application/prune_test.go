@@ -90,7 +90,7 @@ func TestPruneForOldSpec(t *testing.T) {
 	}
 
 	current.Spec.Expose, s.cached["Application"] = "", current
-	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Backoff.Least))
+	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min))
 	if err := reconcileWeb(t, r); err != nil || !s.asked("delete Service") {
 		t.Errorf("once the cache has caught up: requests %v, %v", s.requests, err)
 	}

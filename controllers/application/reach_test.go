@@ -37,7 +37,7 @@ func TestRefusedServiceIsFollowedInOrder(t *testing.T) {
 		if got := s.count("try Service"); got != try+1 || s.asked("apply Deployment") || s.asked("apply Service") {
 			t.Fatalf("try %d: requests %v", try, s.requests)
 		}
-		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Backoff.Most))
+		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
 	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden || len(s.status.Conditions) != 3 {
 		t.Errorf("told %+v", s.status.Conditions)
@@ -115,7 +115,7 @@ func TestServiceRefusedForOthers(t *testing.T) {
 				t.Errorf("looked at again in %s; told %+v", next, s.status)
 			}
 			// Time does not end it, nor does the progress of a load balancer.
-			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Backoff.Most))
+			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 			live.ResourceVersion, live.Status.LoadBalancer.Ingress = "201", []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}
 			if err := reconcileWeb(t, r); err != nil || s.count("try Service") != 1 {
 				t.Errorf("requests %v, %v", s.requests, err)

@@ -16,8 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -253,31 +251,6 @@ func TestReconcileForgets(t *testing.T) {
 	}
 	if len(r.memories.of) != 0 {
 		t.Errorf("remembered: %v", r.memories.of)
-	}
-}
-
-// TestReplacedWhileRefused: an Application that was deleted and made again before anybody looked leaves nothing that its
-// neighbours would have to wait for.
-func TestReplacedWhileRefused(t *testing.T) {
-	r, s, _ := newReconciler(t)
-	app := s.cached["Application"].(*v1alpha1.Application)
-	app.Spec.Expose = ""
-	s.fails["apply Deployment"] = fixture.OverQuota()
-	if _, err := reconcileOnce(t, r); err != nil {
-		t.Fatal(err)
-	}
-	r.memories.of[fixture.WebKey].uid = "predecessor"
-	delete(s.fails, "apply Deployment")
-	if err := reconcileWeb(t, r); err != nil {
-		t.Fatal(err)
-	}
-	neighbour := fixture.App()
-	neighbour.Name = "other"
-	mem := remembered(r, neighbour)
-	result := outcome.Of(&outcome.Result{Kind: "Deployment", Name: neighbour.Name}, fixture.OverQuota())
-	r.planRetry(mem, &mem.child(desired.DeploymentKind).Attempts, result)
-	if wait := result.RetryAt.Sub(s.clock.Now()); wait > r.Pacer.Backoff.Least {
-		t.Errorf("a neighbour that was refused for the first time waits %s", wait)
 	}
 }
 

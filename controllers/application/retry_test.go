@@ -11,14 +11,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/test/fixture"
 )
 
-// TestSettle: each kind of failure is tried again, ever later, and what goes on failing is told.
-func TestSettle(t *testing.T) {
+// Every failure is retried with back-off, and a transient one is reported if it keeps recurring.
+func TestRetryOfChild(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		err  error
@@ -35,37 +33,33 @@ func TestSettle(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			mem, now := remembered(r, fixture.App()), fixture.Start
-			attempts := &mem.child(desired.DeploymentKind).Attempts
+			s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
+			s.fails["apply Deployment"] = c.err
 			for n := 1; n <= 12; n++ {
-				result := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web"}, c.err)
-				s.clock.SetTime(now)
-				r.planRetry(mem, attempts, result)
-				delay := min(time.Second<<(n-1), r.Pacer.Backoff.Most)
+				next, err := reconcileOnce(t, r)
+				delay := min(time.Second<<(n-1), r.Pacer.Max)
 				if c.name == "terminating" {
-					delay = r.Pacer.Backoff.Most
+					delay = r.Pacer.Max
 				}
-				if got := result.RetryAt.Sub(now); got > delay || got < delay*8/10 {
-					t.Errorf("after failure %d: tried again in %s, want about %s", n, got, delay)
+				if err != nil || next > delay || next < delay*8/10 {
+					t.Errorf("after failure %d: retry in %s, want about %s; %v", n, next, delay, err)
 				}
-				if told := !result.Deferred(); told != (n >= c.told) {
-					t.Errorf("after failure %d: told: %t", n, told)
+				if reported := s.asked("apply status"); reported != (n >= c.told) {
+					t.Errorf("after failure %d: reported: %t", n, reported)
 				}
-				// The same answer, given again, is no further failure.
-				again := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web"}, pace.Hold(c.err))
-				r.planRetry(mem, attempts, again)
-				if again.RetryAt != result.RetryAt || again.Outcome != result.Outcome || again.Persists != result.Persists {
-					t.Errorf("held after failure %d: %+v, want as before: %+v", n, again, result)
+				// An event before the retry is due neither sends the request nor moves the retry.
+				if again, err := reconcileOnce(t, r); err != nil || again != next || s.count("apply Deployment") != n {
+					t.Errorf("event after failure %d: retry in %s, want %s; requests %v; %v", n, again, next, s.requests, err)
 				}
-				now = result.RetryAt
+				s.clock.SetTime(s.clock.Now().Add(next))
 			}
-			r.planRetry(mem, attempts, &outcome.Result{Kind: "Deployment"})
-			// After a success, all begins anew.
-			s.clock.SetTime(now)
-			result := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web"}, fixture.StaleVersion())
-			r.planRetry(mem, attempts, result)
-			if got := result.RetryAt.Sub(now); got > time.Second {
-				t.Errorf("after a success and a failure: tried again in %s", got)
+			delete(s.fails, "apply Deployment")
+			if err := reconcileWeb(t, r); err != nil {
+				t.Fatal(err)
+			}
+			s.fails["apply Deployment"] = fixture.StaleVersion()
+			if next, err := reconcileOnce(t, r); err != nil || next > time.Second {
+				t.Errorf("after a success and a failure: retry in %s, %v", next, err)
 			}
 		})
 	}
@@ -88,18 +82,18 @@ func TestHeldForLonger(t *testing.T) {
 	}
 }
 
-// TestGoneIsNotTold: an Application that is gone is no failure of the API server's.
-func TestGoneIsNotTold(t *testing.T) {
-	r, _, _ := newReconciler(t)
-	mem := remembered(r, fixture.App())
-	attempts := &mem.child(desired.DeploymentKind).Attempts
+func TestDeletedApplicationIsNotReported(t *testing.T) {
+	r, s, _ := newReconciler(t)
+	s.cached["Application"].(*v1alpha1.Application).Status.ObservedGeneration = 1
+	delete(s.stored, "Application")
 	for range 4 {
-		result := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web"}, outcome.ErrApplicationGone)
-		r.planRetry(mem, attempts, result)
-		if !result.Deferred() || result.RetryAt.IsZero() {
-			t.Fatalf("%s, to be tried again at %s", result.Outcome, result.RetryAt)
+		next, err := reconcileOnce(t, r)
+		if next == 0 || err != nil {
+			t.Fatalf("retry in %s, %v", next, err)
 		}
+		s.clock.SetTime(s.clock.Now().Add(next))
 	}
+	expectRequests(t, s)
 }
 
 // TestSoonerRetry: a status that has to wait holds up no child.
@@ -109,19 +103,14 @@ func TestSoonerRetry(t *testing.T) {
 	app := fixture.App()
 	mem := remembered(r, app)
 	mem.fill(r.WriteBudget, desiredBy(t, r, app).Spec())
-	afford(&mem.told.Budget, pace.ForChange, fixture.Start)
-	if next, err := reconcileOnce(t, r); err != nil || next == 0 || next > r.Pacer.Backoff.Least {
+	afford(&mem.reported.Budget, pace.Required, fixture.Start)
+	if next, err := reconcileOnce(t, r); err != nil || next == 0 || next > r.Pacer.Min {
 		t.Errorf("the next try in %s, %v, want the one of the Deployment", next, err)
-	}
-	for _, c := range []struct{ a, b, want time.Duration }{{0, 0, 0}, {0, 2, 2}, {2, 0, 2}, {1, 2, 1}, {2, 1, 1}} {
-		if got := sooner(c.a, c.b); got != c.want {
-			t.Errorf("sooner(%d, %d) = %d", c.a, c.b, got)
-		}
 	}
 }
 
 // afford spends all of the budget that writes of a purpose can have.
-func afford(b *pace.Budget, why pace.Purpose, now time.Time) (writes int) {
+func afford(b *pace.Budget, why pace.Priority, now time.Time) (writes int) {
 	for b.Spend(why, now) == nil {
 		writes++
 	}
@@ -145,7 +134,7 @@ func TestCorrectedSpecBeginsAnew(t *testing.T) {
 	s.fails["apply Deployment"] = fixture.Answered(503, "ServiceUnavailable", "later")
 	s.requests = nil
 	next, err := reconcileOnce(t, r)
-	if err != nil || next == 0 || next > r.Pacer.Backoff.Least {
+	if err != nil || next == 0 || next > r.Pacer.Min {
 		t.Errorf("the next try in %s, %v", next, err)
 	}
 	if !s.asked("apply Deployment") || s.asked("apply status") {
@@ -159,44 +148,6 @@ func TestCorrectedSpecBeginsAnew(t *testing.T) {
 	}
 	if !s.asked("apply status") {
 		t.Errorf("requests %v: three are told", s.requests)
-	}
-}
-
-// TestDefaultsOfAdoptedAreAskedForAgain: what others own of an adopted Deployment is told once the API server answers, without an event.
-func TestDefaultsOfAdoptedAreAskedForAgain(t *testing.T) {
-	r, s := appAtRest(t, false)
-	s.cached["Deployment"].SetAnnotations(map[string]string{v1alpha1.AnnotationAdopt: fixture.WebKey.Name})
-	s.fails["try Deployment"] = fixture.WebhookFailed(1)
-	var next time.Duration
-	for range 2 {
-		var err error
-		if next, err = reconcileOnce(t, r); next == 0 || err != nil {
-			t.Fatalf("the next try in %s, %v", next, err)
-		}
-	}
-	if got := s.count("try Deployment"); got != 1 {
-		t.Errorf("asked %d times at once", got)
-	}
-	delete(s.fails, "try Deployment")
-	s.clock.SetTime(s.clock.Now().Add(next))
-	if err := reconcileWeb(t, r); err != nil || s.count("try Deployment") != 2 {
-		t.Errorf("requests %v, %v", s.requests, err)
-	}
-}
-
-// TestDefaultsOfAdoptedAreRefused: a quota may never allow the second Deployment that is asked about. Nothing is wrong with the first.
-func TestDefaultsOfAdoptedAreRefused(t *testing.T) {
-	r, s := appAtRest(t, false)
-	s.cached["Deployment"].SetAnnotations(map[string]string{v1alpha1.AnnotationAdopt: fixture.WebKey.Name})
-	s.fails["try Deployment"] = fixture.OverQuota()
-	for range 3 {
-		if err := reconcileWeb(t, r); err != nil {
-			t.Fatal(err)
-		}
-		s.clock.SetTime(s.clock.Now().Add(time.Hour))
-	}
-	if got := s.count("try Deployment"); got != 1 {
-		t.Errorf("asked %d times", got)
 	}
 }
 
@@ -218,7 +169,7 @@ func TestReplicasOutliveAFailure(t *testing.T) {
 		t.Fatalf("told %+v", s.status)
 	}
 	clear(s.fails)
-	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Backoff.Most))
+	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	user.looks()
 	if !restored {
 		t.Errorf("comes back with other replicas: %v", s.requests)

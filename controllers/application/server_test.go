@@ -27,6 +27,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/metrics"
@@ -128,22 +129,23 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 		},
 	})
 	childTypes, types := applyconfigurations.NewTypeConverter(scheme), applyconfigs.NewTypeConverter(scheme)
-	backoff := pace.Backoff{Least: time.Second, Most: 5 * time.Minute}
-	pacer := &pace.Pacer{Backoff: backoff, Shared: pace.NewShared(backoff, func(client.ObjectKey) {})}
+	pacer := &pace.Pacer{Min: time.Second, Max: 5 * time.Minute}
+	apiReader := interceptor.NewClient(noClient{scheme: scheme}, interceptor.Funcs{Get: s.reader("stored", s.stored), List: s.list})
 	instruments := metrics.New()
 	return &Reconciler{
-		Turns:   pace.NewTurns(1),
+		Turns:   pace.NewTurns(2),
 		Client:  cachedClient,
 		Clock:   s.clock,
 		Types:   types,
-		Intents: child.NewIntents(childTypes, s.clock),
+		Intents: &child.Intents{Types: childTypes},
 		Children: &child.Syncer{
 			Client:    cachedClient,
 			Foreign:   interceptor.NewClient(noClient{scheme: scheme}, interceptor.Funcs{Get: s.reader("foreign", s.foreign)}),
-			APIReader: interceptor.NewClient(noClient{scheme: scheme}, interceptor.Funcs{Get: s.reader("stored", s.stored), List: s.list}),
-			Clock:     s.clock, Types: childTypes, Pacer: pacer, Metrics: instruments,
+			APIReader: apiReader,
+			Applier:   &ssa.Applier{Client: cachedClient, Types: childTypes, FieldManager: v1alpha1.FieldManager},
+			Clock:     s.clock, Pacer: pacer, Metrics: instruments,
 		},
-		Reporter:    &report.Reporter{Client: cachedClient, Recorder: recorder, Clock: s.clock, Types: types, Metrics: instruments},
+		Reporter:    &report.Reporter{Client: cachedClient, APIReader: apiReader, Recorder: recorder, Clock: s.clock, Types: types, Metrics: instruments},
 		Pacer:       pacer,
 		WriteBudget: pace.WriteBudget{Burst: fixture.WriteBurst, Interval: fixture.WriteInterval},
 		Metrics:     instruments,

@@ -9,7 +9,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -34,11 +33,11 @@ func TestSettled(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r, s := appAtRest(t, false)
 			c.change(s)
-			types := r.Children.Types
+			types := r.Children.Applier.Types
 			if c.requests == nil {
 				types = nil // to work out what is wanted would panic
 			}
-			r.Intents = child.NewIntents(types, r.Clock)
+			r.Intents.Types = types
 			if err := reconcileWeb(t, r); err != nil {
 				t.Fatal(err)
 			}
@@ -107,7 +106,7 @@ func TestSettledWithoutService(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Expose = ""
 	atRest(t, r, s, app)
-	r.Intents = child.NewIntents(nil, r.Clock)
+	r.Intents.Types = nil
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}

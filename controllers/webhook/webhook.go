@@ -4,7 +4,6 @@ package webhook
 import (
 	"context"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -17,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -62,58 +62,62 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 	if !app.DeletionTimestamp.IsZero() || app.Spec.Paused {
 		return nil
 	}
-	intents, err := desired.Intents(w.childTypes, app)
+	intents, err := desired.Build(w.childTypes, app)
 	if err != nil {
-		// The partial objects are checked here alone: their schema is not in the CRD.
+		// The CRD has no schema for the partial objects, so this is their first check.
 		return admission.Warnings{status.InvalidSpec(err)}
 	}
 	var warnings admission.Warnings
-	var children []*outcome.Result
-	for _, kind := range desired.Kinds {
-		child := &outcome.Result{Kind: kind.Kind, Name: app.Name, Intent: intents[kind.Kind]}
-		about, err := w.warningsAbout(ctx, app, kind, child)
-		children = append(children, child)
+	results, planned := make([]*outcome.Result, len(desired.Table)), map[desired.ID]*reach.Child{}
+	for i, row := range desired.Table {
+		results[i] = &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Intent: intents[row.ID]}
+		about, child, err := w.plan(ctx, app, row, results[i])
 		if err != nil {
-			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot tell what will not take effect", outcome.KeyChild, kind.Kind, "error", err.Error())
-			continue
+			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot plan for the warnings", outcome.KeyChild, row.Kind.Kind, "error", err.Error())
 		}
-		warnings = append(warnings, about...)
+		warnings, planned[row.ID] = append(warnings, about...), child
 	}
-	return append(warnings, status.Hints(app, children...)...)
+	for i, row := range desired.Table {
+		if verdict, _ := reach.Check(row.ID, planned); verdict == reach.Wait { // after an error, only the status tells
+			warnings = append(warnings, results[i].Describe()+" "+reach.Reason(row.Kind.Kind, results[i].Live != nil))
+		}
+	}
+	return append(warnings, status.Hints(app, results...)...)
 }
 
-// warningsAbout returns what of a child will not take effect, and fills in what is known of the child.
-func (w *warner) warningsAbout(ctx context.Context, app *v1alpha1.Application, kind *desired.Kind, result *outcome.Result) (admission.Warnings, error) {
+// plan plans a cached child as the operator would, and fills its result. It returns the warnings about the child alone, and the plan if
+// there is one.
+func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result) (admission.Warnings, *reach.Child, error) {
 	if result.Intent == nil {
-		return nil, nil
+		return nil, nil, nil
 	}
-	live := kind.New()
-	if err := w.cache.Get(ctx, client.ObjectKeyFromObject(app), live); err != nil {
-		if apierrors.IsNotFound(err) {
-			return nil, nil
-		}
-		return nil, err
+	live := row.Kind.New()
+	if err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); err != nil {
+		return nil, nil, client.IgnoreNotFound(err)
 	}
 	if err := managedfields.CheckSize(live); err != nil {
-		return admission.Warnings{status.TooLarge(result, err)}, nil
+		return admission.Warnings{status.TooLarge(result, err)}, nil, nil
 	}
 	switch verdict := adoption.Of(live, app); verdict.Decision {
 	case adoption.Wait:
-		return nil, nil
+		return nil, nil, nil
 	case adoption.Leave:
-		return admission.Warnings{result.Describe() + " " + verdict.Reason}, nil
+		return admission.Warnings{result.Describe() + " " + verdict.Reason}, nil, nil
 	}
 	result.Live = live
-	planned, err := plan.For(w.childTypes, result.Intent, live, v1alpha1.ConflictAbort)
+	planned, err := plan.For(w.childTypes, result.Intent, live, app.Spec.ConflictPolicy)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	// What an older operator holds is folded before the children are applied.
+	// The entries of an older operator are folded before the apply, so their conflicts do not count.
 	former := record.Former(live, w.legacyManagers)
 	for _, c := range planned.Conflicts {
 		if c.Operation != metav1.ManagedFieldsOperationUpdate || c.Subresource != "" || !former.Has(c.Manager) {
 			result.Conflicts = append(result.Conflicts, c)
 		}
 	}
-	return status.Warnings(app, result), nil
+	if len(result.Conflicts) < len(planned.Conflicts) {
+		return status.Warnings(app, result), nil, nil
+	}
+	return status.Warnings(app, result), reach.Planned(result.Intent, live, planned), nil
 }

@@ -20,12 +20,12 @@ import (
 var _ = Describe("C8: an exhausted quota", func() {
 	const (
 		applications = 20
-		// probes are how often it may be tried whether the quota still is exhausted, for all Applications together.
-		probes  = 15
-		longest = 30 * time.Second
+		// attempts bounds the applies for one Application in the first 25 s, with a back-off from 100 ms that jitter may shorten by a fifth.
+		attempts = 9
+		longest  = 30 * time.Second
 	)
 
-	It("is felt as one by all Applications of the namespace, and all heal once it is raised", func(ctx SpecContext) {
+	It("is retried with back-off, and all Applications recover once it is raised", func(ctx SpecContext) {
 		runWith(ctx, "--max-backoff="+longest.String())
 		quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
@@ -34,12 +34,12 @@ var _ = Describe("C8: an exhausted quota", func() {
 		mark := now()
 		names := numbered(applications)
 		applyAll(ctx, names, "{image: 'registry.example/web:1'}")
-		By("counting: for each Application a try, a status and an Event, and a few probes")
+		By("counting: for each Application its attempts, a status and an Event")
 		Consistently(func(g Gomega) {
 			writes := requests(mark, cluster.Writes())
-			g.Expect(len(writes)).To(BeNumerically("<=", 3*applications+probes), "writes, Events included")
+			g.Expect(len(writes)).To(BeNumerically("<=", (attempts+2)*applications), "writes, Events included")
 			// Before something is created, the operator may look whether it is there, and whether it is still wanted.
-			g.Expect(len(requests(mark))).To(BeNumerically("<=", 5*applications+3*probes), "requests of all kinds")
+			g.Expect(len(requests(mark))).To(BeNumerically("<=", (2*attempts+3)*applications), "requests of all kinds")
 		}).WithTimeout(observed).Should(Succeed())
 		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 

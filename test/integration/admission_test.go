@@ -57,7 +57,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
-	It("may be a policy that the Deployment violates: an edit that corrects it is applied, although the operator also has to change who owns what", func(ctx SpecContext) {
+	It("may be a policy that the Deployment violates: if it blocks the hand-over of the replicas, the status asks for two edits", func(ctx SpecContext) {
 		given(ctx, "{image: old.example/web:1, replicas: 3}")
 		counted := countReplicas(ctx)
 		addPolicy(ctx, "Validating", `
@@ -65,6 +65,11 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("only images of new.example")))
 
 		By("leaving the replicas to an autoscaler in the same edit")
+		write(ctx, "{image: new.example/web:1}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
+
+		By("following the advice")
+		given(ctx, "{image: new.example/web:1, replicas: 3}")
 		given(ctx, "{image: new.example/web:1}")
 		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
 		Expect(liveImage(ctx)).To(Equal("new.example/web:1"))
@@ -82,6 +87,26 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
 		given(ctx, "{image: new.example/web:1}")
 		given(ctx, recreating)
+	})
+
+	It("B2: may be a policy that denies a release: the message omits a conflict that has ended", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1, replicas: 2, conflictPolicy: Yield}")
+		addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.metadata.name != 'probe' && !object.spec.template.spec.containers[0].image.endsWith(':2')", message: "not this one"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("not this one")))
+		scale(ctx, "kubectl", 3)
+		write(ctx, "{image: registry.example/web:2, replicas: 2, conflictPolicy: Yield}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", ".spec.replicas is owned by"))
+
+		scale(ctx, "kubectl", 2)
+		Eventually(ctx, application).Should(And(haveNoConflicts(), haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
+			And(ContainSubstring("not this one"), Not(ContainSubstring(".spec.replicas"))))))
+		given(ctx, "{image: registry.example/web:3, replicas: 2, conflictPolicy: Yield}")
+	})
+
+	It("B5: is not inferred from a value in the spec", func(ctx SpecContext) {
+		write(ctx, `{image: registry.example/web:1, deployment: {spec: {template: {spec: {nodeSelector: {a: "ValidatingAdmissionPolicy x"}}}}}}`)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("nodeSelector")))
 	})
 
 	It("may be a policy that fails: reported in its words, and overcome when it goes", func(ctx SpecContext) {

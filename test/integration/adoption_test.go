@@ -10,7 +10,6 @@ import (
 	"github.com/onsi/gomega/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/cluster"
 )
 
 // fittingSpec is that of a Deployment made by hand which an Application could take over.
@@ -60,14 +59,6 @@ var _ = Describe("A child that consents to its adoption", func() {
 		given(ctx, "{image: registry.example/web:2, replicas: 2, port: 8080, expose: ClusterIP}")
 		Expect(the(ctx, deployment).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
 		Expect(the(ctx, deployment)).To(beControlledBy(app), "consent is needed once")
-	})
-
-	It("is told apart from its defaults by one dry run, however often the Application is scaled", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+strings.Replace(fittingSpec, "replicas: 2", "paused: false", 1))
-		for _, replicas := range []string{"2", "3", "4"} {
-			given(ctx, "{image: registry.example/web:1, replicas: "+replicas+"}")
-		}
-		Expect(env.OperatorRequests(begin, cluster.Event.DryRun, cluster.InNamespace(namespace))).To(HaveLen(1))
 	})
 
 	It("keeps its pods if the spec matches them: they do not get the default labels", func(ctx SpecContext) {
@@ -188,12 +179,6 @@ spec:
 		const withOld = "{image: registry.example/web:1, port: 8080, env: [{name: OLD, value: a}]}"
 		write(ctx, withOld)
 		Eventually(ctx, deployment).Should(beControlledBy(the(ctx, application)))
-
-		By("running under a service account of theirs: that is named, and the API server's defaults, which kubectl owns as well, are not")
-		edit(ctx, "kubectl-client-side-apply", theDeployment(), "{spec: {template: {spec: {serviceAccountName: theirs, nodeSelector: {disk: fast}}}}}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
-			ContainSubstring(`.spec.template.spec.serviceAccountName of "kubectl-client-side-apply"`), ContainSubstring(".spec.template.spec.nodeSelector of"),
-			Not(ContainSubstring("terminationGracePeriodSeconds")), Not(ContainSubstring("dnsPolicy")))))
 
 		By("removing OLD: the API server keeps it, since kubectl still owns it")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")

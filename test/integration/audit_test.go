@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -51,14 +52,20 @@ func appliesTo(resource string, mark cluster.Mark) int {
 	return len(withoutLostRace(writesSince(mark, cluster.WithVerb("patch"), cluster.OnResource(resource))))
 }
 
-// withoutLostRace leaves out that the operator tried once to create what somebody had made at the same moment. It could not change that.
+var resourceVersion = regexp.MustCompile(`"resourceVersion":"\d+"`)
+
+// withoutLostRace omits one rejected apply for each stale resourceVersion of a child. Such an apply changes nothing.
 func withoutLostRace(writes cluster.Events) cluster.Events {
 	lost := map[string]bool{}
 	return slices.DeleteFunc(writes, func(e cluster.Event) bool {
-		if e.Code() != http.StatusConflict || !strings.Contains(e.RequestBody(), `"resourceVersion":"1"`) || lost[e.RequestURI] {
+		if e.Code() != http.StatusConflict || e.ObjectRef.Resource == v1alpha1.Resource || !strings.Contains(e.ResponseStatus.Message, "has been modified") {
 			return false
 		}
-		lost[e.RequestURI] = true
+		attempt := e.RequestURI + resourceVersion.FindString(e.RequestBody())
+		if lost[attempt] {
+			return false
+		}
+		lost[attempt] = true
 		return true
 	})
 }

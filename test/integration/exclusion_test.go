@@ -67,7 +67,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 
 			By("holding the child back")
 			Eventually(ctx, application).Should(haveConflicts(e.conflict))
-			named := And(ContainSubstring("%s is owned by %q (%s), and excludes what the spec wants of %s",
+			named := And(ContainSubstring("%s is owned by %q (%s), and excludes the desired %s",
 				e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against), ContainSubstring(e.advice))
 			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
 

@@ -88,7 +88,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 			mark := now()
 			write(ctx, "{image: registry.example/web:2, port: 8081, expose: NodePort, replicas: 2, "+partial+"}")
 			Eventually(ctx, application).Should(And(
-				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, Equal("The spec is invalid, and nothing of it is applied: "+message)),
+				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, Equal("The spec is invalid, so no change is applied: "+message)),
 				haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonInvalid),
 				haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid),
 				HaveField("Status.Phase", v1alpha1.PhaseFailed)))

@@ -73,7 +73,7 @@ var _ = Describe("A program that runs already", func() {
 		expectNoWrites(mark)
 	})
 
-	It("R5: tells what it has besides, and no default", func(ctx SpecContext) {
+	It("R5: names its extra list entries, and no default", func(ctx SpecContext) {
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -83,10 +83,9 @@ spec:
       initContainers: [{name: proxy, image: "registry.example/proxy:1", restartPolicy: Always}]
       containers: [{name: app, image: "registry.example/web:1"}]
       volumes: [{name: settings, configMap: {name: settings}}]`)))
-		write(ctx, `{image: "registry.example/web:1", deployment: {spec: {template: {spec: {
-			initContainers: [{name: proxy, image: "registry.example/proxy:1"}], volumes: [{name: settings, configMap: {name: settings}}]}}}}}`)
+		write(ctx, `{image: "registry.example/web:1", deployment: {spec: {template: {spec: {volumes: [{name: settings, configMap: {name: settings}}]}}}}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
-			ContainSubstring(`has fields that are not in the spec: .spec.template.spec.initContainers[name="proxy"].restartPolicy of "kubectl-client-side-apply". They`)))
+			ContainSubstring(`has fields that are not in the spec: .spec.template.spec.initContainers[name="proxy"] of "kubectl-client-side-apply". They`)))
 	})
 
 	It("R20: gets the labels that somebody else wanted otherwise once these are released", func(ctx SpecContext) {

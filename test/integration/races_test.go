@@ -1,6 +1,7 @@
 package integration
 
 import (
+	"encoding/json"
 	"fmt"
 	"strconv"
 	"sync/atomic"
@@ -8,6 +9,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	admissionv1 "k8s.io/api/admission/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -57,6 +59,53 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:30"))
 		Expect(the(ctx, service).Spec.Ports[0].Port).To(BeEquivalentTo(8110))
 		neverConflicted(ctx)
+	})
+
+	DescribeTable("D11: keep a child that the garbage collector orphans during its apply", func(ctx SpecContext, resource string, child func() client.Object) {
+		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+		waitForQuiet()
+		orphaned := make(chan struct{})
+		addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
+			defer close(orphaned)
+			Expect(env.Client.Delete(ctx, theApplication(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
+			// In place of the garbage collector.
+			Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "collector", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
+			return true
+		})
+		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
+		Eventually(orphaned).Should(BeClosed())
+		waitForQuiet()
+		live := child()
+		Expect(env.Client.Get(ctx, key(), live)).To(Succeed())
+		Expect(live.GetOwnerReferences()).To(BeEmpty())
+	},
+		Entry("the Deployment", "deployments", func() client.Object { return theDeployment() }),
+		Entry("the Service", "services", func() client.Object { return theService() }),
+	)
+
+	It("B6: keep the status moving while each generation is overtaken by the next edit", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1}")
+		waitForQuiet()
+		logged, err := env.OperatorLog()
+		Expect(err).NotTo(HaveOccurred())
+		var overtaken atomic.Int64
+		g := addGate(ctx)
+		g.set(func(request *admissionv1.AdmissionRequest) bool {
+			app := &v1alpha1.Application{}
+			if statusApply(request) && json.Unmarshal(request.Object.Raw, app) == nil && overtaken.Swap(app.Status.ObservedGeneration) != app.Status.ObservedGeneration {
+				write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", app.Generation+1))
+			}
+			return true
+		})
+		write(ctx, "{image: registry.example/web:2}")
+		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeNumerically(">", 6)))
+		g.set(func(*admissionv1.AdmissionRequest) bool { return true })
+		waitForQuiet()
+		eventuallySynced(ctx)
+		log, err := env.OperatorLog()
+		Expect(err).NotTo(HaveOccurred())
+		Expect(log[len(logged):]).NotTo(ContainSubstring("Reconciler error"))
 	})
 
 	It("leave alone what somebody creates while the operator is about to", func(ctx SpecContext) {

@@ -35,7 +35,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 			write(ctx, spec("Abort", "registry.example/web:1", r.after))
 			Eventually(ctx, application).Should(haveConflicts(conflict))
 			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-				ContainSubstring("%s is owned by %q (Apply), and excludes what the spec wants of %s", r.conflict, "other", r.against)))
+				ContainSubstring("%s is owned by %q (Apply), and excludes the desired %s", r.conflict, "other", r.against)))
 
 			By("pausing")
 			write(ctx, spec("Abort", "registry.example/web:1", "paused: true, "+r.after))
@@ -131,7 +131,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		asked := now()
 		for i, last := 0, 0; last < 10; i++ { // ten more than the budget has writes
 			edit(ctx, "somebody", theDeployment(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
-			if len(writesSince(asked, cluster.WithCode(422))) >= 19 { // one of 20 was sent before
+			if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 { // one of 20 was sent before; lost races count, too
 				last++
 			}
 		}
@@ -142,6 +142,17 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Entry("under Abort", "Abort", metav1.ConditionFalse, v1alpha1.ReasonFieldConflict),
 		Entry("under Yield", "Yield", metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded),
 	)
+
+	It("stays in the status beside a mistake in the spec, between the retries", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1}")
+		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
+		write(ctx, `{image: registry.example/web:1, resources: {requests: {memory: 128Mi}},
+			deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}`)
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid), HaveField("Status.Conflicts", HaveLen(1))))
+		mark := now()
+		Eventually(func() int { return len(writesSince(mark, cluster.WithCode(422))) }).Should(BeNumerically(">=", 2))
+		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
+	})
 
 	It("is told apart from a mistake in the spec, which is nobody else's", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")

@@ -36,7 +36,7 @@ var _ = Describe("A container that somebody else has renamed", func() {
 			Eventually(ctx, application).Should(And(
 				haveConflicts(onDeployment(contested, "kubectl", byUpdate)),
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-					`%s is owned by "kubectl" (Update), and excludes what the spec wants of .spec.template.spec.containers[name="app"]. `+
+					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
 						"For each field, take the field (kubectl application take)", contested))))
 
 			end(ctx)

@@ -82,7 +82,7 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 			hold(ctx, "by-hand", byHand)
 			Eventually(ctx, application).Should(haveContested(onStatus(field, "by-hand")))
 			Eventually(func() ([]string, error) { return notes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
-			Eventually(env.OperatorLog).Should(And(ContainSubstring("Other field managers hold fields of the status"), ContainSubstring(field)))
+			Eventually(env.OperatorLog).Should(And(ContainSubstring("Other field managers own fields of the status"), ContainSubstring(field)))
 			encoded, err := json.Marshal(stored(ctx))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(string(encoded)).To(ContainSubstring(value), "no seizure")

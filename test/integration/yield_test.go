@@ -161,7 +161,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(And(
 			haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded),
-			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded, ContainSubstring("scale the object to what the spec wants")),
+			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded, ContainSubstring("scale the object to the count in the spec")),
 			haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonFieldsYielded),
 		))
 

@@ -89,7 +89,7 @@ var _ = Describe("The webhook", func() {
 
 		By("misspelling a field")
 		Expect(kubectlApply("registry.example/proxy:2", "contianers")).To(Equal(
-			"Warning: The spec is invalid, and nothing of it is applied: spec.deployment.spec.template.spec.contianers: there is no such field; did you mean containers?\n" +
+			"Warning: The spec is invalid, so no change is applied: spec.deployment.spec.template.spec.contianers: there is no such field; did you mean containers?\n" +
 				"application.application.mycompany.io/web configured\n"))
 	})
 

@@ -112,7 +112,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		By("giving the operator something to report")
 		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{metadata: {labels: {owner: somebody}}}")).To(Succeed())
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
-			ContainSubstring("The API server refuses every apply to Application forgotten"),
+			ContainSubstring("The API server rejects every apply to Application forgotten"),
 			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
 		Expect(env.OperatorLog()).To(ContainSubstring("a version that managedFields name was dropped"))
 

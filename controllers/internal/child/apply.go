@@ -6,272 +6,181 @@ import (
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// maxYields bounds how often more is yielded in one reconcile, since an apply met what the plan did not know of.
-const maxYields = 3
+// Apply is the last stage. It sends the plan of each child that is safe beside the others, and returns the results.
+func (s *Set) Apply(ctx context.Context) []*outcome.Result {
+	results := make([]*outcome.Result, len(s.children))
+	for i, c := range s.children {
+		if !c.decided() {
+			c.result.Fail(s.apply(ctx, c))
+		}
+		s.finish(ctx, c)
+		results[i] = c.result
+	}
+	return results
+}
 
-// takePlan takes the steps of a plan, and says what came of them. What others hold that the plan did not know of is yielded
-// if that is the policy, and else a conflict. What nobody holds goes.
-func (s *childSync) takePlan(ctx context.Context, planned *plan.Plan) error {
-	mem, result := s.mem, s.result
-	previous := result.Live
-	met, err := s.takeEither(ctx, planned)
-	if throttled := (*pace.ThrottledError)(nil); errors.As(err, &throttled) && len(mem.met) > 0 && previous != nil {
-		// Nothing was asked. What was met before still is, as far as is known, and if that is all, nobody undoes anything.
-		met, err, result.RetryAt = mem.met, nil, s.Clock.Now().Add(throttled.Wait)
+func (s *Set) apply(ctx context.Context, c *child) error {
+	if c.plan == nil {
+		return s.prune(ctx, c)
 	}
-	all := met
-	for n := 0; len(met) > 0 && (s.app.Spec.ConflictPolicy == v1alpha1.ConflictYield || len(met.Conflicts()) == 0) && n < maxYields; n++ {
-		if planned, err = plan.After(s.Types, result.Intent, result.Live, s.app.Spec.ConflictPolicy, all); err != nil {
-			return err
-		}
-		result.Conflicts = planned.Conflicts
-		met, err = s.takeEither(ctx, planned)
-		all = append(all, met...)
+	options := ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key()}
+	if len(c.plan.Steps) == 0 {
+		return s.execute(ctx, c, options)
 	}
-	if err != nil {
-		if outcome.Classify(err) != outcome.FailurePassing {
-			mem.met = nil // there is another reason by now
-		}
-		return err
-	}
-	mem.met = all
+	preserve, onlyMutated, err := s.matchMutations(c)
+	options.Preserve = preserve
 	switch {
-	case len(met) > 0:
-		// The change that ends the conflict is an event.
-		result.Outcome, result.Conflicts = outcome.Conflict, ownership.SortConflicts(append(met.Conflicts(), result.Conflicts...))
-		return nil
-	case planned.Blocked: // by what somebody wrote meanwhile
-		return s.elide(ctx, outcome.Conflict)
-	case len(planned.Steps) == 0:
-		return s.elide(ctx, outcome.Unchanged) // all was yielded that is not in sync
-	}
-	result.Outcome = outcome.OfApply(previous, result.Live, nil)
-	if result.Outcome == outcome.Unchanged && len(all) == 0 && !s.app.Spec.Paused {
-		if err := mem.unchanged(s.want.spec, previous, s.Clock.Now()); err != nil {
-			return err
-		}
-		result.RetryAt = mem.vain.retryAt
-	}
-	if result.Live == previous {
-		return s.elide(ctx, outcome.Unchanged) // admission would undo it
-	}
-	if mem.matched.spec == s.want.spec && mem.lastApplied.isUnseenIn(previous, result.Live) {
-		result.Outcome = outcome.Unchanged // what differed had been applied before
-	}
-	if result.Outcome != outcome.Unchanged { // else admission has an order of its own
-		mem.restored(s.want, planned.Difference)
-	}
-	mem.lastApplied = versionOf(result.Live)
-	s.logApplied(ctx, planned)
-	return nil
-}
-
-// takeEither takes the steps of a plan. If a policy denies the first, which only prepares the others, it takes those that begin otherwise.
-func (s *childSync) takeEither(ctx context.Context, planned *plan.Plan) (plan.Met, error) {
-	before := s.result.Live
-	met, err := s.takeSteps(ctx, planned.Steps)
-	if before == nil || s.result.Live != before || len(planned.Steps) < 2 || outcome.Classify(err) != outcome.FailureForbidden ||
-		outcome.CauseIn(outcome.ServerWords(err)) != "" { // a missing right, which no step has
-		return met, err
-	}
-	// Where admission keeps changing a field, the spec may have been applied all the same, but for the replicas.
-	if len(planned.Otherwise) == 0 || s.mem.mutatedOf == s.want.unscaled.short() {
-		s.result.Unprepared = true
-		return met, err
-	}
-	return s.takeSteps(ctx, planned.Otherwise)
-}
-
-// takeSteps applies steps of a plan, each on the answer to the one before, unless that already is what the step wants. It returns
-// what a step met that the plan did not know of: what others hold makes the object invalid.
-func (s *childSync) takeSteps(ctx context.Context, steps []plan.Step) (plan.Met, error) {
-	result, last := s.result, (*ownership.Intent)(nil)
-	existed := result.Live != nil
-	for n, step := range steps {
-		answer, err := result.Live, error(nil)
-		if n == 0 || !isReached(step, answer) {
-			answer, err = s.apply(ctx, answer, step)
-		}
-		if err != nil && step.Manager() == record.Operator {
-			return s.metBy(step, result, err)
-		}
-		if err != nil {
-			return nil, err
-		}
-		if existed && answer != result.Live { // re-creating a Deployment with its former replica count is not a hand-over
-			s.countHandover(step)
-		}
-		result.Live = answer
-		if step.Manager() != record.Operator {
-			continue
-		}
-		difference := ownership.UpToDate()
-		if result.Fits = step.Fits(answer) && !adoption.Consents(answer, s.app); !result.Fits {
-			// What the answer has another value for, admission changed.
-			if difference, err = step.Compare(answer); err != nil {
-				return nil, err
-			}
-		}
-		result.Mutated, last = &difference, step.Intent
-	}
-	if last == nil {
-		return nil, nil
-	}
-	// The steps before it may repeat live values, which tells nothing of what admission makes of the spec's.
-	mutated, err := mutationsOf(last, result.Live, *result.Mutated)
-	if err == nil {
-		s.mem.admitted = admitted{mutated: mutated, mutatedOf: s.want.unscaled.short()}
-	}
-	return nil, err
-}
-
-// isReached reports whether the steps before this one have led to what it wants: replicas come back to the spec at their live count.
-func isReached(step plan.Step, live client.Object) bool {
-	difference, err := step.Compare(live)
-	return err == nil && difference.Empty()
-}
-
-// metBy returns what others hold by which a step of the operator's own failed, or else the error. If somebody wrote the child since
-// the plan was made, that is an event, and there will be another plan.
-func (s *childSync) metBy(step plan.Step, result *outcome.Result, err error) (plan.Met, error) {
-	if outcome.Classify(err) != outcome.FailureInvalid || errors.As(err, new(*outcome.ChildError)) {
-		return nil, err
-	}
-	known := &refusedError{}
-	errors.As(err, &known) // else there is nothing to remember it with
-	found := known.due
-	if found == nil {
-		met, complete, unfit := plan.ExplainRefusal(step.Intent, result.Live, outcome.RefusedFields(err), result.Conflicts)
-		found = &due{to: slices.Clip(met), complete: complete && unfit == nil}
-		if len(met) <= maxBlocked {
-			known.due = found
-		}
-	}
-	if !found.complete {
-		// What others hold is told, but it is the spec that has to change.
-		result.Conflicts = ownership.SortConflicts(append(found.to.Conflicts(), result.Conflicts...))
-		return nil, err
-	}
-	known.lasting = true // for as long as the object stays what it is: a release of what others hold is a change
-	return found.to, nil
-}
-
-// apply sends a step and returns the API server's answer. What admission would undo again is not sent: live stays as it is.
-func (s *childSync) apply(ctx context.Context, live client.Object, step plan.Step) (client.Object, error) {
-	intent, mutated, err := s.keepMutated(live, step)
-	if err != nil {
-		return nil, err
-	}
-	if mutated && s.app.Spec.Paused {
-		return live, nil
-	}
-	object, answer := intent.Object(), s.kind.New()
-	if live != nil {
-		// A child that was deleted in the meantime must not come back by mistake.
-		object.SetUID(live.GetUID())
-	} else {
-		// What neither cache shows may exist all the same. With a version that no object has, an apply creates or is refused.
-		object.SetResourceVersion("1")
-	}
-	config := wire.NewConfiguration(object, answer)
-	var follower Digest // its intent follows from that and the spec
-	if s.follower != nil {
-		if follower, err = liveDigest(s.follower.Live); err != nil {
-			return nil, err
-		}
-	}
-	why := pace.ForChange
-	if mutated {
-		why = pace.ForCounts // so that questions leave something for what is to be restored
-	}
-	err = s.write(live, []any{config, follower}, why, func() error {
-		if live != nil && step.Pinned {
-			object.SetResourceVersion(live.GetResourceVersion())
-			defer object.SetResourceVersion("") // whatever the version, it is the same question
-		}
-		if inVain, err := s.isInVain(ctx, live, step, object, mutated); err != nil || inVain {
-			answer = live
-			return err
-		}
-		err := s.Client.Apply(ctx, config, client.FieldOwner(step.Manager().Name))
-		s.Metrics.Applies.WithLabelValues(s.kind.Kind, string(outcome.OfApply(live, answer, err))).Inc()
-		s.mem.hidden = live == nil && apierrors.IsConflict(err)
-		return err
-	})
-	if mutated && errors.As(err, new(*pace.ThrottledError)) {
-		return live, nil // what would come of it is known
-	}
-	if err != nil {
-		return nil, err
-	}
-	s.mem.see(s.app, answer)
-	return answer, managedfields.CheckSize(answer) // an entry may have been added since the cache was read
-}
-
-// isInVain reports whether admission would undo an apply, if that is what it did before. What speaks against sending it at all is an error.
-func (s *childSync) isInVain(ctx context.Context, live client.Object, step plan.Step, object *unstructured.Unstructured, mutated bool) (bool, error) {
-	if err := s.confirm(ctx, live); err != nil {
-		return false, err
-	}
-	if mutated {
-		if undone, err := s.isUndone(ctx, step, object, s.kind.New()); err != nil || undone {
-			return undone, err
-		}
-	}
-	if s.follower != nil {
-		return false, s.canFollow(ctx)
-	}
-	return false, nil
-}
-
-// confirm makes sure before a write that the cache, which may be behind, shows the Application as it is. To ask costs a request, so that is
-// done only where the write could do harm.
-//
-// A spec that has been replaced must not come back. So the first write of a process to a child needs to be confirmed, since another process
-// may have applied a later spec. After that, the cache moves on, unless an API server that is behind lists old objects.
-//
-// What becomes a child is removed by the garbage collector if the Application is gone. That does no harm to the first child of a new
-// Application. But what somebody else made must not be lost, and a child that was there before may have been collected already, and would
-// come back.
-func (s *childSync) confirm(ctx context.Context, live client.Object) error {
-	switch {
-	case live == nil && s.app.Status.ObservedGeneration <= 0:
-		return s.compare(ctx, s.Client)
-	case 0 < s.mem.confirmed && s.mem.confirmed <= s.app.Generation && !s.mem.hidden && live != nil && metav1.IsControlledBy(live, s.app):
-		s.mem.confirmed = s.app.Generation
-		return nil
-	default:
-		return s.compare(ctx, s.APIReader)
-	}
-}
-
-// compare reads the Application anew. That it is gone, going, or has another spec is an error.
-func (s *childSync) compare(ctx context.Context, reader client.Reader) error {
-	current := &v1alpha1.Application{}
-	err := reader.Get(ctx, client.ObjectKeyFromObject(s.app), current, client.UnsafeDisableDeepCopy)
-	switch {
-	case apierrors.IsNotFound(err), err == nil && (current.UID != s.app.UID || !current.DeletionTimestamp.IsZero()):
-		return outcome.ErrApplicationGone
 	case err != nil:
 		return err
-	case current.Generation != s.app.Generation:
-		return outcome.ErrStale
+	case onlyMutated:
+		return s.applyIfUnmutated(ctx, c, options)
+	case s.app.Spec.Paused:
+		return c.skip(outcome.Paused)
+	case s.isOrderContested(c):
+		return c.skip(outcome.Unordered)
 	}
-	s.mem.confirmed = s.app.Generation
+
+	// The follower is the Service if it has to follow this write, so that the write depends on a dry run of the Service.
+	var follower *child
+	switch verdict, err := reach.Check(c.ID, s.forReach()); {
+	case err != nil:
+		return err
+	case verdict == reach.Wait:
+		return c.skip(outcome.Waiting)
+	case verdict == reach.ProceedWithService:
+		follower = s.byID(desired.ServiceID)
+		if _, err := s.backOff(follower); err != nil {
+			follower.result.Fail(err)
+			return c.skip(outcome.Waiting)
+		}
+	}
+	if err := s.admit(pace.Required, c, follower); err != nil {
+		return s.keepDiagnosis(c, err)
+	}
+	if err := s.confirm(ctx, c); err != nil {
+		return err
+	}
+	if follower != nil && !s.passesDryRun(ctx, follower) {
+		return c.skip(outcome.Waiting)
+	}
+	return s.execute(ctx, c, options)
+}
+
+func (c *child) skip(why outcome.Action) error {
+	c.result.Outcome, c.sent = why, false
 	return nil
+}
+
+// forReach returns the children as they are now: with their results if they are decided, and otherwise with their plans.
+func (s *Set) forReach() map[desired.ID]*reach.Child {
+	children := make(map[desired.ID]*reach.Child, len(s.children))
+	for _, c := range s.children {
+		r := c.result
+		child := &reach.Child{Live: r.Live, ReadFailed: r.ReadFailed, Desired: r.Intent, Stuck: c.decided() && !r.InSync(), Yielded: r.Yielded()}
+		if !c.decided() && c.plan != nil {
+			child.Steps, child.Difference = c.plan.Steps, c.plan.Difference
+		}
+		children[c.ID] = child
+	}
+	return children
+}
+
+// passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
+func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
+	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
+	switch {
+	case apierrors.IsBadRequest(err) && outcome.Classify(err) == outcome.FailureInvalid: // a webhook that does not support dry runs
+		return true
+	case err != nil:
+		c.result.Conflicts = result.Conflicts
+	case result.Action == ssa.Blocked:
+		err = s.conclude(c, result)
+	default:
+		return true
+	}
+	c.sent = true
+	c.result.Fail(err)
+	return false
+}
+
+// execute sends the plan of a child. The caller has paid the budget for the first request.
+func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error {
+	before, paid := c.live, true
+	options.BeforeWrite = func(context.Context) error {
+		if paid {
+			paid = false
+			return nil
+		}
+		return s.mem.Budget.Spend(pace.Required, s.Clock.Now())
+	}
+	options.AfterWrite = func(step *ownership.Intent, action ssa.Action, err error) {
+		s.Metrics.Applies.WithLabelValues(c.Kind.Kind, string(outcome.OfApply(string(action), err))).Inc()
+		if err == nil && before != nil {
+			s.countHandover(c, step)
+		}
+	}
+	result, err := s.Applier.Execute(ctx, c.plan, options)
+	if err == nil {
+		return s.conclude(c, result)
+	}
+	s.observe(c, result.Object)
+	c.result.Conflicts = result.Conflicts
+	if c.live == nil && apierrors.IsConflict(err) { // the object exists, and the caches are behind
+		c.mem.exists, c.mem.confirmed = true, 0
+	}
+	return err
+}
+
+// keepDiagnosis keeps reporting conflicts that only the API server can find, while the budget does not allow asking it again.
+func (s *Set) keepDiagnosis(c *child, err error) error {
+	var throttled *pace.ThrottledError
+	last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	if !errors.As(err, &throttled) || last.Action == "" || !slices.ContainsFunc(last.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
+		return err
+	}
+	c.recheckAt = s.Clock.Now().Add(throttled.Wait)
+	return s.conclude(c, last)
+}
+
+// explainFailure gives a failed plan the same conflicts and advice whether its request was sent now, or is waiting for its retry.
+func (s *Set) explainFailure(c *child) {
+	if c.plan == nil {
+		return
+	}
+	if last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live); c.backedOff && last.Action == "" && len(last.Conflicts) > 0 {
+		c.result.Conflicts = last.Conflicts
+	}
+	if _, denied := outcome.Denial(c.result.Err); denied && c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1 {
+		// The first of several steps changes only ownership.
+		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, correct that first, in an edit of the spec that changes nothing else"
+	}
+}
+
+// finish schedules the retry of a decided child, and logs and counts its outcome.
+func (s *Set) finish(ctx context.Context, c *child) {
+	var state Digest
+	if c.result.Err != nil {
+		state = s.stateOf(c.live, c.result.Err)
+		s.explainFailure(c)
+	} else {
+		s.scheduleRecheck(c)
+		s.detectDrift(c)
+	}
+	c.result.Schedule(s.Pacer, &c.mem.retry, state, s.Clock.Now())
+	if !c.recheckAt.IsZero() {
+		c.mem.retry.Postpone(c.recheckAt)
+	}
+	if c.exact && c.result.Difference.Extra.Empty() {
+		c.result.Intent = nil // the status need not compare it again
+	}
+	s.log(ctx, c)
 }

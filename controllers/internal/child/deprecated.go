@@ -3,13 +3,13 @@ package child
 import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 )
 
 // countHandover counts an applied step of the hand-over manager, which either shares the replica count or releases it.
-func (s *childSync) countHandover(step plan.Step) {
+func (s *Set) countHandover(c *child, step *ownership.Intent) {
 	if step.Manager() != record.Handover {
 		return
 	}
@@ -17,5 +17,5 @@ func (s *childSync) countHandover(step plan.Step) {
 	if _, shares := step.Value(fieldpath.MakePathOrDie("spec", "replicas")); shares {
 		direction = metrics.GivenUp
 	}
-	s.Metrics.Deprecated.Handovers.WithLabelValues(s.kind.Kind, direction).Inc()
+	s.Metrics.Deprecated.Handovers.WithLabelValues(c.Kind.Kind, direction).Inc()
 }

@@ -3,76 +3,52 @@ package child
 import (
 	"slices"
 
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/resourceversion"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// match is a spec that a child matched, and the fields that it did not match: others own them, or admission changes them.
-type match struct {
-	spec   Digest
-	except []string
-}
-
-// matchOf returns what a child matches after a reconcile.
-func matchOf(result *outcome.Result, want *Desired) match {
-	if !result.InSync() {
-		return match{}
+// detectDrift finds and counts the changes of other clients that an apply has reverted. A difference counts only if this process has seen
+// the child in sync with the same spec: another version of the operator may have applied other fields.
+func (s *Set) detectDrift(c *child) {
+	result, before := c.result, c.mem.baseline
+	c.mem.baseline = baselineOf(result)
+	reordered := result.Outcome == outcome.Configured && !result.Difference.Reordered.Empty()
+	if reordered && !result.Difference.Untracked {
+		c.mem.reorders++
 	}
-	m := match{spec: want.spec}
-	for i := range result.Conflicts {
-		m.except = append(m.except, result.Conflicts[i].Field, result.Conflicts[i].Against)
-	}
-	if result.Mutated != nil {
-		m.except = append(m.except, fieldPaths(result.Mutated.Changed)...)
-	}
-	return m
-}
-
-// findDrift finds, and counts, what of a child had changed since it last matched this very spec: somebody changed, removed or deleted it,
-// and no field manager stood by that. Unless this process has seen the child like that, nobody need have changed anything: an operator of
-// another version may have wanted other fields.
-func (s *childSync) findDrift() {
-	result, was := s.result, s.mem.matched
-	is := matchOf(result, s.want)
-	s.mem.matched = is
-	if was.spec != s.want.spec {
+	if before == nil || result.Outcome != outcome.Created && result.Outcome != outcome.Configured {
 		return
 	}
 	restored := func(fields *fieldpath.Set) []string {
-		return slices.DeleteFunc(fieldPaths(fields), func(f string) bool { return slices.Contains(was.except, f) || slices.Contains(is.except, f) })
+		return slices.DeleteFunc(fieldPaths(fields), func(f string) bool { return slices.Contains(before, f) || slices.Contains(c.mem.baseline, f) })
 	}
-	changed := result.Difference.Changed
-	if result.Outcome == outcome.Created || result.Outcome == outcome.Configured && (len(restored(changed)) > 0 || !result.Difference.Reordered.Empty()) {
+	if result.Outcome == outcome.Created || reordered || len(restored(result.Difference.Changed)) > 0 {
 		s.Metrics.DriftRepaired.WithLabelValues(result.Kind).Inc()
 	}
 	if result.Outcome == outcome.Configured {
-		result.Restored = restored(result.Intent.WithoutDefaults(changed))
+		result.Restored = restored(result.Intent.WithoutDefaults(result.Difference.Changed))
 	}
 }
 
-// appliedVersion says which object, and which version of it, the API server answered an apply with.
-type appliedVersion struct {
-	uid     types.UID
-	version string
+// baselineOf returns the yielded and mutated fields of a child that is in sync, and nil for any other.
+func baselineOf(result *outcome.Result) []string {
+	if !result.InSync() {
+		return nil
+	}
+	fields := []string{}
+	for i := range result.Conflicts {
+		fields = append(fields, result.Conflicts[i].Field, result.Conflicts[i].Against)
+	}
+	if result.Mutated != nil {
+		fields = append(fields, fieldPaths(result.Mutated.Changed)...)
+	}
+	return fields
 }
 
-func versionOf(child client.Object) appliedVersion {
-	return appliedVersion{uid: child.GetUID(), version: child.GetResourceVersion()}
-}
-
-// isUnseenIn reports whether live came from a cache that had yet to show the version, which was of the same object as a later one. With
-// several namespaces, the cache does not wait for the operator's own writes.
-func (v appliedVersion) isUnseenIn(live, later client.Object) bool {
-	if v.uid != later.GetUID() {
-		return false
-	}
-	if live == nil {
-		return true
-	}
-	order, err := resourceversion.CompareResourceVersion(live.GetResourceVersion(), v.version)
-	return err == nil && order < 0
+// isOrderContested reports whether a child differs only in the order of lists, and the operator has restored that too often. Nobody owns an
+// order, so no conflict stops two writers from alternating, and each turn replaces the pods.
+func (s *Set) isOrderContested(c *child) bool {
+	return c.plan.Difference.OfOrderAlone() && (c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested)
 }

@@ -9,12 +9,20 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/test/fixture"
 )
 
-// TestFindDrift: what a reconcile found, and what the one after it restored.
-func TestFindDrift(t *testing.T) {
+// reconcileWith runs the detection on a result of the Deployment.
+func reconcileWith(s *Syncer, mem *Memory, want *Desired, result *outcome.Result) {
+	set := s.newSet(fixture.App(), want, mem)
+	c := set.byID(desired.DeploymentID)
+	c.result = result
+	set.detectDrift(c)
+}
+
+func TestDetectDrift(t *testing.T) {
 	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), fixture.App())
 	if err != nil {
 		t.Fatal(err)
@@ -48,15 +56,13 @@ func TestFindDrift(t *testing.T) {
 		{"a webhook has ended", outcome.Result{Outcome: outcome.Unchanged, Mutated: &mutated}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, _ := newSync()
+			s, mem := &Syncer{Metrics: metrics.New()}, &Memory{}
 			c.first.Difference = ownership.UpToDate()
 			for _, result := range []*outcome.Result{&c.first, &c.then} {
 				result.Kind, result.Intent = "Deployment", intents["Deployment"]
 			}
-			s.result, s.want = &c.first, spec
-			s.findDrift()
-			s.result, s.want = &c.then, c.want
-			s.findDrift()
+			reconcileWith(s, mem, spec, &c.first)
+			reconcileWith(s, mem, c.want, &c.then)
 			counted, _ := fixture.Gather(t, s.Metrics.DriftRepaired)
 			if got := counted["application_operator_drift_repaired_total Deployment"]; got != c.drift || len(c.then.Restored) != c.restored {
 				t.Errorf("%v drifts, restored %v", got, c.then.Restored)
@@ -65,18 +71,16 @@ func TestFindDrift(t *testing.T) {
 	}
 }
 
-// TestDriftOfEarlierSpec: a Service that comes back with spec.expose was deleted by the operator.
-func TestDriftOfEarlierSpec(t *testing.T) {
-	s, _ := newSync()
-	exposed, unexposed := &Desired{spec: Digest{1}, unscaled: Digest{1}}, &Desired{spec: Digest{2}, unscaled: Digest{2}}
-	s.result = &outcome.Result{Kind: "Service", Outcome: outcome.Created, Difference: ownership.UpToDate()}
-	for _, want := range []*Desired{exposed, unexposed, exposed} {
-		s.mem.beginReconcile(want, false)
-		if s.want = want; want == exposed {
-			s.findDrift()
-		}
+// A child that comes back with an earlier spec was deleted by the operator.
+func TestReturnToEarlierSpecIsNoDrift(t *testing.T) {
+	s, mem := &Syncer{Metrics: metrics.New()}, &Memory{}
+	for _, step := range []struct {
+		spec   byte
+		action outcome.Action
+	}{{1, outcome.Created}, {2, outcome.Deleted}, {1, outcome.Created}} {
+		reconcileWith(s, mem, &Desired{spec: Digest{step.spec}}, &outcome.Result{Kind: "Deployment", Outcome: step.action, Difference: ownership.UpToDate()})
 	}
-	if counted, _ := fixture.Gather(t, s.Metrics.DriftRepaired); counted["application_operator_drift_repaired_total Service"] != 0 {
+	if counted, _ := fixture.Gather(t, s.Metrics.DriftRepaired); counted["application_operator_drift_repaired_total Deployment"] != 0 {
 		t.Error("counted as drift")
 	}
 }

@@ -2,55 +2,78 @@ package child
 
 import (
 	"context"
+	"errors"
+	"slices"
+	"time"
 
 	"github.com/go-logr/logr"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// logApplied logs what a plan has done to a child.
-func (s *childSync) logApplied(ctx context.Context, planned *plan.Plan) {
-	logger := log.FromContext(ctx).WithValues(outcome.KeyChild, s.result.Kind, outcome.KeyOutcome, s.result.Outcome)
-	switch s.result.Outcome {
-	case outcome.Created:
-		logger.Info("Applied")
-	case outcome.Unchanged:
-		withDifference(logger.V(outcome.LevelElided), planned.Difference).Info("Applied")
-	default:
-		withDifference(logger, planned.Difference).Info("Applied")
+// log logs the outcome of a child, and counts an apply that was not sent.
+func (s *Set) log(ctx context.Context, c *child) {
+	result, logger := c.result, log.FromContext(ctx)
+	values := []any{outcome.KeyChild, result.Kind, outcome.KeyOutcome, result.Outcome}
+	switch {
+	case result.Err != nil:
+		s.logFailure(logger.WithValues(values...), c)
+	case !c.sent && slices.Contains(outcome.ElidedOutcomes, result.Outcome):
+		s.Metrics.Elided.WithLabelValues(result.Kind, string(result.Outcome)).Inc()
+		logger.V(outcome.LevelElided).Info("Not applied", values...)
+	case result.Outcome == outcome.Created:
+		logger.Info("Applied", values...)
+	case result.Outcome == outcome.Configured:
+		logger.Info("Applied", withDifference(values, result.Difference)...)
+	case result.Outcome == outcome.Unchanged:
+		logger.V(outcome.LevelElided).Info("Applied", withDifference(values, result.Difference)...)
+	case result.Outcome == outcome.Deleted:
+		logger.Info("Pruned", values...)
+	case result.Outcome == outcome.Orphaned:
+		logger.Info("Let go", values...)
 	}
 }
 
-// elide records, logs and counts why no apply is sent.
-func (s *childSync) elide(ctx context.Context, why outcome.Word) error {
-	s.result.Outcome = why
-	log.FromContext(ctx).V(outcome.LevelElided).Info("Not applied", outcome.KeyChild, s.result.Kind, outcome.KeyOutcome, why)
-	s.Metrics.Elided.WithLabelValues(s.result.Kind, string(why)).Inc()
-	return nil
+// logFailure logs a failure once, not at each event until its retry. Of a response it logs only the class, because the message may quote
+// values of the spec.
+func (s *Set) logFailure(logger logr.Logger, c *child) {
+	err, retry := c.result.Err, &c.mem.retry
+	if outcome.IsLocal(err) || c.backedOff {
+		return
+	}
+	if outcome.IsLostRace(err) && !retry.Persistent() || errors.As(err, new(*pace.ThrottledError)) {
+		logger = logger.V(outcome.LevelElided)
+	}
+	if outcome.StatusOf(err).Code == 0 {
+		logger = logger.WithValues("error", err.Error())
+	}
+	logger.Info("Failed", outcome.KeyReason, outcome.Classify(err).Reason(), outcome.KeyRetry, retry.At().Sub(s.Clock.Now()).Round(100*time.Millisecond).String())
 }
 
 // maxLoggedFields bounds how many fields a log line names in one key.
 const maxLoggedFields = 32
 
-func withDifference(logger logr.Logger, difference ownership.Difference) logr.Logger {
-	if paths := fieldPaths(difference.Changed); len(paths) > 0 {
-		logger = logger.WithValues(outcome.KeyChanged, paths)
+func withDifference(values []any, difference ownership.Difference) []any {
+	for _, part := range []struct {
+		key    string
+		fields *fieldpath.Set
+	}{{outcome.KeyChanged, difference.Changed}, {outcome.KeyClaimed, difference.Missing}, {outcome.KeyReleased, difference.Extra}} {
+		if paths := fieldPaths(part.fields); len(paths) > 0 {
+			values = append(values, part.key, paths)
+		}
 	}
-	if paths := fieldPaths(difference.Missing); len(paths) > 0 {
-		logger = logger.WithValues(outcome.KeyClaimed, paths)
-	}
-	if paths := fieldPaths(difference.Extra); len(paths) > 0 {
-		logger = logger.WithValues(outcome.KeyReleased, paths)
-	}
-	return logger
+	return values
 }
 
-// fieldPaths returns the first paths of the set's leaves, in the order of the set.
+// fieldPaths returns the first leaves of a set, in its order.
 func fieldPaths(fields *fieldpath.Set) []string {
+	if fields.Empty() {
+		return nil
+	}
 	var paths []string
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		if len(paths) < maxLoggedFields {

@@ -3,7 +3,6 @@ package child
 import (
 	"context"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -16,38 +15,47 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// migrate folds what an older operator left on a child, an Update entry under the operator's own name or one of the
-// legacy names, into the operator's Apply entry. Such an entry keeps removed fields alive, and the operator's own
-// applies conflict with it. It returns the child as it is then.
-//
-// One patch does it, under an optimistic lock. It changes managedFields and nothing else; an object that this Application
-// neither controls nor has the consent to adopt is not touched.
-func (s *childSync) migrate(ctx context.Context, live client.Object) (client.Object, error) {
-	if live == nil || s.app.Spec.Paused || !metav1.IsControlledBy(live, s.app) && !adoption.Consents(live, s.app) {
-		return live, nil
+// Migrate folds the Update entries of an older operator into the operator's Apply entry. Such an entry keeps removed fields alive, and
+// conflicts with the operator's applies. The patch changes only managedFields, under an optimistic lock.
+func (s *Set) Migrate(ctx context.Context) {
+	for _, c := range s.children {
+		if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
+			c.result.Fail(s.migrate(ctx, c))
+		}
 	}
-	names := record.Former(live, s.LegacyManagers)
-	if names.Len() == 0 {
-		return live, nil
-	}
-	patch, err := record.Fold(live, names)
-	if err != nil {
-		return nil, err
-	}
-	migrated, _ := live.DeepCopyObject().(client.Object)
-	if err := s.patchRecord(ctx, migrated, "fold", patch); err != nil {
-		return nil, err
-	}
-	s.Metrics.Deprecated.Migrations.WithLabelValues(s.kind.Kind).Inc()
-	log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, s.kind.Kind, outcome.KeyOutcome, outcome.Migrated, outcome.KeyManagers, sets.List(names))
-	return migrated, nil
 }
 
-// patchRecord sends a JSON patch that changes who owns what, and no value. Among the writes that were refused, it is remembered by what
-// it is for: the patch itself holds a resourceVersion, so it would never be the same again.
-func (s *childSync) patchRecord(ctx context.Context, live client.Object, what string, patch []byte) error {
-	return s.write(live, what, pace.ForChange, func() error {
-		//nolint:forbidigo // managedFields cannot be changed by an apply
-		return s.Client.Patch(ctx, live, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(v1alpha1.FieldManager))
-	})
+func (s *Set) migrate(ctx context.Context, c *child) error {
+	managers := record.Former(c.live, s.LegacyManagers)
+	if managers.Len() == 0 || !adoption.Of(c.live, s.app).MayTouch() {
+		return nil
+	}
+	intents, err := s.want.intents()
+	if err != nil { // no part of an invalid spec takes effect
+		return err
+	}
+	c.result.Intent = intents[c.ID]
+	patch, err := record.Fold(c.live, managers)
+	if err != nil {
+		return err
+	}
+	migrated, err := s.patchOwnership(ctx, c, patch)
+	if err != nil {
+		return err
+	}
+	s.observe(c, migrated)
+	s.Metrics.Deprecated.Migrations.WithLabelValues(c.Kind.Kind).Inc()
+	log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind, outcome.KeyOutcome, outcome.Migrated,
+		outcome.KeyManagers, sets.List(managers))
+	return nil
+}
+
+// patchOwnership sends a JSON patch that changes the ownership of a child, and returns the response.
+func (s *Set) patchOwnership(ctx context.Context, c *child, patch []byte) (client.Object, error) {
+	if err := s.admit(pace.Required, c); err != nil {
+		return nil, err
+	}
+	patched := c.live.DeepCopyObject().(client.Object)
+	//nolint:forbidigo // an apply cannot change managedFields
+	return patched, s.Client.Patch(ctx, patched, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(v1alpha1.FieldManager))
 }

@@ -1,61 +1,81 @@
 package child
 
 import (
-	"slices"
-	"strings"
-
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// plan plans how to get the child to the intent. A child that is to be adopted must not stay without the owner reference,
-// so if that is contested nothing is yielded.
-func (s *childSync) plan(result *outcome.Result) (*plan.Plan, error) {
-	planned, err := plan.For(s.Types, result.Intent, result.Live, s.app.Spec.ConflictPolicy)
-	if err != nil || result.Live == nil || metav1.IsControlledBy(result.Live, s.app) || !contestsOwner(planned.Conflicts) {
-		return planned, err
-	}
-	return plan.For(s.Types, result.Intent, result.Live, v1alpha1.ConflictAbort)
-}
-
-// contestsOwner reports whether an owner reference is among the contested fields.
-func contestsOwner(conflicts []ownership.Conflict) bool {
-	return slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return strings.HasPrefix(c.Field, ".metadata.ownerReferences") })
-}
-
-// maxBlocked is how many contested fields are remembered of one child.
-const maxBlocked = 64
-
-// blockedPlan remembers the conflicts that keep a child as it is. To work them out is the dearest part of a reconcile, and as
-// long as they last, whatever happens to the Application meets them again.
-type blockedPlan struct {
-	question
-
-	conflicts []ownership.Conflict
-}
-
-// or returns the plan for a spec and a live child, by asking for a new one unless there is no need to.
-func (b *blockedPlan) or(spec Digest, live client.Object, ask func() (*plan.Plan, error)) (*plan.Plan, error) {
-	if len(b.conflicts) > 0 {
-		state, err := liveDigest(live)
-		if err != nil {
-			return nil, err
-		}
-		if b.question == (question{what: spec, live: state}) {
-			return &plan.Plan{Blocked: true, Conflicts: b.conflicts, Difference: ownership.UpToDate()}, nil
+// Plan decides for each child which requests it needs. It sends none.
+func (s *Set) Plan() {
+	for _, c := range s.children {
+		if !c.decided() {
+			c.result.Fail(s.plan(c))
 		}
 	}
-	*b = blockedPlan{}
-	planned, err := ask()
-	if err != nil || !planned.Blocked || len(planned.Conflicts) > maxBlocked {
-		return planned, err
+}
+
+func (s *Set) plan(c *child) error {
+	wanted, verdict := c.Wanted(s.app), adoption.Verdict{Decision: adoption.Own}
+	if !wanted && c.result.Live == nil {
+		c.result.Outcome = outcome.Unwanted
+		return nil
 	}
-	state, err := liveDigest(live)
-	*b = blockedPlan{question: question{what: spec, live: state}, conflicts: planned.Conflicts}
-	return planned, err
+	if c.live != nil {
+		verdict = adoption.Of(c.live, s.app)
+	}
+	known, current := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
+	if current && known.Exact && verdict.MayTouch() {
+		return s.conclude(c, known)
+	}
+
+	intents, err := s.want.intents()
+	switch {
+	case err != nil, !wanted:
+		return err
+	case !verdict.MayTouch():
+		c.result.Outcome, c.result.Message = outcome.NameTaken, c.result.Describe()+" "+verdict.Reason
+		if verdict.Decision == adoption.Wait {
+			c.result.Outcome = outcome.Terminating
+		}
+		return nil
+	}
+	c.result.Intent, c.result.Live = intents[c.ID], c.live
+	if current && !s.isRecheckDue(c, known) {
+		return s.conclude(c, known)
+	}
+	if c.plan, err = s.Applier.Plan(c.result.Intent, c.live, s.policy()); err != nil {
+		return err
+	}
+	c.result.Conflicts, c.result.Difference = c.plan.Conflicts, c.plan.Difference
+	if c.live == nil {
+		return c.plan.KeepReplicas(s.Applier.Types, ptr.Deref(s.mem.replicas, 1))
+	}
+	return nil
+}
+
+func (s *Set) policy() ssa.Policy {
+	if s.app.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+		return ssa.Yield
+	}
+	return ssa.Abort
+}
+
+// conclude decides the outcome of a child from the result of its plan.
+func (s *Set) conclude(c *child, result ssa.Result) error {
+	s.observe(c, result.Object)
+	c.result.Conflicts, c.exact = result.Conflicts, result.Exact
+	switch {
+	case result.Action == ssa.Blocked && s.app.Spec.Paused:
+		c.result.Outcome = outcome.Paused
+	case result.Action == ssa.Blocked:
+		c.result.Outcome = outcome.Conflict
+	default:
+		c.result.Outcome, c.result.Mutated = outcome.Action(result.Action), &result.Remaining
+		return s.rememberMutations(c)
+	}
+	return nil
 }

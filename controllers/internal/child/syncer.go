@@ -1,77 +1,149 @@
-// Package child gets one child of an Application to what the spec wants: it reads, migrates, applies, prunes and orphans.
+// Package child takes the children of one Application through the stages of a reconcile: read, migrate, plan, apply. It also prunes and
+// orphans them. Package ssa sends the applies.
 package child
 
 import (
-	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"time"
+
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/metrics"
+	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Syncer keeps children in sync.
+// Syncer has the dependencies of the stages.
 type Syncer struct {
 	// Client reads from the cache and writes to the API server.
 	Client client.Client
-	// Foreign reads metadata of the objects that the cache of Client leaves out, from a cache of their own.
+	// Foreign reads the metadata of objects that the cache of Client omits.
 	Foreign client.Reader
 	// APIReader reads from the API server.
 	APIReader client.Reader
-	// Clock times retries.
-	Clock clock.PassiveClock
-	// Types knows the schemas of the children.
-	Types apimanagedfields.TypeConverter
+	// Applier applies as the operator's field manager.
+	Applier *ssa.Applier
 	// LegacyManagers are the field managers whose Update entries are folded into the operator's Apply entry.
 	LegacyManagers []string
-	// Pacer tells when what failed is to be tried again.
-	Pacer *pace.Pacer
-	// Metrics counts what is done.
-	Metrics *metrics.Instruments
+	Clock          clock.PassiveClock
+	Pacer          *pace.Pacer
+	Metrics        *metrics.Instruments
 }
 
-// Memory is what is remembered of one child.
+// Set is the children of one Application during one reconcile, in the order of desired.Table. Each stage skips a child whose outcome an
+// earlier stage has decided.
+type Set struct {
+	*Syncer
+
+	app      *v1alpha1.Application
+	want     *Desired
+	mem      *Memory
+	children []*child
+}
+
+type child struct {
+	*desired.Child
+
+	mem *childMemory
+	// live is the object with the child's name, whoever controls it, or nil.
+	live client.Object
+	// plan is nil if the child is not wanted.
+	plan   *ssa.Plan
+	result *outcome.Result
+	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
+	sent, backedOff bool
+	// exact is set if the object matches the intent, and has nothing besides that the status would name.
+	exact bool
+	// recheckAt is when to look at a child again that has not failed, or zero.
+	recheckAt time.Time
+}
+
+func (c *child) decided() bool { return c.result.Outcome != "" }
+
+func (s *Syncer) newSet(app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
+	mem.setSpec(want)
+	set := &Set{Syncer: s, app: app, want: want, mem: mem}
+	for i, row := range desired.Table {
+		result := &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Difference: ownership.UpToDate()}
+		set.children = append(set.children, &child{Child: row, mem: &mem.children[i], result: result})
+	}
+	return set
+}
+
+// byID returns a child of the table.
+func (s *Set) byID(id desired.ID) *child {
+	for _, c := range s.children {
+		if c.ID == id {
+			return c
+		}
+	}
+	return nil
+}
+
+func (s *Set) key(c *child) client.ObjectKey {
+	return client.ObjectKey{Namespace: s.app.Namespace, Name: c.result.Name}
+}
+
+// Memory is the state that the process keeps for the children of one Application. The zero value is empty.
 type Memory struct {
-	// App is the Application that the child is of, and Budget what bounds its writes.
-	App    client.ObjectKey
-	Budget *pace.Budget
-	// Attempts are those to write the child.
-	Attempts pace.Attempts
+	// Budget bounds the writes to all children.
+	Budget pace.Budget
 
-	// confirmed is the generation of the Application at the last attempt to write the child, when it was not outdated. It is 0 before the
-	// first one of a process.
-	confirmed int64
-
-	sighting
-	admitted
-	// defaulted is what the API server would create from the spec of an adopted child alone.
-	defaulted *defaulted
-
-	// What was refused, or came to nothing: it is not worked out or sent again without need.
-
-	// refused are the last writes that were refused, and what the API server said to them; asked is the spec that they were for, whatever its
-	// replicas.
-	refused []*refusedError
-	asked   Digest
-	// met is what the last plan did not know of.
-	met plan.Met
-	// blocked is the last plan, if it came to nothing but conflicts.
-	blocked blockedPlan
-	// vain is the last apply of a spec that was accepted and changed nothing.
-	vain *vain
-	// order is what was done about the order of the child's lists.
-	order order
-
-	// What the child matched, by which changes of others are told from the operator's own.
-
-	// settled is the spec for which the child was found to be just as wanted: what that wants is not worked out again.
-	settled settled
-	// matched is what the child matched under this process when it was last looked at.
-	matched match
-	// lastApplied is the version that came of the last apply. It only keeps the operator from blaming others for what it changed itself.
-	lastApplied appliedVersion
+	// spec and unscaled are the digests of the last reconciled spec.
+	spec, unscaled Digest
+	// replicas is the count of the last known Deployment, with which a re-created one starts.
+	replicas *int32
+	// children has an element for each row of desired.Table.
+	children []childMemory
 }
 
-// Forget drops what other Applications share of the memory.
-func (s *Syncer) Forget(mem *Memory) { s.Pacer.Succeeded(&mem.Attempts, mem.App) }
+type childMemory struct {
+	// memo has the last result of a plan, and retry the last failure.
+	memo  ssa.Memo
+	retry pace.Retry
+	// confirmed is the last generation of the Application that was known to be current at a write; see confirm.
+	confirmed int64
+	// exists is set if the object existed when it was last read or written.
+	exists bool
+	// mutations are the fields that admission changed in the last apply, with the desired and the live value. They are nil until that is
+	// known. mutatedSpec is the short digest of the spec of that apply.
+	mutations   map[string]string
+	mutatedSpec string
+	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
+	baseline []string
+	// reorders counts how often the order of a list was restored for the current spec.
+	reorders int
+}
+
+// setSpec drops the state that belongs to an earlier spec. A new replica count alone keeps the counters, because an autoscaler may change it
+// all the time.
+func (m *Memory) setSpec(want *Desired) {
+	if m.children == nil {
+		m.children = make([]childMemory, len(desired.Table))
+	}
+	if m.spec == want.spec {
+		return
+	}
+	for i := range m.children {
+		c := &m.children[i]
+		c.baseline = nil
+		c.retry.ForgetError()
+		if m.unscaled != want.unscaled {
+			c.retry, c.reorders = pace.Retry{}, 0
+		}
+	}
+	m.spec, m.unscaled = want.spec, want.unscaled
+}
+
+// Retries returns the scheduled retry of each child; zero means none.
+func (m *Memory) Retries() []time.Time {
+	times := make([]time.Time, len(m.children))
+	for i := range m.children {
+		times[i] = m.children[i].retry.At()
+	}
+	return times
+}

@@ -3,20 +3,22 @@ package outcome
 import (
 	"testing"
 
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/test/fixture"
 )
 
-// TestOfApply: what one apply that was accepted came to.
 func TestOfApply(t *testing.T) {
-	before, same, newer := fixture.Deployment(), fixture.Deployment(), fixture.Deployment()
-	newer.ResourceVersion = "201"
 	for _, c := range []struct {
-		before, answer ownership.Object
-		want           Word
-	}{{nil, newer, Created}, {before, same, Unchanged}, {before, newer, Configured}} {
-		if got := OfApply(c.before, c.answer, nil); got != c.want {
-			t.Errorf("got %s, want %s", got, c.want)
+		err  error
+		want Action
+	}{
+		{nil, Configured},
+		{fixture.FieldConflict(), Conflict},
+		{fixture.StaleVersion(), Deferred},
+		{fixture.Invalid(), Rejected},
+		{fixture.NamespaceTerminating(), Terminating},
+	} {
+		if got := OfApply(string(Configured), c.err); got != c.want {
+			t.Errorf("%v: got %s, want %s", c.err, got, c.want)
 		}
 	}
 }

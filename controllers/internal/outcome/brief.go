@@ -6,57 +6,48 @@ import (
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// maxServerWords bounds the message of the API server, and what it said of all refused fields together, in bytes.
-const maxServerWords = 4096
+// maxServerText bounds the API server's message, and the total of its causes, in bytes.
+const maxServerText = 4096
 
-// ShortenedError is a refusal of which only the first fields are known.
-type ShortenedError struct{ error }
+// CauseTruncated marks an error from which Brief has removed causes.
+const CauseTruncated metav1.CauseType = "Truncated"
 
-func (e ShortenedError) Unwrap() error { return e.error }
-
-// Brief returns an error without most of what the API server said, if that was much. It explains each bad key of a map, twice: a
-// small spec can make it say megabytes, and what was refused is remembered.
+// Brief bounds the size of an error, which is kept until the retry. The API server explains each invalid key of a map twice, so a small spec
+// can cause a response of megabytes.
 func Brief(err error) error {
-	if ofChild := (*ChildError)(nil); errors.As(err, &ofChild) {
-		short := *ofChild
-		short.Err = Brief(ofChild.Err)
-		return &short
-	}
-	long := (*apierrors.StatusError)(nil)
-	if !errors.As(err, &long) {
+	var long *apierrors.StatusError
+	if !errors.As(err, &long) || apierrors.HasStatusCause(err, CauseTruncated) {
 		return err
 	}
-	causes := RefusedFields(err) // sorted, so that it is the same part each time
-	kept, room := 0, maxServerWords
+	causes := RejectedFields(err) // sorted, so that the same ones are kept each time
+	kept, room := 0, maxServerText
 	for ; kept < len(causes) && room > 0; kept++ {
 		room -= len(causes[kept].Field) + len(causes[kept].Message)
 	}
-	if room >= 0 && kept == len(causes) && len(long.ErrStatus.Message) <= maxServerWords {
+	if room >= 0 && kept == len(causes) && len(long.ErrStatus.Message) <= maxServerText {
 		return err
 	}
-	answer := long.ErrStatus
-	answer.Message = brief(answer.Message)
-	if answer.Details != nil {
-		details := *answer.Details
+	status := long.ErrStatus
+	status.Message = brief(status.Message)
+	if status.Details != nil {
+		details := *status.Details
 		details.Causes = slices.Clone(causes[:kept])
 		for i := range details.Causes {
 			cause := &details.Causes[i]
 			cause.Field, cause.Message = brief(cause.Field), brief(cause.Message)
 		}
-		answer.Details = &details
+		if kept < len(causes) {
+			details.Causes = append(details.Causes, metav1.StatusCause{Type: CauseTruncated})
+		}
+		status.Details = &details
 	}
-	short := &apierrors.StatusError{ErrStatus: answer}
-	if kept < len(causes) {
-		return ShortenedError{short}
-	}
-	return short
+	return &apierrors.StatusError{ErrStatus: status}
 }
 
-// brief returns the beginning of a text, in memory of its own.
-func brief(text string) string {
-	return strings.Clone(printable.Bound(text, maxServerWords))
-}
+// brief returns a copy of the beginning of a text, so that the rest can be freed.
+func brief(text string) string { return strings.Clone(printable.Bound(text, maxServerText)) }

@@ -32,35 +32,31 @@ func TestBrief(t *testing.T) {
 		return fmt.Errorf("writing: %w", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", refused))
 	}
 	first := Brief(answer())
-	if size := len(fmt.Sprintf("%#v", first)) + len(fmt.Sprint(RefusedFields(first))); size > 4*maxServerWords {
+	if size := len(fmt.Sprintf("%#v", first)) + len(fmt.Sprint(RejectedFields(first))); size > 4*maxServerText {
 		t.Errorf("%d bytes are left", size)
 	}
-	if got := RefusedFields(first); len(got) < 5 || !strings.Contains(got[0].Message, "!0000") {
+	if got := RejectedFields(first); len(got) < 5 || !strings.Contains(got[0].Message, "!0000") {
 		t.Errorf("%d fields are left: %v", len(got), got[:1])
 	}
 	if Classify(first) != FailureInvalid {
 		t.Errorf("it is %s now", Classify(first))
 	}
-	if !errors.As(first, new(ShortenedError)) {
+	if !apierrors.HasStatusCause(first, CauseTruncated) {
 		t.Error("nobody can tell that fields are missing")
 	}
 	// What a webhook answers need not fit together.
 	for name, causes := range map[string][]metav1.StatusCause{
-		"many short fields":   slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerWords),
-		"one field with much": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerWords)}},
+		"many short fields":   slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerText),
+		"one field with much": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerText)}},
 	} {
 		denied := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, "no")
 		denied.ErrStatus.Details = &metav1.StatusDetails{Causes: causes}
-		if size := len(fmt.Sprint(RefusedFields(Brief(denied)))); size > 4*maxServerWords {
+		if size := len(fmt.Sprint(RejectedFields(Brief(denied)))); size > 4*maxServerText {
 			t.Errorf("%s: %d bytes are left", name, size)
 		}
 	}
-	ofService := (*ChildError)(nil)
-	if waits := Brief(&ChildError{Kind: "Service", Err: answer()}); !errors.As(waits, &ofService) || ofService.Kind != "Service" || len(waits.Error()) > 2*maxServerWords {
-		t.Errorf("the refusal of the Service became %T", waits)
-	}
 	slices.Reverse(refused)
-	if second := Brief(answer()); !slices.Equal(RefusedFields(first), RefusedFields(second)) {
+	if second := Brief(answer()); !slices.Equal(RejectedFields(first), RejectedFields(second)) {
 		t.Error("in another order, other fields are left")
 	}
 }
@@ -71,10 +67,10 @@ func TestBriefAtTheLimit(t *testing.T) {
 		causes              []int
 		changed, incomplete bool
 	}{
-		{message: maxServerWords, causes: []int{maxServerWords}},
-		{message: maxServerWords + 1, causes: []int{2}, changed: true},
-		{message: 1, causes: []int{maxServerWords + 1}, changed: true},
-		{message: 1, causes: []int{maxServerWords, 2}, changed: true, incomplete: true},
+		{message: maxServerText, causes: []int{maxServerText}},
+		{message: maxServerText + 1, causes: []int{2}, changed: true},
+		{message: 1, causes: []int{maxServerText + 1}, changed: true},
+		{message: 1, causes: []int{maxServerText, 2}, changed: true, incomplete: true},
 	} {
 		answer := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
 		details := &metav1.StatusDetails{}
@@ -83,7 +79,7 @@ func TestBriefAtTheLimit(t *testing.T) {
 		}
 		answer.ErrStatus.Details = details
 		short := Brief(answer)
-		if changed, incomplete := !errors.Is(short, answer), errors.As(short, new(ShortenedError)); changed != c.changed || incomplete != c.incomplete {
+		if changed, incomplete := !errors.Is(short, answer), apierrors.HasStatusCause(short, CauseTruncated); changed != c.changed || incomplete != c.incomplete {
 			t.Errorf("%+v: changed is %t, incomplete is %t", c, changed, incomplete)
 		}
 	}

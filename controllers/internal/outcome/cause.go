@@ -2,45 +2,50 @@ package outcome
 
 import (
 	"regexp"
+	"slices"
 
-	"mycompany.io/application-operator/controllers/internal/pace"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// causes match how the API server begins to say why a write fails whose object does not matter, and name that for a sentence
-// which ends there. What webhooks and policies say is none of it: they look at each object.
+// denier matches the beginning of a message that the API server passes on from a webhook or policy.
+var denier = regexp.MustCompile(`^(?:\S+ "[^"]*" is forbidden: )?(admission webhook "[^"]*"|ValidatingAdmissionPolicy '[^']*') `)
+
+// causes match the beginning of the API server's message. Each name continues a sentence such as "Writing the Deployment is forbidden".
 var causes = []struct {
-	words *regexp.Regexp
-	name  string
+	message *regexp.Regexp
+	name    string
 }{
+	{denier, "by $1"},
 	{regexp.MustCompile(`^\S+ "[^"]*" is forbidden: exceeded quota: ([^,]+), requested: (\S+), used: `), "by quota $1 for $2"},
 	{regexp.MustCompile(`^\S+ "[^"]*" is forbidden: User "[^"]*" cannot (\S+) resource "([^"]*)"`), "without the right to $1 $2"},
-	// As long as that fails the write.
 	{regexp.MustCompile(`^Internal error occurred: failed calling webhook ("[^"]*")`), "at webhook $1"},
 }
 
-// amounts match those in a list of resources: they are the object's own.
+// amounts matches the quantities in a list of resources.
 var amounts = regexp.MustCompile(`=[^,]*`)
 
-// CauseIn names the quota and what it has too little of, the missing right or the failing webhook that the API server tells of, or
-// returns nothing.
-func CauseIn(words string) string {
+// Cause names the webhook, policy, quota or missing right behind an error. It is empty if the message names none.
+func Cause(err error) string {
+	message := ServerMessage(err)
 	for _, c := range causes {
-		if match := c.words.FindStringSubmatchIndex(words); match != nil {
-			return amounts.ReplaceAllString(string(c.words.ExpandString(nil, c.name, words, match)), "")
+		if match := c.message.FindStringSubmatchIndex(message); match != nil {
+			return amounts.ReplaceAllString(string(c.message.ExpandString(nil, c.name, message, match)), "")
 		}
 	}
 	return ""
 }
 
-// CauseOf returns the cause of a failure, if other Applications of the namespace may share it: the end of the namespace, or
-// what CauseIn names.
-func CauseOf(namespace string, result *Result) *pace.Cause {
-	c := &pace.Cause{Namespace: namespace, Kind: result.Kind, What: CauseIn(ServerWords(result.Err))}
-	if result.Failure == FailureTerminating {
-		c.What = "terminating"
-	}
-	if c.What == "" {
-		return nil
-	}
-	return c
+// Denial returns the message of a webhook or policy without its name, and whether there is one. Otherwise it returns the whole message.
+func Denial(err error) (message string, denied bool) {
+	message = ServerMessage(err)
+	prefix := denier.FindString(message)
+	return message[len(prefix):], prefix != ""
+}
+
+// HasSameCause reports whether two responses of the API server differ at most in their wording: they have the same class and cause,
+// and name the same fields. Without a named cause, the code has to be the same, too.
+func HasSameCause(a, b error) bool {
+	code := StatusOf(a).Code
+	return code != 0 && Classify(a) == Classify(b) && Cause(a) == Cause(b) && (Cause(a) != "" || code == StatusOf(b).Code) &&
+		slices.EqualFunc(RejectedFields(a), RejectedFields(b), func(a, b metav1.StatusCause) bool { return a.Field == b.Field })
 }

@@ -1,4 +1,3 @@
-// Package outcome holds the words in which the operator reports, what became of a child, and the classes of errors. Logs,
-// metrics, Events and conditions take the words from here and from the reasons of the API, so that whoever knows one of the
-// four finds the same in the others.
+// Package outcome has the result of a reconcile for one object, the names of actions in logs and metrics, and the classes of errors. It is
+// pure.
 package outcome

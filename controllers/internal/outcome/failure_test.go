@@ -2,6 +2,7 @@ package outcome
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -11,6 +12,7 @@ import (
 	"os"
 	"syscall"
 	"testing"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,32 +32,37 @@ var failureCases = []struct {
 	err  error
 	want Failure
 }{
-	{"409, stale resourceVersion", fixture.StaleVersion(), FailurePassing},
-	{"409, field conflict", fixture.FieldConflict(), FailurePassing},
-	{"409, uid", fixture.UIDMismatch(), FailurePassing},
+	{"409, stale resourceVersion", fixture.StaleVersion(), FailureTransient},
+	{"409, field conflict", fixture.FieldConflict(), FailureTransient},
+	{"409, uid", fixture.UIDMismatch(), FailureTransient},
 	{"422, uid", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web",
-		field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), "child-uid", "field is immutable")}), FailurePassing},
-	{"409, exists", apierrors.NewAlreadyExists(fixture.Deployments, "web"), FailurePassing},
-	{"429", apierrors.NewTooManyRequestsError("slow down"), FailurePassing},
-	{"429, from a proxy", fixture.Answered(http.StatusTooManyRequests, "", "slow down"), FailurePassing},
-	{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), FailurePassing},
-	{"502, from a proxy", fixture.Answered(http.StatusBadGateway, "", "bad gateway"), FailurePassing},
-	{"504", apierrors.NewTimeoutError("etcd did not answer", 1), FailurePassing},
-	{"404, no namespace", apierrors.NewNotFound(fixture.Namespaces, "shop"), FailurePassing},
-	{"401", apierrors.NewUnauthorized("token expired"), FailurePassing},
-	{"connection refused", &url.Error{Op: "Patch", URL: "https://api", Err: &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}}, FailurePassing},
-	{"connection lost", &url.Error{Op: "Patch", URL: "https://api", Err: io.ErrUnexpectedEOF}, FailurePassing},
-	{"no such host", &net.DNSError{Err: "no such host", Name: "api"}, FailurePassing},
-	{"deadline", fmt.Errorf("client rate limiter: %w", context.DeadlineExceeded), FailurePassing},
-	{"deadline, while the server answers", errors.Join(fixture.Invalid(), context.DeadlineExceeded), FailurePassing},
-	{"cancelled", context.Canceled, FailurePassing},
-	{"unknown", errors.New("surprise"), FailurePassing},
+		field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), "child-uid", "field is immutable")}), FailureTransient},
+	{"409, exists", apierrors.NewAlreadyExists(fixture.Deployments, "web"), FailureTransient},
+	{"429", apierrors.NewTooManyRequestsError("slow down"), FailureTransient},
+	{"429, from a proxy", fixture.Answered(http.StatusTooManyRequests, "", "slow down"), FailureTransient},
+	{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), FailureTransient},
+	{"502, from a proxy", fixture.Answered(http.StatusBadGateway, "", "bad gateway"), FailureTransient},
+	{"504", apierrors.NewTimeoutError("etcd did not answer", 1), FailureTransient},
+	{"404, no namespace", apierrors.NewNotFound(fixture.Namespaces, "shop"), FailureTransient},
+	{"401", apierrors.NewUnauthorized("token expired"), FailureTransient},
+	{"connection refused", &url.Error{Op: "Patch", URL: "https://api", Err: &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}}, FailureTransient},
+	{"connection lost", &url.Error{Op: "Patch", URL: "https://api", Err: io.ErrUnexpectedEOF}, FailureTransient},
+	{"no such host", &net.DNSError{Err: "no such host", Name: "api"}, FailureTransient},
+	{"deadline", fmt.Errorf("client rate limiter: %w", context.DeadlineExceeded), FailureTransient},
+	{"deadline, while the server answers", errors.Join(fixture.Invalid(), context.DeadlineExceeded), FailureTransient},
+	{"cancelled", context.Canceled, FailureTransient},
+	{"unknown", errors.New("surprise"), FailureTransient},
 
 	{"500, webhook", fixture.WebhookFailed(40522), FailureServer},
 	{"500, etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request timed out"), FailureServer},
 	{"a panic of the operator", ErrPanicked, FailureServer},
 
 	{"422", fixture.Invalid(), FailureInvalid},
+	{"B5: a value that looks like a policy", invalidLabel("ValidatingAdmissionPolicy x"), FailureInvalid},
+	{"B5: a value that looks like a denial", invalidLabel(`x "y" is forbidden: admission webhook "z" denied the request`), FailureInvalid},
+	{"B5: too large for etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large"), FailureInvalid},
+	{"B5: too large for the etcd client", fixture.Answered(http.StatusInternalServerError, "",
+		"rpc error: code = ResourceExhausted desc = trying to send message larger than max (2200000 vs. 2097152)"), FailureInvalid},
 	{"400", apierrors.NewBadRequest("Deployment in version v1 cannot be handled as a Deployment"), FailureInvalid},
 	{"413", apierrors.NewRequestEntityTooLargeError("limit is 3145728"), FailureInvalid},
 	{"500, typed patch", fixture.Untyped(), FailureInvalid},
@@ -71,6 +78,11 @@ var failureCases = []struct {
 	{"403, namespace terminating", fixture.NamespaceTerminating(), FailureTerminating},
 }
 
+func invalidLabel(value string) error {
+	return apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web",
+		field.ErrorList{field.Invalid(field.NewPath("metadata", "labels"), value, "a valid label must be an empty string or alphanumeric")})
+}
+
 func TestClassify(t *testing.T) {
 	for _, c := range failureCases {
 		t.Run(c.name, func(t *testing.T) {
@@ -83,40 +95,60 @@ func TestClassify(t *testing.T) {
 	}
 }
 
-// TestOf: what becomes of a child whose apply failed.
-func TestOf(t *testing.T) {
+func TestFail(t *testing.T) {
 	replicas := ownership.Conflict{Field: ".spec.replicas", Manager: "kubectl"}
 	for _, c := range failureCases {
 		t.Run(c.name, func(t *testing.T) {
-			got := Of(&Result{Kind: "Deployment", Name: "web", Conflicts: []ownership.Conflict{replicas}}, c.err)
+			got := (&Result{Kind: "Deployment", Name: "web", Conflicts: []ownership.Conflict{replicas}}).Fail(c.err)
 			if len(got.Conflicts) != 1 {
-				t.Error("what is contested must be reported, whatever the API server says to the rest")
+				t.Error("the failure removed the conflicts")
 			}
 			want := Rejected
 			switch c.want {
-			case FailurePassing:
+			case FailureTransient:
 				want = Deferred
 			case FailureTerminating:
 				want = Terminating
 			}
-			if got.Outcome != want || got.Failure != c.want || !errors.Is(got.Err, c.err) {
+			if got.Outcome != want || !errors.Is(got.Err, c.err) {
 				t.Errorf("got %+v, want %s", got, want)
 			}
 		})
 	}
-	if got := Of(&Result{Outcome: Created}, nil); got.Outcome != Created || got.Err != nil {
+	if got := (&Result{Outcome: Created}).Fail(nil); got.Outcome != Created || got.Err != nil {
 		t.Errorf("without an error: %+v", got)
 	}
-	if got := Of(&Result{}, fmt.Errorf("applying: %w", &pace.ThrottledError{})); got.Outcome != Throttled || got.Failure != FailureServer {
+	if got := new(Result).Fail(fmt.Errorf("applying: %w", &pace.ThrottledError{})); got.Outcome != Throttled {
 		t.Errorf("throttled: %+v", got)
 	}
-	for kind, want := range map[string]Word{"Deployment": Rejected, "Service": Waiting} {
-		if got := Of(&Result{Kind: kind}, &ChildError{Kind: "Deployment", Err: fixture.Invalid()}); got.Outcome != want {
-			t.Errorf("%s, after the Deployment was refused: %s, want %s", kind, got.Outcome, want)
+}
+
+func TestSchedule(t *testing.T) {
+	pacer, retry, now := &pace.Pacer{Min: time.Second, Max: time.Minute}, &pace.Retry{}, fixture.Start
+	attempt := func(err error) *Result {
+		result := new(Result).Fail(err)
+		if retry.At().After(now) {
+			now = retry.At()
+		}
+		result.Schedule(pacer, retry, [sha256.Size]byte{}, now)
+		return result
+	}
+	for n, want := range []Action{Deferred, Deferred, Rejected} {
+		if got := attempt(apierrors.NewServiceUnavailable("later")).Outcome; got != want {
+			t.Errorf("transient failure %d: %s, want %s", n+1, got, want)
 		}
 	}
-	if got := Of(&Result{}, fmt.Errorf("protecting: %w", &ContestedFinalizerError{})); got.Outcome != Conflict {
-		t.Errorf("a contested finalizer: %s", got.Outcome)
+	if first, second := attempt(fixture.WebhookFailed(1)), attempt(fixture.WebhookFailed(2)); second.Err.Error() != first.Err.Error() {
+		t.Errorf("the same cause has a new message: %v", second.Err)
+	}
+	if attempt(fmt.Errorf("%w: duplicate", ownership.ErrInvalid)); !retry.At().IsZero() {
+		t.Errorf("an invalid spec is retried at %s", retry.At())
+	}
+	if attempt(fixture.NamespaceTerminating()); retry.At().Sub(now) < pacer.Max/2 {
+		t.Errorf("a terminating namespace is retried after %s", retry.At().Sub(now))
+	}
+	if attempt(nil); !retry.At().IsZero() {
+		t.Errorf("a success is retried at %s", retry.At())
 	}
 }
 
@@ -134,13 +166,11 @@ func TestEventsToCome(t *testing.T) {
 		{"409, denied by a webhook", fixture.Answered(http.StatusConflict, metav1.StatusReasonConflict, `admission webhook "check.example.com" denied the request: no`), false, false},
 		{"does not fit the schema here", fmt.Errorf("%w: duplicate", ownership.ErrInvalid), false, true},
 		{"a partial object that cannot be read", fmt.Errorf("reading: %w", &partial.InvalidError{}), false, true},
-		{"refused for what others hold", &ChildError{Err: fixture.Invalid(), Contested: true}, false, true},
-		{"refused", &ChildError{Err: fixture.Invalid()}, false, false},
 	} {
-		if got := IsAwaited(c.err); got != c.isAwaited {
+		if got := IsLostRace(c.err); got != c.isAwaited {
 			t.Errorf("%s: an event is on its way: %t", c.name, got)
 		}
-		if got := AwaitsEvent(c.err); got != c.ends {
+		if got := IsLocal(c.err); got != c.ends {
 			t.Errorf("%s: only an event can end it: %t", c.name, got)
 		}
 	}
@@ -148,7 +178,7 @@ func TestEventsToCome(t *testing.T) {
 
 func TestFailureReason(t *testing.T) {
 	for f, want := range map[Failure]string{
-		FailurePassing:     v1alpha1.ReasonApplyFailed,
+		FailureTransient:   v1alpha1.ReasonApplyFailed,
 		FailureServer:      v1alpha1.ReasonApplyFailed,
 		FailureInvalid:     v1alpha1.ReasonInvalid,
 		FailureForbidden:   v1alpha1.ReasonForbidden,
@@ -162,13 +192,13 @@ func TestFailureReason(t *testing.T) {
 
 // TestServerWords: what was wrapped around them on the way says nothing to users.
 func TestServerWords(t *testing.T) {
-	if got, want := ServerWords(fmt.Errorf("applying: %w", fixture.OverQuota())), fixture.OverQuota().Error(); got != want {
+	if got, want := ServerMessage(fmt.Errorf("applying: %w", fixture.OverQuota())), fixture.OverQuota().Error(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := ServerWords(fixture.Answered(http.StatusInternalServerError, "", "")); got != fixture.Answered(http.StatusInternalServerError, "", "").Error() {
+	if got := ServerMessage(fixture.Answered(http.StatusInternalServerError, "", "")); got != fixture.Answered(http.StatusInternalServerError, "", "").Error() {
 		t.Errorf("an answer without words: %q", got)
 	}
-	if got := ServerWords(errors.New("plain")); got != "plain" {
+	if got := ServerMessage(errors.New("plain")); got != "plain" {
 		t.Errorf("got %q", got)
 	}
 }

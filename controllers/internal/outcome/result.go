@@ -1,61 +1,42 @@
 package outcome
 
 import (
-	"fmt"
+	"crypto/sha256"
+	"errors"
 	"time"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Result is what a reconcile came to for one child.
+// Result is the outcome of one reconcile for one object.
 type Result struct {
-	Kind    string
-	Name    string
-	Outcome Word
-
-	// Live is the child as last seen or answered by the API server. It is nil if there is none, or it is not ours.
+	Kind, Name string
+	// Outcome is empty until a stage has decided it.
+	Outcome Action
+	// Live is the latest known state of the object. It is nil if there is none that the Application controls or may adopt.
 	Live ownership.Object
-	// Unseen: it could not be read, so nobody knows whether there is one.
-	Unseen bool
-	// Intent is all that the spec wants of the child, or nil if that is not known, no child is wanted, or the child was known to
-	// be as wanted without it.
+	// ReadFailed is set if it is unknown whether the object exists.
+	ReadFailed bool
+	// Intent is the desired state. It is nil if the spec is invalid, the object is not wanted, or it matches exactly.
 	Intent *ownership.Intent
-	// Defaulted is what the API server makes of the intent alone, if the child was adopted: what of it differs from that, somebody
-	// wanted so.
-	Defaulted ownership.Object
-	// Fits: the child is just what the spec wants, so there is nothing else to tell of it.
-	Fits bool
-	// Conflicts are the contested fields. Beside an outcome that is in sync, they are what the policy Yield gave up.
+	// Conflicts are the conflicting fields. If the outcome is in sync, they were yielded.
 	Conflicts []ownership.Conflict
-	// Difference is what was still to be changed when the child was last looked at.
+	// Difference is the difference from the desired state before the apply, and Mutated the one that admission restores at each apply.
 	Difference ownership.Difference
-	// Mutated is what admission changed in what was applied, or nil.
-	Mutated *ownership.Difference
-	// MutationDigest is what the status of the Application says of what admission changed in the pod template.
-	MutationDigest string
-	// Restored are fields that somebody had changed or removed, although the spec is the same.
+	Mutated    *ownership.Difference
+	// Restored lists the fields that another client had changed or removed, and that the apply restored.
 	Restored []string
-	// Message says what stands in the way, with NameTaken and Terminating.
+	// Message explains the outcomes NameTaken and Terminating. With Rejected, it is a remedy.
 	Message string
-
-	// Err is why the child could not be written, or read.
+	// Err is why the object could not be read or written.
 	Err error
-	// RetryAt is when to try again what failed, or changed nothing.
-	RetryAt time.Time
-	// Unprepared: Err forbids what only prepares the apply, and changes no value.
-	Unprepared bool
-	// Failure is the class of Err.
-	Failure Failure
-	// Persists: what passes as a rule does not.
-	Persists bool
-	// Baseless: the spec is invalid, so nothing is desired of any child.
-	Baseless bool
 }
 
-// Deferred reports whether too little is known about the child to report a status.
+// Deferred reports whether too little is known about the object to report a status.
 func (r *Result) Deferred() bool { return r.Outcome == Deferred }
 
-// InSync reports whether the child matches the spec.
+// InSync reports whether the object matches the spec, except for yielded fields.
 func (r *Result) InSync() bool {
 	switch r.Outcome {
 	case Created, Configured, Unchanged, Deleted, Unwanted:
@@ -65,32 +46,57 @@ func (r *Result) InSync() bool {
 	}
 }
 
-// Yielded reports whether the child matches the spec but for fields that were given up.
+// Yielded reports whether the object is in sync and has yielded fields.
 func (r *Result) Yielded() bool { return r.InSync() && len(r.Conflicts) > 0 }
 
-// Describe names the child in messages.
+// Describe names the object in messages.
 func (r *Result) Describe() string { return r.Kind + " " + r.Name }
 
 // MaxRestored is how often the order of a child's lists is restored for one spec.
 const MaxRestored = 3
 
-// ContestedFinalizerError says that other managers own the list of finalizers as a whole.
-type ContestedFinalizerError struct {
-	Conflicts []ownership.Conflict
+// Fail sets the outcome that follows from an error, unless that is nil, and returns the result.
+func (r *Result) Fail(err error) *Result {
+	if err == nil {
+		return r
+	}
+	r.Err = Brief(err)
+	switch failure := Classify(err); {
+	case errors.As(err, new(*pace.ThrottledError)):
+		r.Outcome = Throttled
+	case failure == FailureTransient:
+		r.Outcome = Deferred
+	case failure == FailureTerminating:
+		r.Outcome, r.Message = Terminating, "The namespace is being deleted, so nothing is applied"
+	default:
+		r.Outcome = Rejected
+	}
+	return r
 }
 
-func (e *ContestedFinalizerError) Error() string {
-	return fmt.Sprintf("the finalizer of the Application is contested: %v", e.Conflicts)
+// Schedule updates the retry of the object from its result. State identifies the content of the object. A transient error that keeps
+// recurring becomes Rejected, so that it is reported.
+func (r *Result) Schedule(pacer *pace.Pacer, retry *pace.Retry, state [sha256.Size]byte, now time.Time) {
+	var throttled *pace.ThrottledError
+	switch {
+	case r.Err == nil, IsLocal(r.Err): // only an event changes the outcome
+		*retry = pace.Retry{}
+	case errors.As(r.Err, &throttled):
+		retry.Postpone(now.Add(throttled.Wait))
+		if retry.Persistent() { // failed requests have used the budget up, and the status already reports them
+			r.Outcome = Deferred
+		}
+	default:
+		// A webhook may word each denial differently. A new message would be a status write, and that the event for the next retry.
+		if HasSameCause(retry.Err(), r.Err) {
+			r.Err = retry.Err()
+		}
+		if r.Outcome == Terminating {
+			pacer = &pace.Pacer{Min: pacer.Max, Max: pacer.Max}
+		}
+		pacer.Fail(retry, state, r.Err, now)
+		if r.Deferred() && retry.Persistent() && !errors.Is(r.Err, ErrStale) {
+			r.Outcome = Rejected
+		}
+	}
 }
-
-// ChildError says of which child an error is that is told of the Application as a whole, or that keeps the other child waiting.
-type ChildError struct {
-	Kind string
-	Err  error
-	// Contested: what others hold is why, and stands in the way.
-	Contested bool
-}
-
-func (e *ChildError) Error() string { return e.Kind + ": " + e.Err.Error() }
-
-func (e *ChildError) Unwrap() error { return e.Err }

@@ -1,3 +1,3 @@
-// Package pace tells when the next write may be sent: how long to wait after a failure, how much of an Application's budget
-// of writes is left, and which Application tries for others that fail for the same cause.
+// Package pace decides when the operator may work and write: back-off after failures, a budget of writes for each Application, and the gate
+// that limits concurrent reconciles.
 package pace

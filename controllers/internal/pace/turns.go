@@ -9,59 +9,76 @@ import (
 )
 
 const (
-	// slow is how long a reconcile takes that waits for something: a webhook that hangs, for instance.
+	// slow is the duration after which a reconcile is assumed to wait for something, such as a hanging webhook.
 	slow = 2 * time.Second
-	// slowFor is how long its namespace counts as slow after it.
+	// slowFor is how long its namespace counts as slow afterwards.
 	slowFor = 30 * time.Second
+	// largeWait is the time after which an Application with a large spec asks again.
+	largeWait = time.Second
 )
 
-// Turns keeps slow namespaces from holding up the others. So many Applications are reconciled at a time. One that takes long does not
-// count any more, which needs more workers, but those of slow namespaces together are half as many at most.
+// Turns is the gate that limits concurrent reconciles. A reconcile that has become slow frees its slot, so the controller needs more workers
+// than there are slots. Slow namespaces together get at most half as many reconciles as there are slots.
 type Turns struct {
-	// fast has an element for each reconcile that has not taken long yet.
-	fast chan struct{}
+	// slots has an element for each reconcile that is not slow yet.
+	slots chan struct{}
 
-	mu sync.Mutex
-	// running are the reconciles, and until tells how long the slow namespaces count as such.
-	running map[client.ObjectKey]turn
-	until   map[string]time.Time
+	mu      sync.Mutex
+	running map[client.ObjectKey]*turn
+	// slowUntil has the slow namespaces.
+	slowUntil map[string]time.Time
 }
 
 type turn struct {
 	since time.Time
-	// slows takes it from the fast ones.
-	slows *time.Timer
+	large bool
+	// release frees the slot when the reconcile becomes slow.
+	release *time.Timer
 }
 
-// NewTurns returns turns for so many Applications at a time.
-func NewTurns(atATime int) *Turns {
-	return &Turns{fast: make(chan struct{}, atATime), running: map[client.ObjectKey]turn{}, until: map[string]time.Time{}}
+// NewTurns returns a gate with a number of slots.
+func NewTurns(slots int) *Turns {
+	return &Turns{slots: make(chan struct{}, slots), running: map[client.ObjectKey]*turn{}, slowUntil: map[string]time.Time{}}
 }
 
-// Take waits until an Application may be reconciled, or tells after which time to ask again. Whoever may has to End it.
+// Take waits for a slot. If the namespace may not have one, it returns the time after which to ask again. Otherwise the caller must End
+// the turn.
 func (t *Turns) Take(app client.ObjectKey) (wait time.Duration, ok bool) {
-	t.fast <- struct{}{}
+	t.slots <- struct{}{}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	now := time.Now()
-	maps.DeleteFunc(t.until, func(_ string, until time.Time) bool { return !now.Before(until) })
+	maps.DeleteFunc(t.slowUntil, func(_ string, until time.Time) bool { return !now.Before(until) })
 	for other, turn := range t.running {
 		if now.Sub(turn.since) >= slow {
-			t.until[other.Namespace] = now.Add(slowFor)
+			t.slowUntil[other.Namespace] = now.Add(slowFor)
 		}
 	}
-	isSlow := func(namespace string) bool { return !t.until[namespace].IsZero() }
+	isSlow := func(namespace string) bool { return !t.slowUntil[namespace].IsZero() }
 	busy := 0
 	for other := range t.running {
 		if isSlow(other.Namespace) {
 			busy++
 		}
 	}
-	if isSlow(app.Namespace) && busy >= max(1, cap(t.fast)/2) {
-		<-t.fast
-		return jittery(slow), false // not all at once, since only some of them get a turn
+	if isSlow(app.Namespace) && busy >= max(1, cap(t.slots)/2) {
+		<-t.slots
+		return Jitter(slow), false
 	}
-	t.running[app] = turn{since: now, slows: time.AfterFunc(slow, func() { <-t.fast })}
+	t.running[app] = &turn{since: now, release: time.AfterFunc(slow, func() { <-t.slots })}
+	return 0, true
+}
+
+// TakeLarge extends a turn to a large spec, whose reconcile needs much memory. Only one slot at a time may hold one.
+func (t *Turns) TakeLarge(app client.ObjectKey) (wait time.Duration, ok bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, other := range t.running {
+		if other.large && time.Since(other.since) < slow {
+			return Jitter(largeWait), false
+		}
+	}
+	t.running[app].large = true
 	return 0, true
 }
 
@@ -71,10 +88,10 @@ func (t *Turns) End(app client.ObjectKey) {
 	defer t.mu.Unlock()
 	now, ended := time.Now(), t.running[app]
 	if now.Sub(ended.since) >= slow {
-		t.until[app.Namespace] = now.Add(slowFor)
+		t.slowUntil[app.Namespace] = now.Add(slowFor)
 	}
 	delete(t.running, app)
-	if ended.slows.Stop() {
-		<-t.fast
+	if ended.release.Stop() {
+		<-t.slots
 	}
 }

@@ -37,7 +37,7 @@ func TestTurns(t *testing.T) {
 		}
 		take("works", "a", true, slow)
 		take("hangs", "e", false, 0)
-		turns.until["hangs too"] = time.Now().Add(slowFor)
+		turns.slowUntil["hangs too"] = time.Now().Add(slowFor)
 		take("hangs too", "a", false, 0)
 
 		// No more than four at a time, as long as they are fast.
@@ -59,7 +59,7 @@ func TestTurns(t *testing.T) {
 			take("hangs", name, true, 0)
 		}
 		end("hangs", "a", "b", "c", "d")
-		if len(turns.running) > 0 || len(turns.fast) > 0 || len(turns.until) > 0 {
+		if len(turns.running) > 0 || len(turns.slots) > 0 || len(turns.slowUntil) > 0 {
 			t.Errorf("left: %v", turns)
 		}
 	})
@@ -94,5 +94,29 @@ func TestSlowNamespaces(t *testing.T) {
 			time.Sleep(slow)
 			turns.End(only)
 		}
+	})
+}
+
+func TestOneLargeSpecAtATime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		turns, apps := NewTurns(3), []client.ObjectKey{{Name: "a"}, {Name: "b"}, {Name: "c"}}
+		for _, app := range apps {
+			turns.Take(app)
+		}
+		expect := func(step string, app client.ObjectKey, want bool) {
+			t.Helper()
+			if wait, ok := turns.TakeLarge(app); ok != want || ok != (wait == 0) {
+				t.Errorf("%s: admitted is %t, wait %s", step, ok, wait)
+			}
+		}
+		expect("first", apps[0], true)
+		expect("second", apps[1], false)
+		turns.End(apps[0])
+		expect("after the first has ended", apps[1], true)
+		expect("third", apps[2], false)
+		time.Sleep(slow)
+		expect("while the second hangs", apps[2], true)
+		turns.End(apps[1])
+		turns.End(apps[2])
 	})
 }

@@ -9,40 +9,40 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// announcement is what users have been told of an Application by Events.
+// announcement is the state that Events have last reported for an Application.
 type announcement struct {
 	synced    conclusion
 	ready     string
 	conflicts []v1alpha1.FieldConflict
-	// rolledOut is the generation of the spec that has rolled out, or 0 if none has since something failed.
+	// rolledOut is the generation that has rolled out, or 0 after a failure.
 	rolledOut int64
 }
 
-// conclusion is what of a condition an Event is worth.
+// conclusion is the part of a condition whose change causes an Event.
 type conclusion struct {
 	status metav1.ConditionStatus
 	reason string
-	// generation is that of the spec which it is about.
+	// generation is the observed generation.
 	generation int64
 	// failure is the message of a condition that is not True. A conflict has none: its fields are compared.
 	failure string
 }
 
-// isNews reports whether an Event is due after one for another conclusion. A new spec may have a new mistake of the same reason. For
-// the same spec, other words alone are no news: those of the API server may change at each try.
+// isNews reports whether a conclusion needs an Event after another one. A new message counts only with a new generation, because the API
+// server may vary its wording.
 func (c conclusion) isNews(was conclusion) bool {
 	return c.status != was.status || c.reason != was.reason || c.generation != was.generation && c.failure != was.failure
 }
 
-func newAnnouncement(told *v1alpha1.ApplicationStatus) *announcement {
-	a := &announcement{conflicts: told.Conflicts}
-	if synced := meta.FindStatusCondition(told.Conditions, v1alpha1.ConditionSynced); synced != nil {
+func newAnnouncement(reported *v1alpha1.ApplicationStatus) *announcement {
+	a := &announcement{conflicts: reported.Conflicts}
+	if synced := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionSynced); synced != nil {
 		a.synced = conclusion{status: synced.Status, reason: synced.Reason, generation: synced.ObservedGeneration}
 		if synced.Status != metav1.ConditionTrue && synced.Reason != v1alpha1.ReasonFieldConflict {
 			a.synced.failure = synced.Message
 		}
 	}
-	if ready := meta.FindStatusCondition(told.Conditions, v1alpha1.ConditionReady); ready != nil {
+	if ready := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionReady); ready != nil {
 		a.ready = ready.Reason
 		if a.ready == v1alpha1.ReasonRolledOut {
 			a.rolledOut = ready.ObservedGeneration
@@ -51,14 +51,14 @@ func newAnnouncement(told *v1alpha1.ApplicationStatus) *announcement {
 	return a
 }
 
-// hasNewSync reports whether an Event is due about the condition Synced, or about what is contested.
+// hasNewSync reports whether the condition Synced or the conflicts need an Event.
 func (a *announcement) hasNewSync(was *announcement) bool {
 	return a.synced.isNews(was.synced) || !slices.Equal(was.conflicts, a.conflicts)
 }
 
-// announce remembers what is announced now and returns also what was before or, if nothing was, what the live status says.
-func (m *Memory) announce(app *v1alpha1.Application, told *v1alpha1.ApplicationStatus) (was, is *announcement) {
-	was, is = m.announced, newAnnouncement(told)
+// announce records the new announcement and returns the previous one. After a restart, that comes from the live status.
+func (m *Memory) announce(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) (was, is *announcement) {
+	was, is = m.announced, newAnnouncement(reported)
 	if was == nil {
 		was = newAnnouncement(&app.Status)
 	}

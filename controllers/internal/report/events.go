@@ -24,51 +24,49 @@ import (
 // maxNote is the API server's limit on the note of an Event, in bytes.
 const maxNote = 1024
 
-// actionReconcile is the action of every Event: what the operator was doing.
+// actionReconcile is the action of every Event.
 const actionReconcile = "Reconcile"
 
-// announceTransitions writes Events about what is new in the status, as compared with what was announced last or, after a
-// restart, with the status that app shows. A reconcile that finds nothing new writes none. It does not rely on the live
-// status alone: what another manager holds of it never becomes what the operator derives. Each Event is a line of the log,
-// too, but for the words of the API server: these might quote what the spec holds.
-func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Application, mem *Memory, told *v1alpha1.ApplicationStatus, children ...*outcome.Result) {
-	was, is := mem.announce(app, told)
-	synced := meta.FindStatusCondition(told.Conditions, v1alpha1.ConditionSynced)
+// announceTransitions writes and logs an Event for each transition since the last announcement. It does not compare with the live status,
+// because another manager may own parts of that. The log omits the message, which may quote values of the spec.
+func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Application, mem *Memory, reported *v1alpha1.ApplicationStatus, children ...*outcome.Result) {
+	was, is := mem.announce(app, reported)
+	synced := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionSynced)
 	if is.hasNewSync(was) {
 		switch {
 		case synced.Reason == v1alpha1.ReasonTerminating:
 			// A namespace that is being deleted takes no Events, and nobody reads them.
 		case was.synced == conclusion{} && synced.Reason == v1alpha1.ReasonSynced:
-			// An Event tells of a new Application once its pods run, or do not.
-			logReported(ctx, told, synced)
+			// The first Event of a new Application reports its rollout.
+			logReported(ctx, reported, synced)
 		case synced.Status == metav1.ConditionTrue && len(is.conflicts) == 0, synced.Reason == v1alpha1.ReasonPaused:
-			r.announce(ctx, app, told, corev1.EventTypeNormal, synced)
+			r.announce(ctx, app, reported, corev1.EventTypeNormal, synced)
 		default:
-			r.announce(ctx, app, told, corev1.EventTypeWarning, synced)
+			r.announce(ctx, app, reported, corev1.EventTypeWarning, synced)
 			r.announceContested(app, synced, children)
 		}
 	}
 
-	ready := meta.FindStatusCondition(told.Conditions, v1alpha1.ConditionReady)
+	ready := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionReady)
 	if was.ready == is.ready {
 		return
 	}
 	switch ready.Reason {
 	case v1alpha1.ReasonRolledOut:
 		if was.rolledOut != is.rolledOut {
-			r.announce(ctx, app, told, corev1.EventTypeNormal, ready)
+			r.announce(ctx, app, reported, corev1.EventTypeNormal, ready)
 		}
 	case v1alpha1.ReasonProgressDeadlineExceeded, v1alpha1.ReasonReplicaFailure:
-		r.announce(ctx, app, told, corev1.EventTypeWarning, ready)
+		r.announce(ctx, app, reported, corev1.EventTypeWarning, ready)
 	}
 }
 
-func (r *Reporter) announce(ctx context.Context, app *v1alpha1.Application, told *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition) {
-	r.Recorder.Eventf(app, contestedObject(app, told), eventType, condition.Reason, actionReconcile, "%s", printable.Line(condition.Message, maxNote))
-	logReported(ctx, told, condition)
+func (r *Reporter) announce(ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition) {
+	r.Recorder.Eventf(app, contestedObject(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(condition.Message, maxNote))
+	logReported(ctx, reported, condition)
 }
 
-// announceContested tells of what is contested on the children as well: whoever has changed one looks there first.
+// announceContested repeats a conflict on the child, where the user who changed it looks first.
 func (r *Reporter) announceContested(app *v1alpha1.Application, synced *metav1.Condition, children []*outcome.Result) {
 	for _, child := range children {
 		undone := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
@@ -78,35 +76,35 @@ func (r *Reporter) announceContested(app *v1alpha1.Application, synced *metav1.C
 	}
 }
 
-func logReported(ctx context.Context, told *v1alpha1.ApplicationStatus, condition *metav1.Condition) {
+func logReported(ctx context.Context, reported *v1alpha1.ApplicationStatus, condition *metav1.Condition) {
 	logger := log.FromContext(ctx).WithValues(outcome.KeyCondition, condition.Type, outcome.KeyStatus, condition.Status, outcome.KeyReason, condition.Reason)
-	if len(told.Conflicts) > 0 {
-		logger = logger.WithValues(outcome.KeyConflicts, contestedFields(told))
+	if len(reported.Conflicts) > 0 {
+		logger = logger.WithValues(outcome.KeyConflicts, conflictingFields(reported))
 	}
 	logger.Info("Reported")
 }
 
-// contestedFields names contested fields and their managers for the log, which bounds lists of texts only.
-func contestedFields(told *v1alpha1.ApplicationStatus) []string {
-	fields := make([]string, 0, len(told.Conflicts))
-	for i := range told.Conflicts {
-		c := &told.Conflicts[i]
+// conflictingFields names contested fields and their managers for the log, which bounds lists of texts only.
+func conflictingFields(reported *v1alpha1.ApplicationStatus) []string {
+	fields := make([]string, 0, len(reported.Conflicts))
+	for i := range reported.Conflicts {
+		c := &reported.Conflicts[i]
 		owner := status.DescribeOwner(managedfields.Manager{Name: c.Manager, Operation: c.Operation, Subresource: c.Subresource})
 		fields = append(fields, c.Kind+" "+c.Field+": "+owner)
 	}
 	return fields
 }
 
-// contestedObject returns a reference to the first object that has contested fields, and to these, or nil. Events that
-// differ in it are not folded into one series, so a new set of conflicts is not lost in the count of an old one.
-func contestedObject(app *v1alpha1.Application, told *v1alpha1.ApplicationStatus) runtime.Object {
-	if len(told.Conflicts) == 0 {
+// contestedObject returns a reference to the conflicting fields of the first object that has some, or nil. Events with different references
+// form separate series, so a new conflict is not folded into an old one.
+func contestedObject(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) runtime.Object {
+	if len(reported.Conflicts) == 0 {
 		return nil
 	}
-	first := &told.Conflicts[0]
+	first := &reported.Conflicts[0]
 	var fields []string
-	for i := range told.Conflicts {
-		if c := &told.Conflicts[i]; c.Kind == first.Kind && !slices.Contains(fields, c.Field) {
+	for i := range reported.Conflicts {
+		if c := &reported.Conflicts[i]; c.Kind == first.Kind && !slices.Contains(fields, c.Field) {
 			fields = append(fields, c.Field)
 		}
 	}
@@ -134,8 +132,18 @@ func apiVersionOf(kind string) string {
 	return v1alpha1.SchemeGroupVersion.String()
 }
 
-// Restored reports fields of a child that somebody changed in vain, on the child as well.
-func (r *Reporter) Restored(app *v1alpha1.Application, child *outcome.Result) {
+// AnnounceApplies writes Events about the side effects of the applies of one reconcile.
+func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, children []*outcome.Result) {
+	for _, child := range children {
+		if len(child.Restored) > 0 {
+			r.announceRestored(app, child)
+		}
+		r.announceRetained(app, child)
+	}
+}
+
+// announceRestored reports restored fields on the Application and on the child.
+func (r *Reporter) announceRestored(app *v1alpha1.Application, child *outcome.Result) {
 	note := fmt.Sprintf("Somebody changed or removed fields of %s that the spec sets, and the operator restored them. To change them, or to roll back, change Application %s. Restored: %s",
 		child.Describe(), app.Name, strings.Join(child.Restored, ", "))
 	note = printable.Line(note, maxNote)
@@ -143,22 +151,25 @@ func (r *Reporter) Restored(app *v1alpha1.Application, child *outcome.Result) {
 	r.Recorder.Eventf(unversioned(child.Live), fieldsOf(app, v1alpha1.Kind, child.Restored), corev1.EventTypeWarning, v1alpha1.ReasonRestored, actionReconcile, "%s", note)
 }
 
-// unversioned returns a copy without the resourceVersion, by which Events that repeat themselves would be no series.
+// unversioned returns a copy without the resourceVersion, so that repeated Events form a series.
 func unversioned(object client.Object) client.Object {
 	object = object.DeepCopyObject().(client.Object)
 	object.SetResourceVersion("")
 	return object
 }
 
-// Retained reports fields that the spec no longer sets and that stay in a child all the same, if an apply has just let go of some.
-func (r *Reporter) Retained(app *v1alpha1.Application, child *outcome.Result) {
+// announceRetained reports the fields that an apply has released and that other managers keep.
+func (r *Reporter) announceRetained(app *v1alpha1.Application, child *outcome.Result) {
 	if fields, note := status.Retained(child); len(fields) > 0 {
 		r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning, v1alpha1.ReasonFieldsRetained, actionReconcile, "%s", printable.Line(note, maxNote))
 	}
 }
 
-// ChildrenLost tells of children that were to be orphaned and are not there any more.
-func (r *Reporter) ChildrenLost(app *v1alpha1.Application, lost []string) {
+// AnnounceLost warns about children that were deleted before they could be orphaned.
+func (r *Reporter) AnnounceLost(app *v1alpha1.Application, lost []string) {
+	if len(lost) == 0 {
+		return
+	}
 	note := fmt.Sprintf("These children were deleted before they could be orphaned: %s. If the Application was deleted in the foreground, the garbage collector deletes its children at once, "+
 		"although spec.deletionPolicy is Orphan. To keep them, delete with kubectl without --cascade, or with --cascade=orphan; "+
 		"in Argo CD, set the sync option PrunePropagationPolicy=background and the finalizer resources-finalizer.argocd.argoproj.io/background", strings.Join(lost, " and "))

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"errors"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -41,7 +40,7 @@ func (s *story) step(name string, want ...string) {
 	s.t.Helper()
 	for _, want := range [][]string{want, nil} {
 		recorder := &fixture.Recorder{T: s.t}
-		derived := status.Derive(s.app, "", s.deployment, s.service, fixture.Start)
+		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
 		// A process that has just started knows only what the live status says.
 		(&Reporter{Recorder: recorder}).announceTransitions(s.t.Context(), s.app, &Memory{}, &derived)
 		s.app.Status = fixture.AsStored(s.t, derived)
@@ -93,10 +92,9 @@ func TestAnnounceSynced(t *testing.T) {
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Outcome, s.deployment.Message = outcome.NameTaken, "exists"
 	s.step("refused", "Warning ResourceExists")
-	s.deployment.Outcome, s.deployment.Failure = outcome.Rejected, outcome.FailureForbidden
-	s.deployment.Err = fixture.DeniedByRBAC()
+	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.DeniedByRBAC()
 	s.step("forbidden", "Warning Forbidden")
-	s.deployment.Failure = outcome.FailureServer
+	s.deployment.Err = fixture.WebhookFailed(1)
 	s.step("server failed", "Warning ApplyFailed")
 	s.deployment.Outcome = outcome.Terminating
 	s.step("terminating: nobody could read them")
@@ -110,7 +108,7 @@ func TestAnnounceSynced(t *testing.T) {
 	s.app.Generation++
 	s.service.Outcome = outcome.Deleted
 	s.step("another spec is applied, which only changes the message")
-	s.service.Outcome, s.service.Failure, s.service.Err = outcome.Rejected, outcome.FailureInvalid, fixture.Invalid()
+	s.service.Outcome, s.service.Err = outcome.Rejected, fixture.Invalid()
 	s.step("the Service counts as well", "Warning Invalid")
 }
 
@@ -140,7 +138,7 @@ func TestU6EventOnTheChild(t *testing.T) {
 	s := newStory(t)
 	s.conflicts("kubectl")
 	for range 2 {
-		derived := status.Derive(s.app, "", s.deployment, s.service, fixture.Start)
+		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
 		r.announceTransitions(t.Context(), s.app, mem, &derived, s.deployment, s.service)
 	}
 	want := []string{"Warning FieldConflict", "Warning FieldConflict on *v1.Deployment"}
@@ -154,7 +152,7 @@ func TestU6EventOnTheChild(t *testing.T) {
 
 // TestEventOnUndoneChild: somebody can undo the operator's writes without owning a field.
 func TestEventOnUndoneChild(t *testing.T) {
-	for word, want := range map[outcome.Word]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
+	for word, want := range map[outcome.Action]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
 		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: word, Live: fixture.Deployment()}}
 		(&Reporter{Recorder: recorder}).announceContested(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
 		if len(recorder.Events) != want {
@@ -199,7 +197,7 @@ func TestAnnounceOnce(t *testing.T) {
 	s := newStory(t)
 	s.conflicts("kubectl")
 	for range 3 {
-		derived := status.Derive(s.app, "", s.deployment, s.service, fixture.Start)
+		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
 		r.announceTransitions(t.Context(), s.app, mem, &derived) // s.app stays as it is
 	}
 	if len(recorder.Events) != 1 {
@@ -210,16 +208,15 @@ func TestAnnounceOnce(t *testing.T) {
 // TestAnnounceNextFailure: a mistake in the spec may follow another, but the API server may answer in other words at each try.
 func TestAnnounceNextFailure(t *testing.T) {
 	s := newStory(t)
-	s.deployment.Outcome, s.deployment.Failure = outcome.Rejected, outcome.FailureInvalid
-	s.deployment.Err = errors.New("mistake A")
+	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.Answered(422, "", "mistake A")
 	s.step("a mistake", "Warning Invalid")
 	s.app.Generation++
 	s.step("another spec with the same mistake")
 	s.app.Generation++
-	s.deployment.Err = errors.New("mistake B")
+	s.deployment.Err = fixture.Answered(422, "", "mistake B")
 	s.step("another mistake", "Warning Invalid")
 
-	s.deployment.Failure, s.deployment.Err = outcome.FailureForbidden, fixture.OverQuota()
+	s.deployment.Err = fixture.OverQuota()
 	s.step("over a quota", "Warning Forbidden")
 	s.deployment.Err = fixture.DeniedByRBAC()
 	s.step("another cause for the same spec")
@@ -250,7 +247,7 @@ func TestAnnounceRollOutOnce(t *testing.T) {
 		{"recovered", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
 	} {
 		s.app.Generation, s.deployment.Live, recorder.Events = step.generation, step.live, nil
-		derived := status.Derive(s.app, "", s.deployment, s.service, fixture.Start)
+		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
 		(&Reporter{Recorder: recorder}).announceTransitions(t.Context(), s.app, mem, &derived)
 		s.app.Status = fixture.AsStored(t, derived)
 		if diff := cmp.Diff(step.want, recorder.Events); diff != "" {

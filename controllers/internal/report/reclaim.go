@@ -14,10 +14,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// reclaimStatus puts the operator's status fields back into its own entry once a client has wiped the managedFields of the
-// Application. If it had to, it returns ErrStale and leaves the rest to the event that follows.
+// reclaimStatus restores the operator's ownership of the status after a client has cleared managedFields. If it sends a patch, it returns
+// ErrStale, and the resulting event continues the reconcile.
 func (r *Reporter) reclaimStatus(ctx context.Context, app *v1alpha1.Application, mem *Memory) error {
-	live, err := r.newIntent(app, &app.Status)
+	live, err := r.intentOf(app, &app.Status)
 	if err != nil {
 		return err
 	}
@@ -25,7 +25,7 @@ func (r *Reporter) reclaimStatus(ctx context.Context, app *v1alpha1.Application,
 	if patch == nil || err != nil {
 		return err
 	}
-	if err := mem.Budget.Spend(pace.ForChange, r.Clock.Now()); err != nil {
+	if err := mem.Budget.Spend(pace.Required, r.Clock.Now()); err != nil {
 		return err
 	}
 	patched := app.DeepCopy()
@@ -34,6 +34,6 @@ func (r *Reporter) reclaimStatus(ctx context.Context, app *v1alpha1.Application,
 	if err != nil {
 		return fmt.Errorf("reclaiming the status of the Application: %w", err)
 	}
-	log.FromContext(ctx).Info("Reclaimed the status, whose owners a client had wiped")
+	log.FromContext(ctx).Info("Reclaimed the status, because a client had cleared managedFields")
 	return outcome.ErrStale
 }

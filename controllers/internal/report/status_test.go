@@ -27,11 +27,11 @@ func TestContestedStatusIsOthersOwn(t *testing.T) {
 	app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.StatusHeldBy("by-hand", `{"f:status":{"f:phase":{},"f:conditions":{
 		"k:{\"type\":\"Audited\"}":{".":{},"f:reason":{},"f:status":{},"f:type":{}},
 		"k:{\"type\":\"Stalled\"}":{".":{},"f:reason":{},"f:status":{},"f:type":{}}}}}`)}
-	intent, err := r.newIntent(app, &v1alpha1.ApplicationStatus{Phase: v1alpha1.PhaseFailed})
+	intent, err := r.intentOf(app, &v1alpha1.ApplicationStatus{Phase: v1alpha1.PhaseFailed})
 	if err != nil {
 		t.Fatal(err)
 	}
-	contested, err := contestedStatus(app, intent)
+	contested, err := statusConflicts(app, intent)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -49,18 +49,18 @@ func TestPurpose(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*v1alpha1.ApplicationStatus)
-		want   pace.Purpose
+		want   pace.Priority
 	}{
-		{"a condition is of a newer generation", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].ObservedGeneration++ }, pace.ForCounts},
-		{"the status is", func(s *v1alpha1.ApplicationStatus) { s.ObservedGeneration++ }, pace.ForChange},
-		{"another reason", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Reason = "Other" }, pace.ForChange},
-		{"another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.ForChange},
-		{"a condition less", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.ForChange},
+		{"a condition is of a newer generation", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].ObservedGeneration++ }, pace.Deferrable},
+		{"the status is", func(s *v1alpha1.ApplicationStatus) { s.ObservedGeneration++ }, pace.Required},
+		{"another reason", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Reason = "Other" }, pace.Required},
+		{"another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.Required},
+		{"a condition less", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.Required},
 	} {
 		live := &v1alpha1.ApplicationStatus{ObservedGeneration: 2, Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, ObservedGeneration: 1}}}
 		derived := live.DeepCopy()
 		c.change(derived)
-		if got := purpose(live, derived); got != c.want {
+		if got := priorityOf(live, derived); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
 		}
 	}

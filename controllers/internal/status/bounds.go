@@ -9,20 +9,20 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// A status that is too large for the API server never arrives, and what was true before stays there. So everything in it
-// that others can make longer has a bound. It shares the space of the object with the spec, which may take up most of it.
+// The API server rejects a status that is too large, and the outdated one stays. Every part that others can extend therefore has a bound.
+// The spec may use most of the size limit of the object.
 const (
-	// maxConflicts bounds the items of status.conflicts, maxConflictBytes their paths together.
+	// maxConflicts bounds the items of status.conflicts, and maxConflictBytes the total length of their paths.
 	maxConflicts     = 250
 	maxConflictBytes = 32 << 10
-	// maxReported bounds each list of what a child reports; maxReportedText a message in it, in bytes, and maxReportedName
-	// anything else.
+	// maxReported bounds each list in a child's status. maxReportedText bounds its messages, and maxReportedName its other strings, in
+	// bytes.
 	maxReported     = 16
 	maxReportedText = 1024
 	maxReportedName = 256
 )
 
-// reportedDeployment returns what a Deployment reports, or nil for nothing.
+// reportedDeployment returns the bounded status of a Deployment, or nil if it is empty.
 func reportedDeployment(status *appsv1.DeploymentStatus) *appsv1.DeploymentStatus {
 	if reflect.ValueOf(status).Elem().IsZero() {
 		return nil
@@ -36,7 +36,7 @@ func reportedDeployment(status *appsv1.DeploymentStatus) *appsv1.DeploymentStatu
 	return reported
 }
 
-// reportedService returns what a Service reports, or nil for nothing.
+// reportedService returns the bounded status of a Service, or nil if it is empty.
 func reportedService(status *corev1.ServiceStatus) *corev1.ServiceStatus {
 	if len(status.Conditions)+len(status.LoadBalancer.Ingress) == 0 {
 		return nil

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -17,38 +18,23 @@ const (
 	unknown     = metav1.ConditionUnknown
 )
 
-// maxMessage bounds messages, in bytes. It is the CRD's limit on that of a condition.
+// maxMessage is the CRD's limit on the message of a condition, in bytes.
 const maxMessage = 32768
 
-// state is what a condition says. It holds no timestamps, counters or resource versions: it changes only
-// when there is something new to say.
+// state is the content of a condition. It has no timestamps, counters or resource versions, so it changes only with its cause.
 type state struct {
-	status metav1.ConditionStatus
-	reason string
-	said   saying
-	// hint is what is said of names that lead nowhere, and the like, if there is something.
-	hint saying
-	// stalled: nothing will move on before a person, or another manager, acts.
+	status  metav1.ConditionStatus
+	reason  string
+	message string
+	// hint has the warnings about the spec, such as a port name that no container has.
+	hint string
+	// stalled is set if progress requires an action of a user or another manager.
 	stalled bool
 }
 
 func (s state) isTrue() bool { return s.status == trueStatus }
 
-// asTold returns the state with the message that the condition Synced has already, if that says the same of this spec.
-func (s state) asTold(app *v1alpha1.Application) state {
-	previous := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
-	if previous == nil || previous.Reason != s.reason || previous.ObservedGeneration != app.Generation {
-		return s
-	}
-	// What of the status itself is contested is said after it.
-	told, _, _ := strings.Cut(previous.Message, statusContested)
-	if s.said.says(told) && !s.said.forgets(told, app) {
-		s.said = own(told)
-	}
-	return s
-}
-
-// falseOf keeps what is unknown and turns everything else to False.
+// falseOf returns Unknown for Unknown, and False otherwise.
 func falseOf(status metav1.ConditionStatus) metav1.ConditionStatus {
 	if status == unknown {
 		return unknown
@@ -56,8 +42,7 @@ func falseOf(status metav1.ConditionStatus) metav1.ConditionStatus {
 	return falseStatus
 }
 
-// conditionOf returns one of the operator's own conditions. Its transition time is the previous one's as long as the status stays
-// the same.
+// conditionOf returns a condition of the operator. The transition time changes only with the status.
 func conditionOf(app *v1alpha1.Application, conditionType string, s state, now time.Time) metav1.Condition {
 	transition := metav1.NewTime(now).Rfc3339Copy()
 	if previous := meta.FindStatusCondition(app.Status.Conditions, conditionType); previous != nil && previous.Status == s.status && !previous.LastTransitionTime.IsZero() {
@@ -69,12 +54,12 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s state, now t
 		ObservedGeneration: app.Generation,
 		LastTransitionTime: transition,
 		Reason:             s.reason,
-		Message:            printable.Line(s.said.String(), maxMessage),
+		Message:            printable.Line(s.message, maxMessage),
 	}
 }
 
-// availableCondition is of the generation that the Deployment's own condition is about: kubectl wait does not take it for an
-// answer about a newer one.
+// availableCondition has the generation that the Deployment's own condition refers to, so that kubectl wait does not accept it for a newer
+// one.
 func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) metav1.Condition {
 	available := conditionOf(app, v1alpha1.ConditionAvailable, work.available, now)
 	if previous := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionAvailable); previous != nil && work.outdated {
@@ -83,11 +68,20 @@ func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) 
 	return available
 }
 
-// heldUpConditions are those of an Application whose pods nobody looks after: what was known of these stays.
+// heldUpConditions returns the conditions of an Application whose children are not reconciled. Available keeps its last value.
 func heldUpConditions(app *v1alpha1.Application, s state, now time.Time) []metav1.Condition {
 	conditions := []metav1.Condition{conditionOf(app, v1alpha1.ConditionReady, s, now), conditionOf(app, v1alpha1.ConditionSynced, s, now)}
 	if available := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionAvailable); available != nil {
 		conditions = append(conditions, *available)
 	}
 	return conditions
+}
+
+// sentences joins the parts of a message that are not empty.
+func sentences(parts ...string) string {
+	parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
+	for i := range parts {
+		parts[i] = strings.TrimSuffix(parts[i], ".")
+	}
+	return strings.Join(parts, ". ")
 }

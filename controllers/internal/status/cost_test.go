@@ -59,7 +59,7 @@ func TestC4(t *testing.T) {
 				if len(conflicts) > 0 {
 					deployment.Outcome = outcome.Conflict
 				}
-				return func() v1alpha1.ApplicationStatus { return Derive(app, "", deployment, service, fixture.Start) }
+				return func() v1alpha1.ApplicationStatus { return Derive(app, "", fixture.Start, deployment, service) }
 			})
 		})
 	}

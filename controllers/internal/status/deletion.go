@@ -13,13 +13,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// OfDeletion returns the status of an Application that is being deleted and still there, with the children that remain of it.
-// What runs is told as it was known last: nobody looks after it any more.
+// OfDeletion returns the status of an Application that is being deleted. The status of its children keeps its last value.
 func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time.Time) v1alpha1.ApplicationStatus {
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
-	going := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, said: own(deletionMessage(app, children))}
-	status.Conditions, status.Message = heldUpConditions(app, going, now), printable.Line(going.said.String(), maxMessage)
+	going := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
+	status.Conditions, status.Message = heldUpConditions(app, going, now), printable.Line(going.message, maxMessage)
 	status.ObservedGeneration = app.Generation
 	if status.Phase == "" {
 		status.Phase = v1alpha1.PhasePending
@@ -27,7 +26,7 @@ func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time
 	return status
 }
 
-// deletionMessage says what the Application waits for. Each of its finalizers stands for somebody who has something to do.
+// deletionMessage names the finalizers that the deletion waits for.
 func deletionMessage(app *v1alpha1.Application, children []ownership.Object) string {
 	waits := make([]string, 0, len(app.Finalizers))
 	for _, finalizer := range app.Finalizers {
@@ -44,7 +43,7 @@ func deletionMessage(app *v1alpha1.Application, children []ownership.Object) str
 	return fmt.Sprintf("Application %s is being deleted, and waits %s", app.Name, strings.Join(firstOf(waits, maxListedFields), ", and "))
 }
 
-// listRemaining names the children that are still there, with their finalizers: those are what holds them up.
+// listRemaining names the remaining children and their finalizers.
 func listRemaining(children []ownership.Object) string {
 	names := make([]string, 0, len(children))
 	for _, child := range children {

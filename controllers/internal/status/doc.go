@@ -1,3 +1,3 @@
-// Package status says what there is to tell of an Application: conditions, phase, messages and what to do. It is pure: the
-// same world gives the same status, to the letter, so that an unchanged world needs no write.
+// Package status derives the conditions, phase, messages and remedies of an Application. It is pure and deterministic, so an unchanged
+// state causes no write.
 package status

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -13,32 +12,25 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// OfFailure returns the status of an Application whose children the operator cannot even look at, since it cannot set the
-// finalizer, or release what a deleted Application leaves. There is nothing to tell of what passes.
+// OfFailure returns the status after a failure to set the finalizer or to orphan a child. A transient error is not reported.
 func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time) (v1alpha1.ApplicationStatus, bool) {
-	contested := (*outcome.ContestedFinalizerError)(nil)
 	sync := state{status: falseStatus}
-	switch {
-	case errors.As(failed.Err, &contested):
-		sync.reason, sync.stalled = v1alpha1.ReasonFieldConflict, true
-		sync.said = own(finalizerMessage(app, contested.Conflicts))
-	case failed.Outcome != outcome.Rejected:
-		return v1alpha1.ApplicationStatus{}, false
+	switch failed.Outcome {
+	case outcome.Conflict:
+		sync.reason, sync.stalled, sync.message = v1alpha1.ReasonFieldConflict, true, finalizerMessage(app, failed.Conflicts)
+	case outcome.Rejected:
+		sync.reason, sync.message = outcome.Classify(failed.Err).Reason(), heldUp(app, failed)+rejectionMessage(desired.SourcesOf(app), failed)
 	default:
-		sync.reason = failed.Failure.Reason()
-		sync.said = append(own(heldUp(app, failed)), refusal(desired.SourcesOf(app), failed)...)
+		return v1alpha1.ApplicationStatus{}, false
 	}
-	sync = sync.asTold(app)
 	status := *app.Status.DeepCopy()
-	// What is contested of the children nobody knows anew. Of the status itself it is worked out at each apply.
-	told := countFields(status.Conflicts)
+	// The conflicts of the children keep their last value. Those of the Application are computed at each apply.
+	reported := countFields(status.Conflicts)
 	status.Conflicts = slices.DeleteFunc(status.Conflicts, ofApplication)
 	left := countFields(status.Conflicts)
-	status.ConflictCount = max(left, status.ConflictCount-(told-left))
-	if contested != nil {
-		addConflicts(&status, v1alpha1.Kind, app.Name, contested.Conflicts)
-	}
-	status.Conditions, status.Message = heldUpConditions(app, sync, now), printable.Line(sync.said.String(), maxMessage)
+	status.ConflictCount = max(left, status.ConflictCount-(reported-left))
+	addConflicts(&status, v1alpha1.Kind, app.Name, failed.Conflicts)
+	status.Conditions, status.Message = heldUpConditions(app, sync, now), printable.Line(sync.message, maxMessage)
 	if stalled, ok := stalledState(sync, rollout{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
@@ -56,21 +48,21 @@ func countFields(sorted []v1alpha1.FieldConflict) (count int32) {
 	return count
 }
 
-// heldUp says what does not happen because of a failure.
+// heldUp describes the consequence of a failure.
 func heldUp(app *v1alpha1.Application, failed *outcome.Result) string {
 	if app.DeletionTimestamp.IsZero() {
 		return "The Application cannot be reconciled. "
 	}
-	what := "it"
+	subject := "it"
 	if failed.Kind != v1alpha1.Kind {
-		what = failed.Describe()
+		subject = failed.Describe()
 	}
-	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to release %s. ", app.Name, what)
+	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to release %s. ", app.Name, subject)
 }
 
-// finalizerMessage says who keeps the operator from setting its finalizer, and what to do.
+// finalizerMessage names the manager that blocks the finalizer, and the remedy.
 func finalizerMessage(app *v1alpha1.Application, conflicts []ownership.Conflict) string {
 	return fmt.Sprintf("The finalizer that deletionPolicy %s needs cannot be added to Application %s, so its children are not updated: %s. "+
-		"Remove the field finalizers from what that manager applies, or set deletionPolicy to %s",
+		"Remove the field finalizers from that manager's manifest, or set deletionPolicy to %s",
 		v1alpha1.DeletionOrphan, app.Name, listConflicts(conflicts), v1alpha1.DeletionDelete)
 }

@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// mutations names what is not as it was applied. Nil is no difference.
+// mutations names the fields and list orders that differ from the applied ones. The difference may be nil.
 func mutations(difference *ownership.Difference) []string {
 	if difference == nil {
 		return nil
@@ -23,7 +23,7 @@ func leavesOf(set *fieldpath.Set) (fields []string) {
 	return fields
 }
 
-// ordersOf names the lists of a difference that stand in another order.
+// ordersOf names the reordered lists of a difference.
 func ordersOf(difference *ownership.Difference) (lists []string) {
 	for _, list := range leavesOf(difference.Reordered) {
 		lists = append(lists, "the order of "+list)

@@ -24,10 +24,10 @@ import (
 // maxHints bounds how many hints there are.
 const maxHints = 4
 
-// hints are what is told of the children, as far as there is room.
+// hints is a bounded list of warnings.
 type hints []string
 
-// add adds a hint, unless it is there already. Text in args may be as long as the spec, and is cut before it is put in.
+// add appends a hint unless it is a duplicate. Long strings in args are truncated.
 func (h *hints) add(format string, args ...any) {
 	if h.full() {
 		return
@@ -44,8 +44,8 @@ func (h *hints) add(format string, args ...any) {
 
 func (h *hints) full() bool { return len(*h) == maxHints }
 
-// Hints say what of the children, put together from all that the spec says, does not lead where it seems to. The API server
-// takes it silently, or refuses it in words that do not fit the spec. It is no error: another manager may add what is missing.
+// Hints warns about dangling references and ineffective fields in the desired children. The API server accepts them, or rejects them in
+// terms that do not match the spec. They are not errors, because another manager may add the missing part.
 func Hints(app *v1alpha1.Application, results ...*outcome.Result) []string {
 	return hintsOn(app, desired.SourcesOf(app), results...)
 }
@@ -71,7 +71,7 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 	return found
 }
 
-// eventual returns a child as it is with all that the spec wants, beside what others set, or nil if that is not known.
+// eventual returns a child with the whole spec applied beside the other managers' fields, or nil if that is unknown.
 func eventual(result *outcome.Result) ownership.Object {
 	if result.InSync() {
 		return result.Live
@@ -91,7 +91,7 @@ func eventual(result *outcome.Result) ownership.Object {
 	kind := desired.Kinds[slices.IndexFunc(desired.Kinds, func(k *desired.Kind) bool { return k.Kind == result.Kind })]
 	child := kind.New()
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, child); err != nil {
-		return nil // the API server says what is wrong with it
+		return nil // the API server reports the error
 	}
 	return child
 }
@@ -109,7 +109,7 @@ func (h *hints) onPods(app *v1alpha1.Application, sources *desired.Sources, pods
 	}
 }
 
-// isOfSpec reports whether the spec has something of a container. What others add is theirs to mend.
+// isOfSpec reports whether the spec sets any field of a container.
 func isOfSpec(app *v1alpha1.Application, sources *desired.Sources, container string) bool {
 	return container == app.ContainerName() || slices.ContainsFunc([]string{"containers", "initContainers"}, func(list string) bool {
 		path := fieldpath.MakePathOrDie("spec", "template", "spec", list, fieldpath.KeyByFields("name", container))
@@ -141,7 +141,7 @@ func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container) (found hin
 	return found
 }
 
-// isCopyOf reports whether a container runs the program of the spec in the same way. With an environment for each it may do so on purpose.
+// isCopyOf reports whether a container runs the spec's image in the same way. A different environment suggests that this is intended.
 func isCopyOf(spec *v1alpha1.ApplicationSpec, c *corev1.Container) bool {
 	return c.Image == spec.Image && slices.Equal(c.Command, spec.Command) && slices.Equal(c.Args, spec.Args) && len(spec.Env)+len(spec.EnvFrom) == 0
 }
@@ -159,13 +159,13 @@ func usedPorts(c *corev1.Container) (ports []intstr.IntOrString) {
 	return ports
 }
 
-// namedPort is how a port of a Service finds one of the pods: by name and protocol. A probe needs only the name.
+// namedPort is the key by which a Service finds a container port. A probe uses only the name.
 type namedPort struct {
 	name     string
 	protocol corev1.Protocol
 }
 
-// numbers returns the numbers of the ports of pods. Of several of one name and protocol the first one counts.
+// numbers returns the numbers of the named container ports. Of duplicates, the first counts.
 func numbers(pods *corev1.PodSpec) map[namedPort]int32 {
 	byName := map[namedPort]int32{}
 	for _, container := range slices.Concat(pods.Containers, pods.InitContainers) {
@@ -207,12 +207,12 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 		switch main := app.Spec.Port; {
 		case isNamed && number == 0 && (isMain || isOfPartial(sources, port)):
 			remedy := "give a port of a container that name, or correct targetPort"
-			if !isOfPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // which somebody else has renamed
+			if !isOfPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed it
 				remedy = "set spec.portName to the name that the port has"
 			}
 			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s", port.Port, app.Name, protocol, port.TargetPort.StrVal, remedy)
 		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isOfPartial(sources, port)):
-			// Its name stands for the pods themselves, so nothing translates the port.
+			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
 			if isMain && main != nil && number == *main {
 				remedy = fmt.Sprintf("set spec.servicePort to %d", number)
@@ -225,7 +225,7 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 	}
 }
 
-// isOfPartial reports whether a port of a Service comes from spec.service. All but that of spec.port are else from others.
+// isOfPartial reports whether a port of a Service comes from spec.service.
 func isOfPartial(sources *desired.Sources, port corev1.ServicePort) bool {
 	key := fieldpath.KeyByFields("port", int64(port.Port), "protocol", string(cmp.Or(port.Protocol, corev1.ProtocolTCP)))
 	source, _ := sources.Of(desired.ServiceKind.Kind, fieldpath.MakePathOrDie("spec", "ports", key))

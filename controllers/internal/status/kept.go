@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// keptMessage names what a Service keeps although nobody asks for it any more: the API server takes the absence of these
-// fields for "as it was". No Service gets them unless somebody once asked for them, or a webhook or policy did.
+// keptMessage names the values that a Service keeps after they left the spec: the API server treats these fields as unchanged when they are
+// absent.
 func keptMessage(result *outcome.Result) string {
 	service, ok := result.Live.(*corev1.Service)
 	if !ok || managedfields.CheckSize(service) != nil { // one that is to be deleted has not been checked
@@ -45,9 +45,9 @@ func keptMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s keeps values that the spec does not set, %s: %s", result.Describe(), ofNobody, strings.Join(kept, "; "))
 }
 
-// fixedMessage says how a child gets another value in a field that the API server lets nobody change.
+// fixedMessage explains how to change an immutable field.
 func fixedMessage(result *outcome.Result) string {
-	if !slices.ContainsFunc(outcome.RefusedFields(result.Err), func(c metav1.StatusCause) bool {
+	if !slices.ContainsFunc(outcome.RejectedFields(result.Err), func(c metav1.StatusCause) bool {
 		return strings.Contains(c.Message, "may not change once set") || strings.Contains(c.Message, "field is immutable")
 	}) {
 		return ""
@@ -63,8 +63,8 @@ func inSpec(parts ...any) fieldpath.Path {
 	return fieldpath.MakePathOrDie(append([]any{"spec"}, parts...)...)
 }
 
-// unownedIn returns a function that reports whether no manager owns any of some fields, except the operator where it wants to let go.
-// It decodes managedFields at most once, since it is asked about each port.
+// unownedIn returns a function that reports whether some fields have no owner, or are being released by the operator. It decodes
+// managedFields at most once.
 func unownedIn(result *outcome.Result) func(...fieldpath.Path) bool {
 	owners := sync.OnceValues(func() (managedfields.Entries, error) { return managedfields.Parse(result.Live.GetManagedFields()) })
 	return func(fields ...fieldpath.Path) bool {

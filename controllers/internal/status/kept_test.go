@@ -25,8 +25,8 @@ func TestFixedMessage(t *testing.T) {
 		{"Deployment", "spec.strategy", "Required value", ""},
 	} {
 		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.words}}}}}
-		result := outcome.Of(&outcome.Result{Kind: c.kind, Name: "web"}, err)
-		if got := stateOf(desired.SourcesOf(fixture.App()), result).said.String(); !strings.HasSuffix(got, c.want) || strings.Contains(got, "delete") != (c.want != "") {
+		result := (&outcome.Result{Kind: c.kind, Name: "web"}).Fail(err)
+		if got := stateOf(desired.SourcesOf(fixture.App()), result).message; !strings.HasSuffix(got, c.want) || strings.Contains(got, "delete") != (c.want != "") {
 			t.Errorf("%s: %s: got %q", c.kind, c.words, got)
 		}
 	}

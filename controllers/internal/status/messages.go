@@ -19,7 +19,7 @@ const (
 	maxListedFields = 8
 )
 
-// conflictMessage says which fields are contested, what that holds up, and what to do.
+// conflictMessage names the conflicts, their effect and the remedies.
 func conflictMessage(sources *desired.Sources, result *outcome.Result) string {
 	return fmt.Sprintf("%s was not updated: %s. %s",
 		result.Describe(), listConflicts(result.Conflicts), advice(sources, result))
@@ -28,29 +28,29 @@ func conflictMessage(sources *desired.Sources, result *outcome.Result) string {
 // maxShown bounds how much of a field's path a message shows, in bytes.
 const maxShown = 256
 
-// shown returns the path of a field for a message. There may be anything in it that somebody made the key of a map.
+// shown returns a printable, bounded form of a path. A map key can contain any text.
 func shown(path string) string { return printable.Line(path, maxShown) }
 
-// mutatedMessage says which fields are not as the spec says because the API server, or its admission, has its way.
+// mutatedMessage names the fields that the API server or admission changes.
 func mutatedMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s matches the spec except for fields that a webhook or policy changes at each write, or that the API server ignores: %s",
 		result.Describe(), listSome(mutations(result.Mutated)))
 }
 
-// yieldMessage says which fields are left to others, and how to get back those that no manager will release.
+// yieldMessage names the yielded fields, with a remedy for those that no manager will release.
 func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
-	sentences := []string{fmt.Sprintf("%s matches the spec except for fields that conflictPolicy Yield leaves to their managers: %s",
+	parts := []string{fmt.Sprintf("%s matches the spec except for fields that conflictPolicy Yield leaves to their managers: %s",
 		result.Describe(), listConflicts(result.Conflicts))}
 	abandoned := abandoned(result)
 	valueAt, each := liveValues(result), "Each"
 	for _, field := range firstOf(abandoned, maxNamedConflicts) {
 		each = "Each whose owner is known"
-		sentences = append(sentences, fmt.Sprintf("For %s, %s", shown(field.Field), waysOut(sources, result, valueAt, field)))
+		parts = append(parts, fmt.Sprintf("For %s, %s", shown(field.Field), remedies(sources, result, valueAt, field)))
 	}
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
-		sentences = append(sentences, each+" is taken back as soon as its manager releases it or has the desired value")
+		parts = append(parts, each+" is taken back as soon as its manager releases it or has the desired value")
 	}
-	return strings.Join(sentences, ". ")
+	return sentences(parts...)
 }
 
 // abandoned returns the contested fields that no manager will ever release: those scaled to zero, and those whose owners are unknown.
@@ -62,16 +62,15 @@ func abandoned(result *outcome.Result) []ownership.FieldConflict {
 	})
 }
 
-// ownershipLost reports whether fields are contested by nobody: the record of who owns what was wiped, and the API server
-// then took all that was there for owned by "before-first-apply". Where somebody else owns a field by now, it is a conflict like any other.
+// ownershipLost reports whether all conflicts are with "before-first-apply", which owns every field after managedFields were cleared.
 func ownershipLost(result *outcome.Result) bool {
 	return len(result.Conflicts) > 0 && !slices.ContainsFunc(result.Conflicts, func(c ownership.Conflict) bool { return c.Manager != managedfields.BeforeFirstApply })
 }
 
-// ownershipLostMessage says what was lost and how to get out of it without anybody seizing a field unseen.
+// ownershipLostMessage explains cleared managedFields, and a remedy without force.
 func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
-		"For each field, write the wanted value to the live object yourself, for instance with kubectl edit: the operator then shares it and goes on",
+		"For each field, write the desired value to the live object yourself, for instance with kubectl edit: the operator then shares it and continues",
 		result.Describe(), listConflicts(result.Conflicts))
 }
 
@@ -86,14 +85,14 @@ func listConflicts(conflicts []ownership.Conflict) string {
 		}
 		part := shown(field.Field) + " " + ownedBy(field.Conflicts)
 		if against := field.Conflicts[0].Against; against != "" {
-			part += fmt.Sprintf(", and excludes what the spec wants of %s", shown(against))
+			part += fmt.Sprintf(", and excludes the desired %s", shown(against))
 		}
 		parts = append(parts, part)
 	}
 	return strings.Join(parts, "; ")
 }
 
-// ownedBy says of a contested field who owns it.
+// ownedBy names the owners of a conflicting field.
 func ownedBy(conflicts []ownership.Conflict) string {
 	owners := make([]string, 0, len(conflicts))
 	for _, c := range conflicts {
@@ -118,6 +117,6 @@ func DescribeOwner(m managedfields.Manager) string {
 	if m.Subresource != "" {
 		how += ", subresource " + m.Subresource
 	}
-	// A manager's name may hold anything: quoted, it cannot be taken for a part of the sentence.
+	// A manager's name can contain any text, so it is quoted.
 	return fmt.Sprintf("%q (%s)", m.Name, how)
 }

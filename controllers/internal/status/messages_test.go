@@ -61,7 +61,7 @@ func TestListConflicts(t *testing.T) {
 		{
 			"one that excludes another",
 			[]ownership.Conflict{{Field: ".b", Manager: "x", Operation: byApply, Against: ".a"}},
-			`.b is owned by "x" (Apply), and excludes what the spec wants of .a`,
+			`.b is owned by "x" (Apply), and excludes the desired .a`,
 		},
 		{"nobody named", []ownership.Conflict{{Field: ".spec.replicas"}}, ".spec.replicas is owned by a manager without a name"},
 		{"an env entry", []ownership.Conflict{{Field: `.spec.template.spec.containers[name="app"].env[name="A.B"].value`, Manager: "x", Operation: byApply}},
@@ -260,7 +260,7 @@ func TestAdviceOnScaling(t *testing.T) {
 	for manager, want := range map[string]string{
 		managedfields.Autoscaler.Name: "For each field, remove it from the spec or, if no HorizontalPodAutoscaler scales it any more, take the field (kubectl application take)",
 		// Whoever scaled to zero.
-		managedfields.ScaledToZero.Name: "For each field, set the spec to the live value, or remove it from the spec, or scale the object to what the spec wants, " +
+		managedfields.ScaledToZero.Name: "For each field, set the spec to the live value, or remove it from the spec, or scale the object to the count in the spec, " +
 			"or take the field (kubectl application take)",
 	} {
 		child := contestedChild(t, app, "Deployment", ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
@@ -271,8 +271,8 @@ func TestAdviceOnScaling(t *testing.T) {
 	}
 }
 
-func TestJoinSayings(t *testing.T) {
-	if got, want := joinSayings(own("It said: no."), nil, own("Try again")).String(), "It said: no. Try again"; got != want {
+func TestSentences(t *testing.T) {
+	if got, want := sentences("It failed: no.", "", "Try again"), "It failed: no. Try again"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -280,8 +280,8 @@ func TestJoinSayings(t *testing.T) {
 // TestSentencesBeginWithCapitals: messages about several children are joined.
 func TestSentencesBeginWithCapitals(t *testing.T) {
 	for _, code := range []int32{403, 422, 500} {
-		said := saidOf(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
-		if first, _ := utf8.DecodeRuneInString(said.String()); !unicode.IsUpper(first) {
+		said := messageFor(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
+		if first, _ := utf8.DecodeRuneInString(said); !unicode.IsUpper(first) {
 			t.Errorf("%d: %s", code, said)
 		}
 	}
@@ -298,11 +298,11 @@ func TestFieldConflicts(t *testing.T) {
 		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 		{Kind: "Service", Name: "web", Field: ".metadata.labels.app", Manager: "gitops", Operation: byApply},
 	}
-	status := Derive(fixture.App(), "", deployment, service, fixture.Start)
+	status := Derive(fixture.App(), "", fixture.Start, deployment, service)
 	if diff := cmp.Diff(want, status.Conflicts); diff != "" || status.ConflictCount != 2 {
 		t.Errorf("status.conflictCount %d, conflicts (-want +got):\n%s", status.ConflictCount, diff)
 	}
-	none := Derive(fixture.App(), "", &outcome.Result{}, &outcome.Result{}, fixture.Start)
+	none := Derive(fixture.App(), "", fixture.Start, &outcome.Result{}, &outcome.Result{})
 	if none.Conflicts != nil || none.ConflictCount != 0 {
 		t.Errorf("no conflicts give %#v: an empty list would be stored", none.Conflicts)
 	}
@@ -323,7 +323,7 @@ func TestC12(t *testing.T) {
 		exposed.Status.Conditions = append(exposed.Status.Conditions, metav1.Condition{Type: fmt.Sprint(n), Message: long})
 		exposed.Status.LoadBalancer.Ingress = append(exposed.Status.LoadBalancer.Ingress, corev1.LoadBalancerIngress{Hostname: long, Ports: make([]corev1.PortStatus, 500)})
 	}
-	status := Derive(fixture.App(), "", deployment, service, fixture.Start)
+	status := Derive(fixture.App(), "", fixture.Start, deployment, service)
 	encoded, err := json.Marshal(&status)
 	if err != nil {
 		t.Fatal(err)

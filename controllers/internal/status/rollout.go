@@ -17,32 +17,31 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// rollout is what the Deployment tells of its pods.
+// rollout is the state of the pods, as the Deployment reports it.
 type rollout struct {
-	// progress is True once the wanted pods, and only these, run and are available: just when `kubectl rollout status`
-	// says so.
+	// progress is True when `kubectl rollout status` would succeed.
 	progress state
 	// available is the Deployment's own Available condition.
 	available state
-	// outdated: the Deployment controller has yet to see the Deployment as it is, so available is about what it was.
+	// outdated is set if the Deployment controller has not observed the current generation.
 	outdated bool
-	// failed: the Deployment has given up making progress.
+	// failed is set if the progress deadline was exceeded.
 	failed bool
-	// unseen: nothing is known of the Deployment.
-	unseen bool
+	// unknown is set if the Deployment could not be read.
+	unknown bool
 }
 
-// unseenRollout is that of a Deployment which could not be read.
-func unseenRollout() rollout {
-	s := state{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown, said: own("The Deployment of this Application cannot be read: the condition Synced says why")}
-	return rollout{progress: s, available: s, unseen: true}
+// unknownRollout returns the rollout of a Deployment that could not be read.
+func unknownRollout() rollout {
+	s := state{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown, message: "The Deployment of this Application cannot be read: the condition Synced says why"}
+	return rollout{progress: s, available: s, unknown: true}
 }
 
-// observeRollout reads the Deployment. Nil is one that does not exist.
+// observeRollout returns the rollout of a Deployment, which is nil if it does not exist.
 func observeRollout(live ownership.Object) rollout {
 	deployment, ok := live.(*appsv1.Deployment)
 	if !ok {
-		missing := state{status: falseStatus, reason: v1alpha1.ReasonDeploymentMissing, said: own("There is no Deployment of this Application")}
+		missing := state{status: falseStatus, reason: v1alpha1.ReasonDeploymentMissing, message: "There is no Deployment of this Application"}
 		return rollout{progress: missing, available: missing}
 	}
 	s := progress(deployment)
@@ -56,11 +55,10 @@ func isOutdated(deployment *appsv1.Deployment) bool {
 func availability(deployment *appsv1.Deployment) state {
 	reported := deploymentCondition(deployment, appsv1.DeploymentAvailable)
 	if reported == nil {
-		return state{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown, said: own(fmt.Sprintf("Deployment %s has not reported yet", deployment.Name))}
+		return state{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown, message: fmt.Sprintf("Deployment %s has not reported yet", deployment.Name)}
 	}
-	s := state{status: metav1.ConditionStatus(reported.Status), reason: reported.Reason, said: own(reported.Message)}
-	// Nothing validates the conditions of a Deployment, but the Application's own are validated: one bad reason would
-	// keep the whole status from arriving.
+	s := state{status: metav1.ConditionStatus(reported.Status), reason: reported.Reason, message: reported.Message}
+	// The API server validates the Application's conditions, but not the Deployment's. One invalid reason would block the whole status.
 	if s.status != trueStatus && s.status != falseStatus {
 		s.status = unknown
 	}
@@ -78,13 +76,13 @@ const maxReason = 1024
 func progress(deployment *appsv1.Deployment) state {
 	status := &deployment.Status
 	is := func(status metav1.ConditionStatus, reason, what string) state {
-		return state{status: status, reason: reason, said: own(fmt.Sprintf("Deployment %s %s", deployment.Name, what))}
+		return state{status: status, reason: reason, message: fmt.Sprintf("Deployment %s %s", deployment.Name, what)}
 	}
 	waiting := func(what string) state { return is(falseStatus, v1alpha1.ReasonProgressing, what) }
-	refused, isRefused := refusedPods(deployment)
+	refused, isRefused := rejectedPods(deployment)
 	if isOutdated(deployment) {
-		// The Deployment controller does not say that it has seen a change before it has the ReplicaSet for it.
-		if refusedReplicaSet(deployment) != nil {
+		// The Deployment controller observes a generation only after it has created its ReplicaSet.
+		if rejectedReplicaSet(deployment) != nil {
 			return is(falseStatus, v1alpha1.ReasonReplicaFailure, refused)
 		}
 		return waiting("has been changed and waits for the Deployment controller")
@@ -93,7 +91,7 @@ func progress(deployment *appsv1.Deployment) state {
 	replaced := status.UpdatedReplicas >= replicas && status.Replicas <= status.UpdatedReplicas
 	// The Deployment controller keeps old failures while it is paused, even if their cause has been corrected. So this comes first.
 	if deployment.Spec.Paused && !replaced {
-		return waiting(fmt.Sprintf("is paused%s: its rollout goes on once its .spec.paused is no longer true", pausedBy(deployment)))
+		return waiting(fmt.Sprintf("is paused%s: its rollout continues once its .spec.paused is no longer true", pausedBy(deployment)))
 	}
 	if c := deploymentCondition(deployment, appsv1.DeploymentProgressing); c != nil && c.Reason == "ProgressDeadlineExceeded" {
 		why := "look at its pods, then correct the spec"
@@ -103,7 +101,7 @@ func progress(deployment *appsv1.Deployment) state {
 		return is(falseStatus, v1alpha1.ReasonProgressDeadlineExceeded, "made no progress within its deadline: "+why)
 	}
 
-	// Pods whose creation is refused are tried again for ever, by the ReplicaSet.
+	// The ReplicaSet retries rejected pods indefinitely.
 	complete := replaced && status.AvailableReplicas >= status.UpdatedReplicas
 	if isRefused && !complete {
 		return is(falseStatus, v1alpha1.ReasonReplicaFailure, refused)
@@ -123,7 +121,7 @@ func progress(deployment *appsv1.Deployment) state {
 	}
 }
 
-// pausedBy tells whose decision it is that a Deployment is paused, as far as its managedFields do.
+// pausedBy names the managers that own spec.paused of a Deployment.
 func pausedBy(deployment *appsv1.Deployment) string {
 	managed, err := managedfields.Parse(deployment.GetManagedFields())
 	if err != nil {

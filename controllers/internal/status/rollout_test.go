@@ -32,7 +32,7 @@ func TestPausedRollout(t *testing.T) {
 	}
 	ours := owner(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply, "paused")
 	kubectl := owner("kubectl-rollout", metav1.ManagedFieldsOperationUpdate, "paused")
-	const goesOn = ": its rollout goes on once its .spec.paused is no longer true"
+	const goesOn = ": its rollout continues once its .spec.paused is no longer true"
 	for _, c := range []struct {
 		name    string
 		live    *appsv1.Deployment
@@ -50,8 +50,8 @@ func TestPausedRollout(t *testing.T) {
 		{"not yet seen", fixture.Deployment(paused(kubectl), func(d *appsv1.Deployment) { d.Generation = 3 }), "Deployment web has been changed and waits for the Deployment controller"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if got := observeRollout(c.live).progress; got.said.String() != c.message {
-				t.Errorf("got %q, want %q", got.said.String(), c.message)
+			if got := observeRollout(c.live).progress; got.message != c.message {
+				t.Errorf("got %q, want %q", got.message, c.message)
 			}
 		})
 	}
@@ -110,7 +110,7 @@ func TestObserveRollout(t *testing.T) {
 			if got.available.status != c.available || got.available.reason != c.availableReason {
 				t.Errorf("available: %+v; want %s %s", got.available, c.available, c.availableReason)
 			}
-			if got.progress.said.String() == "" || got.available.said.String() == "" {
+			if got.progress.message == "" || got.available.message == "" {
 				t.Errorf("a message is empty: %+v", got)
 			}
 		})
@@ -120,10 +120,10 @@ func TestObserveRollout(t *testing.T) {
 // TestScaledToZero: whoever sees no pods learns that this is no failure.
 func TestScaledToZero(t *testing.T) {
 	none := fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
-	if got := observeRollout(none).progress.said.String(); got != "Deployment web is scaled to zero" {
+	if got := observeRollout(none).progress.message; got != "Deployment web is scaled to zero" {
 		t.Errorf("no pods: %q", got)
 	}
-	if got := observeRollout(fixture.Deployment()).progress.said.String(); got != "Deployment web has rolled out" {
+	if got := observeRollout(fixture.Deployment()).progress.message; got != "Deployment web has rolled out" {
 		t.Errorf("some pods: %q", got)
 	}
 }
@@ -172,7 +172,7 @@ func TestReadyIsKubectlRolloutStatus(t *testing.T) {
 			if got.progress.isTrue() != done || got.failed != failed {
 				t.Fatalf("got %+v, failed %t; kubectl says done %t, failed %t of %+v", got.progress, got.failed, done, failed, d)
 			}
-			for _, message := range []string{got.progress.said.String(), got.available.said.String()} {
+			for _, message := range []string{got.progress.message, got.available.message} {
 				if digit.MatchString(message) {
 					t.Fatalf("the message counts: %q", message)
 				}

@@ -16,44 +16,45 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Derive returns the whole status of app. Contest is what keeps its budget of writes used up, or empty.
-func Derive(app *v1alpha1.Application, contest string, deployment, service *outcome.Result, now time.Time) v1alpha1.ApplicationStatus {
+// Derive returns the status of an Application from the results of its children. Throttling is why their budget of writes is exhausted, or
+// empty.
+func Derive(app *v1alpha1.Application, throttling string, now time.Time, children ...*outcome.Result) v1alpha1.ApplicationStatus {
 	status := v1alpha1.ApplicationStatus{
 		ObservedGeneration: app.Generation,
 		Selector:           desired.FormatSelector(app.Selector()),
 	}
-	for _, result := range []*outcome.Result{deployment, service} {
-		addConflicts(&status, result.Kind, result.Name, result.Conflicts)
-	}
-	// What cannot be read is told as it was known last.
-	if live, ok := deployment.Live.(*appsv1.Deployment); ok {
-		status.DeploymentStatus, status.MutationDigest = reportedDeployment(&live.Status), deployment.MutationDigest
-	} else if deployment.Unseen {
-		status.DeploymentStatus, status.MutationDigest = app.Status.DeploymentStatus.DeepCopy(), app.Status.MutationDigest
-	}
-	if live, ok := service.Live.(*corev1.Service); ok {
-		status.ServiceStatus = reportedService(&live.Status)
-	} else if service.Unseen {
-		status.ServiceStatus = app.Status.ServiceStatus.DeepCopy()
+	work := observeRollout(nil)
+	for _, child := range children {
+		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
+		switch live := child.Live.(type) {
+		case *appsv1.Deployment:
+			status.DeploymentStatus, work = reportedDeployment(&live.Status), observeRollout(live)
+		case *corev1.Service:
+			status.ServiceStatus = reportedService(&live.Status)
+		}
+		// A child that cannot be read keeps its last known status.
+		switch {
+		case child.ReadFailed && child.Kind == desired.DeploymentKind.Kind:
+			status.DeploymentStatus, work = app.Status.DeploymentStatus.DeepCopy(), unknownRollout()
+		case child.ReadFailed && child.Kind == desired.ServiceKind.Kind:
+			status.ServiceStatus = app.Status.ServiceStatus.DeepCopy()
+		}
 	}
 
-	sync := overlay(contest, syncedState(app, deployment, service)).asTold(app)
-	work := observeRollout(deployment.Live)
-	if deployment.Unseen {
-		work = unseenRollout()
-	}
-	if sync.hint != nil && !work.progress.isTrue() { // which may be why
-		work.progress.said = joinSayings(work.progress.said, sync.hint)
+	sync := overlay(throttling, syncedState(app, children...))
+	if !work.progress.isTrue() { // the hint may be the cause
+		work.progress.message = sentences(work.progress.message, sync.hint)
 	}
 	ready := readyState(sync, work)
 	status.Phase = phase(sync, work)
-	if work.unseen && app.Status.Phase != "" {
+	if work.unknown && app.Status.Phase != "" {
 		status.Phase = app.Status.Phase
 	}
-	status.Message = printable.Line(ready.said.String(), maxMessage)
+	status.Message = printable.Line(ready.message, maxMessage)
 
 	status.Conditions = []metav1.Condition{
 		conditionOf(app, v1alpha1.ConditionReady, ready, now),
@@ -74,11 +75,11 @@ func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflic
 		room -= len(status.Conflicts[i].Field)
 	}
 	for _, c := range firstOf(conflicts, maxConflicts-len(status.Conflicts)) {
-		told := listed(kind, name, c)
-		if room -= len(told.Field); room < 0 {
+		reported := listed(kind, name, c)
+		if room -= len(reported.Field); room < 0 {
 			return
 		}
-		status.Conflicts = append(status.Conflicts, told)
+		status.Conflicts = append(status.Conflicts, reported)
 	}
 }
 
@@ -98,28 +99,28 @@ func listed(kind, name string, c ownership.Conflict) v1alpha1.FieldConflict {
 	}
 }
 
-// readyState sums up: what keeps the children from being as wanted comes first. Under Yield that may be a field that waits for a person,
-// as a count does that somebody has scaled to zero.
+// readyState puts a problem with the children before the rollout. Under Yield, that includes a field that no manager will release, such as
+// replicas scaled to zero.
 func readyState(sync state, work rollout) state {
 	if !sync.isTrue() || sync.stalled {
-		return state{status: falseOf(sync.status), reason: sync.reason, said: sync.said}
+		return state{status: falseOf(sync.status), reason: sync.reason, message: sync.message}
 	}
 	return work.progress
 }
 
-// stalledState tells why nothing will move on by itself, if that is so.
+// stalledState returns the condition Stalled, if progress requires an action.
 func stalledState(sync state, work rollout) (state, bool) {
 	switch {
 	case sync.stalled:
-		return state{status: trueStatus, reason: sync.reason, said: sync.said}, true
+		return state{status: trueStatus, reason: sync.reason, message: sync.message}, true
 	case work.failed:
-		return state{status: trueStatus, reason: work.progress.reason, said: work.progress.said}, true
+		return state{status: trueStatus, reason: work.progress.reason, message: work.progress.message}, true
 	default:
 		return state{}, false
 	}
 }
 
-// phase tells what runs, whether or not the operator may change it.
+// phase describes the pods, whether or not the operator can update them.
 func phase(sync state, work rollout) v1alpha1.ApplicationPhase {
 	switch {
 	case work.failed, sync.reason == v1alpha1.ReasonInvalid:
@@ -131,7 +132,7 @@ func phase(sync state, work rollout) v1alpha1.ApplicationPhase {
 	}
 }
 
-// matches says that nothing is left to do.
+// matches returns the message for children that are in sync.
 func matches(results []*outcome.Result) string {
 	var names []string
 	for _, result := range results {
@@ -147,15 +148,14 @@ func matches(results []*outcome.Result) string {
 
 var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
-// syncedState tells whether all children are as wanted, and if not, why. The worst reason stands in front; the message
-// has a sentence for each child that is not, or not quite.
+// syncedState returns the condition Synced. It has the most severe reason, and a sentence for each child with a problem.
 func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	synced := state{status: trueStatus, reason: v1alpha1.ReasonSynced}
 	sources := desired.SourcesOf(app)
 	var scaled, paused string
 	if app.Spec.Replicas == nil {
 		if count, _ := sources.Of(desired.DeploymentKind.Kind, replicasPath); count.Partial == "" {
-			// The scale of an Application without a count is an error of the API server that says nothing of this.
+			// The API server's error for scaling such an Application does not explain this.
 			scaled = fmt.Sprintf("Without spec.replicas, autoscalers and kubectl scale work on %s %s, not on the Application", desired.DeploymentKind.Kind, app.Name)
 		} else {
 			scaled = "Neither autoscalers nor kubectl scale can change the replicas in spec.deployment: set spec.replicas instead, and scale the Application"
@@ -163,17 +163,16 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	}
 	if app.Spec.Paused {
 		synced.reason = v1alpha1.ReasonPaused
-		if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Paused }) { // which says so
+		if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Paused }) { // its message mentions the pause
 			paused = "spec.paused is true, so a later change is not applied"
 		}
 	}
 	severity := -1
-	var sayings []saying
+	var messages []string
 	for _, result := range results {
 		s := stateOf(sources, result)
-		// What is said of all children need not be said twice.
-		if !slices.ContainsFunc(sayings, func(said saying) bool { return slices.Equal(said, s.said) }) {
-			sayings = append(sayings, s.said)
+		if !slices.Contains(messages, s.message) { // an invalid spec has the same message for all children
+			messages = append(messages, s.message)
 		}
 		synced.stalled = synced.stalled || s.stalled
 		if rank := slices.Index(bySeverity, s.reason); rank > severity {
@@ -182,19 +181,18 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		}
 	}
 	if synced.status == trueStatus && slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Waiting }) {
-		// For what the other child has left to others.
+		// It waits for a field that the other child has yielded.
 		synced.status, synced.reason, synced.stalled = falseStatus, v1alpha1.ReasonFieldConflict, true
 	}
-	if synced.said = joinSayings(sayings...); synced.said == nil {
-		synced.said = own(matches(results), scaled)
+	if synced.message = sentences(messages...); synced.message == "" {
+		synced.message = sentences(matches(results), scaled)
 	}
-	synced.said = joinSayings(synced.said, own(paused))
-	synced.hint = own(hintsOn(app, sources, results...)...)
-	synced.said = joinSayings(synced.said, synced.hint)
+	synced.hint = sentences(hintsOn(app, sources, results...)...)
+	synced.message = sentences(synced.message, paused, synced.hint)
 	return synced
 }
 
-// bySeverity are the reasons of what there is to say about a child, from the mildest to the worst.
+// bySeverity lists the reasons for a child, from the least to the most severe.
 var bySeverity = []string{
 	v1alpha1.ReasonFieldsMutated,
 	v1alpha1.ReasonFieldsYielded,
@@ -210,42 +208,35 @@ var bySeverity = []string{
 	v1alpha1.ReasonForbidden,
 }
 
-// stateOf tells what there is to say about a child. Of one that just matches the spec there is no reason.
+// stateOf returns the state of one child. It has no reason if the child simply matches the spec.
 func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
-	s = state{status: falseStatus, said: own(result.Message)}
+	s = state{status: falseStatus, message: result.Message}
 	contested := ""
 	if len(result.Conflicts) > 0 {
-		contested = "Contested now: " + listConflicts(result.Conflicts)
+		contested = "Current conflicts: " + listConflicts(result.Conflicts)
 	}
 	if ownershipLost(result) && result.Outcome != outcome.Paused && result.Outcome != outcome.Rejected {
-		return state{status: falseStatus, reason: v1alpha1.ReasonOwnershipLost, said: own(ownershipLostMessage(result)), stalled: true}
+		return state{status: falseStatus, reason: v1alpha1.ReasonOwnershipLost, message: ownershipLostMessage(result), stalled: true}
 	}
 	switch result.Outcome {
 	case outcome.Rejected:
-		s.reason = result.Failure.Reason()
-		wayOut := own(contested, unpreparedMessage(result), keptMessage(result), fixedMessage(result)) // or why
-		s.said = joinSayings(refusal(sources, result), wayOut)
-		s.stalled = outcome.IsLocal(result.Err) // all else is tried again
+		s.reason = outcome.Classify(result.Err).Reason()
+		s.message = sentences(rejectionMessage(sources, result), contested, result.Message, keptMessage(result), fixedMessage(result))
+		s.stalled = outcome.IsLocal(result.Err) // all other errors are retried
 		return s
 	case outcome.Conflict:
 		s.reason, s.stalled = v1alpha1.ReasonFieldConflict, true
-		s.said = own(conflictMessage(sources, result))
+		s.message = conflictMessage(sources, result)
 		return s
 	case outcome.Throttled:
 		s.reason = v1alpha1.ReasonThrottled
 		return s
 	case outcome.Waiting:
-		waits := "is not updated until the Deployment is, because it would no longer reach the running pods"
-		if result.Kind == desired.DeploymentKind.Kind {
-			waits = "is not updated until the Service can follow, because otherwise the Service would not reach the new pods"
-		} else if result.Live == nil {
-			waits = "is not created, because no container has a port of the name that it leads to: set spec.portName to the name that the port has"
-		}
-		s.said = own(result.Describe()+" "+waits, contested)
+		s.message = sentences(result.Describe()+" "+reach.Reason(result.Kind, result.Live != nil), contested)
 		return s
 	case outcome.Unordered:
 		s.reason, s.stalled = v1alpha1.ReasonOrderContested, true
-		s.said = own(unorderedMessage(result))
+		s.message = unorderedMessage(result)
 		return s
 	case outcome.NameTaken:
 		s.reason, s.stalled = v1alpha1.ReasonResourceExists, true
@@ -262,7 +253,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		case result.Intent == nil:
 			differs, remedy = "is no longer wanted and is not deleted", "have it deleted"
 		}
-		s.said = own(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), contested)
+		s.message = sentences(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), contested)
 		return s
 	}
 
@@ -275,6 +266,6 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		s.reason, yielded = v1alpha1.ReasonFieldsYielded, yieldMessage(sources, result)
 		s.stalled = len(abandoned(result)) > 0
 	}
-	s.said = own(mutated, yielded, unmanagedMessage(result), keptMessage(result))
+	s.message = sentences(mutated, yielded, unmanagedMessage(result), keptMessage(result))
 	return s
 }

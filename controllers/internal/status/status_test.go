@@ -66,7 +66,7 @@ func TestDeriveStatus(t *testing.T) {
 				if rollout.live != nil {
 					deployment.Live = rollout.live
 				}
-				app.Status = Derive(app, "", deployment, service, fixture.Start)
+				app.Status = Derive(app, "", fixture.Start, deployment, service)
 
 				synced := outcome.reason == ""
 				ready, sync := fixture.Condition(t, app.Status, "Ready"), fixture.Condition(t, app.Status, "Synced")
@@ -109,7 +109,7 @@ func TestDeriveStatus(t *testing.T) {
 func TestNothingReported(t *testing.T) {
 	deployment, service := unchangedResults()
 	deployment.Live, service.Live = &appsv1.Deployment{ObjectMeta: fixture.ChildMeta()}, &corev1.Service{ObjectMeta: fixture.ChildMeta()}
-	got := Derive(fixture.App(), "", deployment, service, fixture.Start)
+	got := Derive(fixture.App(), "", fixture.Start, deployment, service)
 	if got.DeploymentStatus != nil || got.ServiceStatus != nil {
 		t.Errorf("%v, %v", got.DeploymentStatus, got.ServiceStatus)
 	}
@@ -120,13 +120,11 @@ func TestReportedBefore(t *testing.T) {
 	for _, unseen := range []bool{true, false} {
 		app := fixture.App()
 		app.Status.DeploymentStatus, app.Status.ServiceStatus = &appsv1.DeploymentStatus{Replicas: 1}, &corev1.ServiceStatus{}
-		app.Status.MutationDigest = "1-2"
 		deployment, service := unchangedResults()
-		deployment.MutationDigest = "1-2"
-		deployment.Live, service.Live, deployment.Unseen, service.Unseen = nil, nil, unseen, unseen
-		got := Derive(app, "", deployment, service, fixture.Start)
-		if (got.DeploymentStatus != nil) != unseen || (got.ServiceStatus != nil) != unseen || (got.MutationDigest != "") != unseen {
-			t.Errorf("unseen: %t: %v, %v, %s", unseen, got.DeploymentStatus, got.ServiceStatus, got.MutationDigest)
+		deployment.Live, service.Live, deployment.ReadFailed, service.ReadFailed = nil, nil, unseen, unseen
+		got := Derive(app, "", fixture.Start, deployment, service)
+		if (got.DeploymentStatus != nil) != unseen || (got.ServiceStatus != nil) != unseen {
+			t.Errorf("unseen: %t: %v, %v", unseen, got.DeploymentStatus, got.ServiceStatus)
 		}
 	}
 }
@@ -173,7 +171,7 @@ func TestDeriveStatusOfLargeSelector(t *testing.T) {
 		t.Errorf("wanted: %v", err)
 	}
 	deployment, service := unchangedResults()
-	if status := Derive(app, "", deployment, service, fixture.Start); status.Selector != "" {
+	if status := Derive(app, "", fixture.Start, deployment, service); status.Selector != "" {
 		t.Errorf("the status repeats %d bytes", len(status.Selector))
 	}
 }
@@ -184,12 +182,12 @@ func TestSelectorOfNoLabels(t *testing.T) {
 	app.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}, MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: strings.Repeat("x!", 10_000), Operator: metav1.LabelSelectorOpIn, Values: slices.Repeat([]string{"!"}, 200)}}}
 	deployment, service := unchangedResults()
-	if status := Derive(app, "", deployment, service, fixture.Start); status.Selector != "" {
+	if status := Derive(app, "", fixture.Start, deployment, service); status.Selector != "" {
 		t.Errorf("the status has the selector %.100s", status.Selector)
 	}
 	if allocated := testing.Benchmark(func(b *testing.B) {
 		for b.Loop() {
-			_, _ = Derive(app, "", deployment, service, fixture.Start), Hints(app, deployment, service)
+			_, _ = Derive(app, "", fixture.Start, deployment, service), Hints(app, deployment, service)
 		}
 	}).AllocedBytesPerOp(); allocated > 1<<20 {
 		t.Errorf("%d bytes allocated", allocated)
@@ -199,7 +197,7 @@ func TestSelectorOfNoLabels(t *testing.T) {
 func TestDeriveStatusReportsChildren(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
-	status := Derive(app, "", deployment, service, fixture.Start)
+	status := Derive(app, "", fixture.Start, deployment, service)
 	if diff := cmp.Diff(&fixture.Deployment().Status, status.DeploymentStatus); diff != "" {
 		t.Errorf("deploymentStatus (-want +got):\n%s", diff)
 	}
@@ -214,7 +212,7 @@ func TestDeriveStatusReportsChildren(t *testing.T) {
 	}
 
 	deployment.Live, service.Live = nil, nil
-	if status := Derive(app, "", deployment, service, fixture.Start); status.DeploymentStatus != nil || status.ServiceStatus != nil {
+	if status := Derive(app, "", fixture.Start, deployment, service); status.DeploymentStatus != nil || status.ServiceStatus != nil {
 		t.Errorf("children that do not exist have a status: %+v", status)
 	}
 }
@@ -229,8 +227,8 @@ func TestDeriveStatusIsStable(t *testing.T) {
 			if rollout.live != nil {
 				deployment.Live = rollout.live
 			}
-			first := Derive(app, "", deployment, service, fixture.Start)
-			if again := Derive(app, "", deployment, service, fixture.Start); !reflect.DeepEqual(first, again) {
+			first := Derive(app, "", fixture.Start, deployment, service)
+			if again := Derive(app, "", fixture.Start, deployment, service); !reflect.DeepEqual(first, again) {
 				t.Errorf("%s, %s: twice the same world (-first +second):\n%s", outcome.name, rollout.name, cmp.Diff(first, again))
 			}
 			if diff := cmp.Diff(fixture.AsStored(t, first), first); diff != "" {
@@ -238,7 +236,7 @@ func TestDeriveStatusIsStable(t *testing.T) {
 			}
 			app.Status = fixture.AsStored(t, first)
 			app.Status.Conditions = append([]metav1.Condition{{Type: "Audited", Status: metav1.ConditionTrue}}, app.Status.Conditions...)
-			later := Derive(app, "", deployment, service, fixture.Start.Add(time.Hour))
+			later := Derive(app, "", fixture.Start.Add(time.Hour), deployment, service)
 			if diff := cmp.Diff(fixture.AsStored(t, first), fixture.AsStored(t, later)); diff != "" {
 				t.Errorf("%s, %s: an hour later (-first +later):\n%s", outcome.name, rollout.name, diff)
 			}
@@ -250,11 +248,11 @@ func TestDeriveStatusIsStable(t *testing.T) {
 func TestTransitionTimes(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
-	stepTo := func(at time.Time, word outcome.Word, live *appsv1.Deployment, want map[string]time.Time) {
+	stepTo := func(at time.Time, word outcome.Action, live *appsv1.Deployment, want map[string]time.Time) {
 		t.Helper()
 		deployment.Outcome, deployment.Live = word, live
 		app.Generation++
-		app.Status = fixture.AsStored(t, Derive(app, "", deployment, service, at))
+		app.Status = fixture.AsStored(t, Derive(app, "", at, deployment, service))
 		for conditionType, moment := range want {
 			if got := fixture.Condition(t, app.Status, conditionType).LastTransitionTime; !got.Equal(&metav1.Time{Time: moment.Truncate(time.Second)}) {
 				t.Errorf("at %s %s has the time %s, want %s", at, conditionType, got, moment)
@@ -286,7 +284,7 @@ func TestAvailableIsOfItsGeneration(t *testing.T) {
 	derive := func(live *appsv1.Deployment, want int64) {
 		t.Helper()
 		deployment.Live = live
-		app.Status = fixture.AsStored(t, Derive(app, "", deployment, service, fixture.Start))
+		app.Status = fixture.AsStored(t, Derive(app, "", fixture.Start, deployment, service))
 		if c := fixture.Condition(t, app.Status, v1alpha1.ConditionAvailable); c.Status != metav1.ConditionTrue || c.ObservedGeneration != want {
 			t.Errorf("Available is %s of generation %d, want %d", c.Status, c.ObservedGeneration, want)
 		}
@@ -309,7 +307,7 @@ func TestConditionsFitTheirSchema(t *testing.T) {
 				d.Status.Conditions[i].Message = strings.Repeat("long ", maxMessage)
 			}
 		})
-		for _, c := range Derive(fixture.App(), "", deployment, service, fixture.Start).Conditions {
+		for _, c := range Derive(fixture.App(), "", fixture.Start, deployment, service).Conditions {
 			if !slices.Contains([]metav1.ConditionStatus{"True", "False", "Unknown"}, c.Status) || !reasonPattern.MatchString(c.Reason) || len(c.Message) > 32768 {
 				t.Errorf("the Deployment says %q, %q: condition %s is %q with reason %q and a message of %d bytes", status, reason, c.Type, c.Status, c.Reason, len(c.Message))
 			}
@@ -321,8 +319,8 @@ func TestConditionsFitTheirSchema(t *testing.T) {
 func TestMessageIsBounded(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
-	deployment.Outcome, deployment.Failure, deployment.Err = outcome.Rejected, outcome.FailureInvalid, fixture.Answered(422, "", strings.Repeat("x", 2*maxMessage))
-	app.Status = Derive(app, "", deployment, service, fixture.Start)
+	deployment.Outcome, deployment.Err = outcome.Rejected, fixture.Answered(422, "", strings.Repeat("x", 2*maxMessage))
+	app.Status = Derive(app, "", fixture.Start, deployment, service)
 	checkShape(t, app)
 }
 
@@ -333,10 +331,10 @@ func TestUnseenDeployment(t *testing.T) {
 	app.Status.DeploymentStatus = &appsv1.DeploymentStatus{AvailableReplicas: 3}
 	app.Status.ServiceStatus = &corev1.ServiceStatus{LoadBalancer: corev1.LoadBalancerStatus{Ingress: []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}}}
 	unseen := func(kind string) *outcome.Result {
-		result := &outcome.Result{Kind: kind, Name: "web", Unseen: true}
-		return outcome.Of(result, fixture.Answered(403, "Forbidden", "cannot get"))
+		result := &outcome.Result{Kind: kind, Name: "web", ReadFailed: true}
+		return result.Fail(fixture.Answered(403, "Forbidden", "cannot get"))
 	}
-	status := Derive(app, "", unseen("Deployment"), unseen("Service"), fixture.Start)
+	status := Derive(app, "", fixture.Start, unseen("Deployment"), unseen("Service"))
 	available, synced := fixture.Condition(t, status, v1alpha1.ConditionAvailable), fixture.Condition(t, status, v1alpha1.ConditionSynced)
 	if available.Status != unknown || available.Reason != v1alpha1.ReasonDeploymentUnknown {
 		t.Errorf("Available is %s/%s", available.Status, available.Reason)

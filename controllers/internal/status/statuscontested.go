@@ -15,14 +15,13 @@ import (
 // statusContested begins the last sentence of a message where fields of the status are contested.
 const statusContested = ". Other field managers own fields of this Application's status, which may be wrong: "
 
-// WithContested returns a status that also tells which of its own fields others hold.
-func WithContested(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, contested []ownership.Conflict) *v1alpha1.ApplicationStatus {
+// WithOwnConflicts adds the conflicts on the status itself to a status.
+func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, contested []ownership.Conflict) *v1alpha1.ApplicationStatus {
 	status := derived.DeepCopy()
 	addConflicts(status, v1alpha1.Kind, app.Name, contested)
 	for i := range status.Conditions {
 		condition := &status.Conditions[i]
-		// As long as another manager holds the status of a condition no transition takes place, however often the operator would
-		// have it otherwise.
+		// No transition occurs while another manager owns the status of a condition.
 		field := fmt.Sprintf(".status.conditions[type=%q].status", condition.Type)
 		live := meta.FindStatusCondition(app.Status.Conditions, condition.Type)
 		if live != nil && slices.ContainsFunc(contested, func(c ownership.Conflict) bool { return c.Field == field }) {
@@ -37,10 +36,10 @@ func WithContested(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatu
 	return status
 }
 
-// IsContested reports whether fields of the status itself are contested.
-func IsContested(status *v1alpha1.ApplicationStatus) bool {
+// HasOwnConflicts reports whether fields of the status itself are contested.
+func HasOwnConflicts(status *v1alpha1.ApplicationStatus) bool {
 	return slices.ContainsFunc(status.Conflicts, ofApplication)
 }
 
-// ofApplication reports whether a contested field is one of the Application itself: of its status, or its finalizers.
+// ofApplication reports whether a conflict is on the Application itself: on its status or finalizers.
 func ofApplication(c v1alpha1.FieldConflict) bool { return c.Kind == v1alpha1.Kind }

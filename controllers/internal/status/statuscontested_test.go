@@ -1,7 +1,6 @@
 package status
 
 import (
-	"errors"
 	"testing"
 	"time"
 
@@ -27,7 +26,7 @@ func TestTransitionOfContestedCondition(t *testing.T) {
 		{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonFieldConflict, LastTransitionTime: now},
 		{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, LastTransitionTime: now},
 	}}
-	told := WithContested(app, derived, []ownership.Conflict{
+	told := WithOwnConflicts(app, derived, []ownership.Conflict{
 		{Field: `.status.conditions[type="Ready"].status`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 		{Field: `.status.conditions[type="Synced"].message`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 		{Field: `.status.conditions[type="Stalled"].status`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
@@ -51,7 +50,7 @@ func TestCountAfterFailure(t *testing.T) {
 		{Kind: "Application", Field: ".status.phase", Manager: "a"},
 		{Kind: "Deployment", Field: ".spec.replicas", Manager: "a"}, {Kind: "Deployment", Field: ".spec.replicas", Manager: "b"},
 	}
-	failed := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name, Outcome: outcome.Rejected, Failure: outcome.FailureForbidden, Err: errors.New("no")}
+	failed := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name, Outcome: outcome.Rejected, Err: fixture.DeniedByRBAC()}
 	if status, told := OfFailure(app, failed, fixture.Start); !told || status.ConflictCount != 300 || len(status.Conflicts) != 2 {
 		t.Errorf("told: %t, %d conflicts, listed: %v", told, status.ConflictCount, status.Conflicts)
 	}

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"errors"
 	"strings"
 	"testing"
 
@@ -41,10 +40,10 @@ var outcomeCases = []outcomeCase{
 	{name: "terminating", result: outcome.Result{Outcome: outcome.Terminating, Message: "is going"}, reason: v1alpha1.ReasonTerminating},
 	{name: "refused", result: outcome.Result{Outcome: outcome.NameTaken, Message: "is somebody else's"}, reason: v1alpha1.ReasonResourceExists, stalled: true},
 	{name: "conflict", result: outcome.Result{Outcome: outcome.Conflict, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonFieldConflict, stalled: true},
-	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Failure: outcome.FailureServer, Err: errors.New("webhook down")}, reason: v1alpha1.ReasonApplyFailed},
-	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Failure: outcome.FailureInvalid, Err: errors.New("no such field")}, reason: v1alpha1.ReasonInvalid},
-	{name: "invalid in itself", result: outcome.Result{Outcome: outcome.Rejected, Failure: outcome.FailureInvalid, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
-	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Failure: outcome.FailureForbidden, Err: errors.New("quota")}, reason: v1alpha1.ReasonForbidden},
+	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(500, "", "webhook down")}, reason: v1alpha1.ReasonApplyFailed},
+	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid},
+	{name: "invalid in itself", result: outcome.Result{Outcome: outcome.Rejected, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
+	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }
 
 // of returns a copy of the result for a child of that kind.
@@ -67,8 +66,8 @@ func TestSyncedState(t *testing.T) {
 				if got.status != want.status || got.reason != want.reason || got.stalled != want.stalled {
 					t.Errorf("got %+v, want %+v", got, want)
 				}
-				if !strings.Contains(got.said.String(), c.words()) || got.said.String() == "" {
-					t.Errorf("message %q, want %q in it", got.said.String(), c.words())
+				if !strings.Contains(got.message, c.words()) || got.message == "" {
+					t.Errorf("message %q, want %q in it", got.message, c.words())
 				}
 				if synced := results[0].InSync() && results[1].InSync(); synced != got.isTrue() {
 					t.Errorf("synced() is %t, the condition %s", synced, got.status)
@@ -101,8 +100,8 @@ func TestSyncedStateOfTwo(t *testing.T) {
 					t.Errorf("%s and %s: stalled %t, want %t", name, other, got.stalled, want)
 				}
 				for _, c := range []*outcomeCase{worse, lesser} {
-					if !strings.Contains(got.said.String(), c.words()) {
-						t.Errorf("%s and %s: the message lacks %q: %s", name, other, c.words(), got.said.String())
+					if !strings.Contains(got.message, c.words()) {
+						t.Errorf("%s and %s: the message lacks %q: %s", name, other, c.words(), got.message)
 					}
 				}
 			}
@@ -119,14 +118,14 @@ func TestFieldsOfNobody(t *testing.T) {
 	lostImage, lostCount := owned(image, managedfields.BeforeFirstApply, byUpdate, ""), owned(".spec.replicas", managedfields.BeforeFirstApply, byUpdate, "")
 	applied, scaledToZero := owned(image, "gitops", byApply, ""), owned(".spec.replicas", "", byUpdate, "scale")
 	const (
-		lost     = "write the wanted value to the live object yourself"
+		lost     = "write the desired value to the live object yourself"
 		takeBack = "Each is taken back as soon as its manager releases it or has the desired value"
 		others   = ". Each whose owner is known is taken back as soon as its manager releases it or has the desired value"
 		ofCount  = ". For .spec.replicas, set the spec to the live value"
 	)
 	for _, c := range []struct {
 		name        string
-		outcome     outcome.Word
+		outcome     outcome.Action
 		conflicts   []ownership.Conflict
 		reason      string
 		stalled     bool
@@ -144,7 +143,7 @@ func TestFieldsOfNobody(t *testing.T) {
 			child := contestedChild(t, app, "Deployment", c.conflicts...)
 			child.Outcome, child.Live = c.outcome, fixture.Deployment()
 			_, service := unchangedResults()
-			status := Derive(app, "", child, service, fixture.Start)
+			status := Derive(app, "", fixture.Start, child, service)
 			synced, ready := fixture.Condition(t, status, "Synced"), fixture.Condition(t, status, "Ready")
 			if synced.Reason != c.reason || !strings.Contains(synced.Message, c.says) || strings.Contains(synced.Message, c.lacks) {
 				t.Errorf("%s: %s", synced.Reason, synced.Message)
@@ -161,38 +160,38 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 	paused := fixture.App()
 	paused.Spec.Paused = true
 	deployment, service := unchangedResults()
-	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.said.String(), "spec.paused") {
+	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "spec.paused") {
 		t.Errorf("paused, all as wanted: %+v", got)
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
-	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonFieldsYielded || !strings.HasSuffix(got.said.String(), "spec.paused is true, so a later change is not applied") {
+	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonFieldsYielded || !strings.HasSuffix(got.message, "spec.paused is true, so a later change is not applied") {
 		t.Errorf("paused, a field is left to others: %+v", got)
 	}
 	deployment.Conflicts = nil
 	deployment.Outcome, deployment.Intent = outcome.Paused, &ownership.Intent{}
-	if got := syncedState(paused, deployment, service); got.status != falseStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.said.String(), "differs from the spec") {
+	if got := syncedState(paused, deployment, service); got.status != falseStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "differs from the spec") {
 		t.Errorf("paused, a child differs: %+v", got)
 	}
 	service.Outcome = outcome.Paused
-	if got := syncedState(paused, deployment, service); !strings.Contains(got.said.String(), "Service web is no longer wanted and is not deleted") {
+	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web is no longer wanted and is not deleted") {
 		t.Errorf("paused, a child is not wanted: %+v", got)
 	}
 	service.Live = nil
-	if got := syncedState(paused, deployment, service); !strings.Contains(got.said.String(), "Service web does not exist and is not created") {
+	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web does not exist and is not created") {
 		t.Errorf("paused, a child is not there: %+v", got)
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
-	if got := syncedState(paused, deployment, service); got.stalled || !strings.Contains(got.said.String(), `.spec.replicas is owned by "kubectl"`) {
+	if got := syncedState(paused, deployment, service); got.stalled || !strings.Contains(got.message, `.spec.replicas is owned by "kubectl"`) {
 		t.Errorf("paused, and a conflict waits: %+v", got)
 	}
 }
 
 func TestReadyStateKeepsUnknown(t *testing.T) {
 	work := observeRollout(fixture.Deployment())
-	if got := readyState(state{status: unknown, reason: "Why", said: own("m")}, work); got.status != unknown || got.reason != "Why" || got.said.String() != "m" {
+	if got := readyState(state{status: unknown, reason: "Why", message: "m"}, work); got.status != unknown || got.reason != "Why" || got.message != "m" {
 		t.Errorf("got %+v: what is not known is not false", got)
 	}
-	if got := readyState(state{status: falseStatus, reason: "Why", said: own("m")}, work); got.status != falseStatus {
+	if got := readyState(state{status: falseStatus, reason: "Why", message: "m"}, work); got.status != falseStatus {
 		t.Errorf("got %+v", got)
 	}
 }
@@ -230,7 +229,7 @@ func TestSyncedMessage(t *testing.T) {
 	counted := v1alpha1.ApplicationSpec{Replicas: new(int32(2))}
 	for _, c := range []struct {
 		spec    v1alpha1.ApplicationSpec
-		service outcome.Word
+		service outcome.Action
 		want    string
 	}{
 		{counted, outcome.Unchanged, "Deployment web and Service web match the spec"},
@@ -245,7 +244,7 @@ func TestSyncedMessage(t *testing.T) {
 		app := fixture.App()
 		deployment, service := unchangedResults()
 		app.Spec, service.Outcome = c.spec, c.service
-		if got := syncedState(app, deployment, service).said.String(); got != c.want {
+		if got := syncedState(app, deployment, service).message; got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}
@@ -253,7 +252,7 @@ func TestSyncedMessage(t *testing.T) {
 
 // TestWaitingServiceIsNotSynced: a Service that waits counts as a conflict. If the Deployment has a reason of its own, that one is shown.
 func TestWaitingServiceIsNotSynced(t *testing.T) {
-	for word, want := range map[outcome.Word]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
+	for word, want := range map[outcome.Action]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
 		deployment, service := unchangedResults()
 		deployment.Outcome, service.Outcome = word, outcome.Waiting
 		if got := syncedState(fixture.App(), deployment, service); got.isTrue() || got.reason != want {
@@ -267,8 +266,8 @@ func TestPhaseOfUnseenDeployment(t *testing.T) {
 	for unseen, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
 		app := fixture.App()
 		deployment, service := unchangedResults()
-		app.Status.Phase, deployment.Live, deployment.Unseen = v1alpha1.PhaseRunning, nil, unseen
-		if got := Derive(app, "", deployment, service, fixture.Start).Phase; got != want {
+		app.Status.Phase, deployment.Live, deployment.ReadFailed = v1alpha1.PhaseRunning, nil, unseen
+		if got := Derive(app, "", fixture.Start, deployment, service).Phase; got != want {
 			t.Errorf("unseen: %t: %s, want %s", unseen, got, want)
 		}
 	}

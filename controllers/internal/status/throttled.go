@@ -13,45 +13,44 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// overlay returns the state as it is told while a contest lasts: what would be true in one moment and false in the next is
-// not reported each time.
+// overlay returns Throttled until the budget has recovered, so that the condition does not flap.
 func overlay(contest string, s state) state {
 	if contest != "" {
-		s.status, s.reason, s.said, s.stalled = falseStatus, v1alpha1.ReasonThrottled, own(contest), false
+		s.status, s.reason, s.message, s.stalled = falseStatus, v1alpha1.ReasonThrottled, contest, false
 	}
 	return s
 }
 
-// ContestOf says of a child that was not written, since the budget is used up, what keeps changing and who may be behind it.
-func ContestOf(result *outcome.Result) string {
+// ThrottlingCause names the fields of a throttled child that keep changing, and the likely writer.
+func ThrottlingCause(result *outcome.Result) string {
 	if result.Live == nil {
-		// Compared with nothing, every field differs, but none keeps changing.
+		// Every field of a missing child differs, so none is named.
 		return result.Describe() + " keeps being deleted, so the operator recreates it less often. " +
 			"The audit log of the API server shows who deletes it"
 	}
 	what := ""
 	if changing := changing(result.Difference); len(changing) > 0 {
-		what = "What keeps changing: " + listSome(changing) + ". "
+		what = "Changing fields: " + listSome(changing) + ". "
 	}
 	return fmt.Sprintf("The operator's changes to %s keep being undone, so it writes less often. %s%s",
 		result.Describe(), what, whoChanges(result.Live, result.Difference))
 }
 
-// changing names the fields in which a child differs from what is desired.
+// changing names the fields in which a child differs from the desired state.
 func changing(difference ownership.Difference) []string {
 	fields := slices.Concat(mutations(&difference), leavesOf(difference.Missing), leavesOf(difference.Extra))
 	slices.Sort(fields)
 	return slices.Compact(fields)
 }
 
-// whoChanges names the managers that may be behind a contest.
+// whoChanges names the managers that may be reverting the writes.
 func whoChanges(live ownership.Object, difference ownership.Difference) string {
 	switch {
 	case !isEmpty(difference.Extra):
 		// Only an apply under the operator's own name gives the operator fields.
 		return fmt.Sprintf("Another client applies as %q: look for a second operator, perhaps of another version", v1alpha1.FieldManager)
 	case !isEmpty(difference.Missing):
-		// Any update that removes a field takes it from all its managers, and leaves no trace.
+		// An update that removes a field takes it from all managers without a trace.
 		return fmt.Sprintf("Another client removes fields, for instance by replacing the object, or applies as %q: "+
 			"the audit log of the API server shows who", v1alpha1.FieldManager)
 	}
@@ -61,7 +60,7 @@ func whoChanges(live ownership.Object, difference ownership.Difference) string {
 	return "No other field manager is on record: look for webhooks, and for clients that replace the object"
 }
 
-// latestManagers names the managers other than the operator whose entries are the youngest.
+// latestManagers names the other managers with the most recent entries.
 func latestManagers(live ownership.Object) []string {
 	var latest metav1.Time
 	var names []string
@@ -88,7 +87,7 @@ func listSome(parts []string) string {
 	return strings.Join(parts, "; ")
 }
 
-// unorderedMessage says which lists stand in another order than the desired one.
+// unorderedMessage names the reordered lists.
 func unorderedMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s has all values of the spec, but a client keeps reordering these lists: %s. The operator restored the order %d times and has stopped. "+
 		"Use the client's order in the spec, or stop the client and then change the spec", result.Describe(), listSome(leavesOf(result.Difference.Reordered)), outcome.MaxRestored)

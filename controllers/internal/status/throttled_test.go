@@ -23,11 +23,11 @@ func TestContestOf(t *testing.T) {
 		want       string
 	}{
 		{"deleted", nil, changed, "Deployment web keeps being deleted, so the operator recreates it less often. The audit log"},
-		{"changed", fixture.Deployment(), changed, undone + "What keeps changing: .a; .b. No other"},
+		{"changed", fixture.Deployment(), changed, undone + "Changing fields: .a; .b. No other"},
 		{"nothing to name", fixture.Deployment(), ownership.Difference{}, undone + "No other"},
 	} {
 		result := &outcome.Result{Kind: "Deployment", Name: "web", Live: c.live, Difference: c.difference}
-		if got := ContestOf(result); !strings.HasPrefix(got, c.want) {
+		if got := ThrottlingCause(result); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: %s", c.name, got)
 		}
 	}
@@ -56,11 +56,11 @@ func TestWhoChanges(t *testing.T) {
 
 // TestOverlay: what fails between is not told each time.
 func TestOverlay(t *testing.T) {
-	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, said: own("no"), stalled: true}
+	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
 	if got := overlay("", failed); got.reason != failed.reason {
 		t.Errorf("without a contest: %+v", got)
 	}
-	if got := overlay("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.said.String() != "undone" || got.stalled {
+	if got := overlay("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.message != "undone" || got.stalled {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -13,32 +13,19 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-var (
-	// specPath is where the entries are that the operator does not know.
-	specPath = fieldpath.MakePathOrDie("spec")
-	// podPath is where every field changes what runs.
-	podPath = fieldpath.MakePathOrDie("spec", "template", "spec")
-	// accountAlias is an old name of serviceAccountName, and says nothing new.
-	accountAlias = append(podPath.Copy(), fieldpath.MakePathOrDie("serviceAccount")...)
-)
+var specPath = fieldpath.MakePathOrDie("spec")
 
-// affectsPods reports whether a field changes what runs.
-func affectsPods(path fieldpath.Path) bool {
-	return managedfields.IsWithin(path, podPath) && !path.Equals(accountAlias)
-}
-
-// unmanagedMessage names what a child has besides what the spec wants: list entries that others own next to the spec's fields, such as a
-// variable in its container; list entries that nobody owns; and, if the child was adopted, all other fields of the pod. They stay, since they
-// are not the operator's to remove, but users should know that the child has more than the spec says.
+// unmanagedMessage names the list items that a child has besides those of the spec, such as a variable of another manager. The operator
+// leaves them in place, but users should know that the child has more than the spec says.
 func unmanagedMessage(result *outcome.Result) string {
-	if result.Live == nil || result.Intent == nil || result.Fits {
+	if result.Live == nil || result.Intent == nil || result.Intent.Fits(result.Live) {
 		return ""
 	}
-	foreign, err := result.Intent.Foreign(result.Live, result.Defaulted)
+	foreign, err := result.Intent.Foreign(result.Live, nil)
 	if err != nil {
 		return "" // the live object was compared with the intent before
 	}
-	unowned, err := result.Intent.Unowned(result.Live, result.Defaulted)
+	unowned, err := result.Intent.Unowned(result.Live, nil)
 	if err != nil {
 		return ""
 	}
@@ -50,7 +37,7 @@ func unmanagedMessage(result *outcome.Result) string {
 		entry.Fields.Iterate(func(path fieldpath.Path) {
 			part := foreignPart(path, result.Intent.Fields())
 			isEntry := managedfields.IsWithin(path, specPath) && part[len(part)-1].Key != nil
-			if isEntry || result.Defaulted != nil && affectsPods(path) {
+			if isEntry {
 				owners[shown(part.String())] = append(owners[shown(part.String())], fmt.Sprintf("%q", entry.Name))
 			}
 		})
@@ -58,22 +45,22 @@ func unmanagedMessage(result *outcome.Result) string {
 	nobodys := map[string][]string{}
 	unowned.Iterate(func(path fieldpath.Path) {
 		isEntry := managedfields.IsWithin(path, specPath) && path[len(path)-1].Key != nil
-		if isEntry || affectsPods(path) {
+		if isEntry {
 			nobodys[shown(path.String())] = nil
 		}
 	})
-	var sentences []string
+	var parts []string
 	if len(owners) > 0 {
-		sentences = append(sentences, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them", result.Describe(), listOwned(owners)))
+		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them", result.Describe(), listOwned(owners)))
 	}
 	if len(nobodys) > 0 {
-		sentences = append(sentences, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s", result.Describe(), listOwned(nobodys), ofNobody))
+		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s", result.Describe(), listOwned(nobodys), ofNobody))
 	}
-	return strings.Join(sentences, ". ")
+	return sentences(parts...)
 }
 
-// Retained names the fields that an apply has let go of, since the spec no longer sets them, and that other managers keep in the child.
-// The replicas are not among them: they leave the spec in order to be left to others.
+// Retained names the fields that an apply has released and that other managers keep in the child. The replicas are omitted, because
+// releasing them to others is intended.
 func Retained(result *outcome.Result) (fields []string, message string) {
 	if result.Outcome != outcome.Configured || result.Difference.Extra.Empty() {
 		return nil, ""
@@ -94,7 +81,7 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 		"They stay until somebody removes them from the %s", result.Describe(), listOwned(owners), result.Kind)
 }
 
-// ofNobody says how a field comes to have no owner on record. Which of these it was cannot be told: what admission adds is not recorded.
+// ofNobody lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.
 const ofNobody = "left over from an earlier spec, or set by a webhook or policy"
 
 // foreignPart returns the outermost part of the object around a field that the operator has no field in.

@@ -28,20 +28,11 @@ func entryOf(manager string, operation metav1.ManagedFieldsOperationType, podFie
 	}
 }
 
-// defaulted is what the API server makes of a spec with an image alone.
-func defaulted(image string) *appsv1.Deployment {
-	return fixture.Deployment(func(d *appsv1.Deployment) {
-		d.Spec.Template.Spec = corev1.PodSpec{
-			RestartPolicy: corev1.RestartPolicyAlways, TerminationGracePeriodSeconds: new(int64(30)),
-			Containers: []corev1.Container{{Name: "app", Image: image, TerminationMessagePath: "/dev/termination-log"}},
-		}
-	})
-}
-
 func TestLeftoversMessage(t *testing.T) {
 	const (
-		pod = ".spec.template.spec."
-		app = pod + `containers[name="app"].`
+		pod    = ".spec.template.spec."
+		app    = pod + `containers[name="app"].`
+		volume = `"f:volumes":{"k:{\"name\":\"v\"}":{".":{},"f:name":{}}}`
 		// inApp is the item of the container in managedFields.
 		inApp = `"f:containers":{"k:{\"name\":\"app\"}":{`
 	)
@@ -58,7 +49,7 @@ func TestLeftoversMessage(t *testing.T) {
 	}{
 		{name: "nothing", owners: []metav1.ManagedFieldsEntry{ours}},
 		{
-			name: "fields that change what runs, and their defaults, which do not",
+			name: "a list item among other fields of the creator",
 			change: func(d *appsv1.Deployment) {
 				spec := &d.Spec.Template.Spec
 				spec.ServiceAccountName, spec.DeprecatedServiceAccount = "robot", "robot"
@@ -73,14 +64,13 @@ func TestLeftoversMessage(t *testing.T) {
 				`"f:serviceAccountName":{},"f:serviceAccount":{},"f:nodeSelector":{},"f:restartPolicy":{},"f:terminationGracePeriodSeconds":{},`+
 					`"f:volumes":{"k:{\"name\":\"v\"}":{".":{},"f:name":{},"f:hostPath":{"f:path":{}}}},`+inApp+
 					`"f:command":{},"f:terminationMessagePath":{},"f:livenessProbe":{"f:periodSeconds":{},"f:failureThreshold":{},"f:exec":{"f:command":{}}}}}`)},
-			want: app + `command of "kubectl-create"; ` + app + `livenessProbe of "kubectl-create"; ` + pod + `nodeSelector of "kubectl-create"; ` +
-				pod + `serviceAccountName of "kubectl-create"; ` + pod + `volumes[name="v"] of "kubectl-create"`,
+			want: pod + `volumes[name="v"] of "kubectl-create"`,
 		},
 		{
-			name:   "a field, of two managers",
-			change: func(d *appsv1.Deployment) { d.Spec.Template.Spec.HostNetwork = true },
-			owners: []metav1.ManagedFieldsEntry{ours, entryOf("b", byApply, `"f:hostNetwork":{}`), entryOf("a", byApply, `"f:hostNetwork":{}`)},
-			want:   pod + `hostNetwork of "a" and "b"`,
+			name:   "a list item of two managers",
+			change: func(d *appsv1.Deployment) { d.Spec.Template.Spec.Volumes = []corev1.Volume{{Name: "v"}} },
+			owners: []metav1.ManagedFieldsEntry{ours, entryOf("b", byApply, volume), entryOf("a", byApply, volume)},
+			want:   pod + `volumes[name="v"] of "a" and "b"`,
 		},
 		{
 			name:   "a field of a child that the Application made itself",
@@ -107,18 +97,6 @@ func TestLeftoversMessage(t *testing.T) {
 			owners: []metav1.ManagedFieldsEntry{ours}, kept: true,
 			unowned: app + `env[name="OLD"]; ` + pod + `containers[name="side"]`,
 		},
-		{
-			name: "fields that nobody owns any more, of an adopted child",
-			change: func(d *appsv1.Deployment) {
-				spec := &d.Spec.Template.Spec
-				spec.HostNetwork, spec.ServiceAccountName, spec.DeprecatedServiceAccount = true, "robot", "robot"
-				spec.RestartPolicy, spec.TerminationGracePeriodSeconds = corev1.RestartPolicyAlways, new(int64(30))
-				spec.Containers[0].Command = []string{"old"}
-				d.Spec.MinReadySeconds = 3
-			},
-			owners:  []metav1.ManagedFieldsEntry{ours},
-			unowned: app + `command; ` + pod + `hostNetwork; ` + pod + `serviceAccountName`,
-		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			application := fixture.App()
@@ -142,9 +120,6 @@ func TestLeftoversMessage(t *testing.T) {
 				c.change(live)
 			}
 			result := &outcome.Result{Kind: "Deployment", Name: "web", Live: live, Intent: intent}
-			if !c.kept {
-				result.Defaulted = defaulted(application.Spec.Image)
-			}
 			got := unmanagedMessage(result)
 			if c.unowned != "" {
 				want := "Deployment web has fields with no owner on record: " + c.unowned + ". They are left over from an earlier spec, or set by a webhook or policy"

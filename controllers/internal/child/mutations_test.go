@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// TestRecallMutatedOfService: what the status holds of the pods says nothing of the Service.
-func TestRecallMutatedOfService(t *testing.T) {
+// TestRecoverMutationsOfService: what the status holds of the pods says nothing of the Service.
+func TestRecoverMutationsOfService(t *testing.T) {
 	app := &v1alpha1.Application{Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-5678",
 		Conditions:     []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonFieldsMutated}},
@@ -21,18 +21,19 @@ func TestRecallMutatedOfService(t *testing.T) {
 	difference := ownership.UpToDate()
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "type"))
 	mutations := map[string]string{".spec.type": "LoadBalancer ClusterIP"}
-	for kind, want := range map[*desired.Kind]map[string]string{desired.ServiceKind: mutations, desired.DeploymentKind: nil} {
-		s := &childSync{app: app, mem: &Memory{}, kind: kind, want: &Desired{}}
-		if s.recallMutated(difference, mutations); !maps.Equal(s.mem.mutated, want) {
-			t.Errorf("%s: %v, want %v", kind.Kind, s.mem.mutated, want)
+	for id, want := range map[desired.ID]map[string]string{desired.ServiceID: mutations, desired.DeploymentID: nil} {
+		set := new(Syncer).newSet(app, &Desired{}, &Memory{})
+		c := set.byID(id)
+		if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, want) {
+			t.Errorf("%s: %v, want %v", id, c.mem.mutations, want)
 		}
 	}
 }
 
-// TestRecallMutatedAfterEdit: if the spec was edited while the operator was down, only what the digest covers is put down to admission.
-func TestRecallMutatedAfterEdit(t *testing.T) {
+// TestRecoverMutationsAfterEdit: if the spec was edited while the operator was down, only what the digest covers is put down to admission.
+func TestRecoverMutationsAfterEdit(t *testing.T) {
 	ofPods := map[string]string{".spec.template.spec.hostname": "a b"}
-	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a " + absent}
+	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a" + absent}
 	maps.Copy(mutations, ofPods)
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-" + digestOfMutations(ofPods),
@@ -40,8 +41,9 @@ func TestRecallMutatedAfterEdit(t *testing.T) {
 	}}
 	difference := ownership.UpToDate()
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
-	s := &childSync{app: app, mem: &Memory{}, kind: desired.DeploymentKind, want: &Desired{}}
-	if s.recallMutated(difference, mutations); !maps.Equal(s.mem.mutated, ofPods) || s.mem.mutatedOf != "1234" {
-		t.Errorf("recalled %v for spec %q", s.mem.mutated, s.mem.mutatedOf)
+	set := new(Syncer).newSet(app, &Desired{}, &Memory{})
+	c := set.byID(desired.DeploymentID)
+	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, ofPods) || c.mem.mutatedSpec != "1234" {
+		t.Errorf("recovered %v for spec %q", c.mem.mutations, c.mem.mutatedSpec)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -27,29 +28,32 @@ func TestReplicasBefore(t *testing.T) {
 		{"the same, at zero", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionTrue, 0},
 	} {
 		app, live, mem := fixture.App(), fixture.Deployment(), &Memory{}
+		set := new(Syncer).newSet(app, &Desired{}, mem)
+		deployment := set.byID(desired.DeploymentID)
 		app.Status.DeploymentStatus = c.told
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: c.ready}}
 		if live.Spec.Replicas = c.seen; c.seen != nil {
-			mem.see(app, live)
+			set.observe(deployment, live)
 		}
 		live.OwnerReferences, live.Spec.Replicas = nil, ptr.To[int32](7)
-		mem.see(app, live) // which is none of app
-		mem.see(app, nil)
-		app.Status = v1alpha1.ApplicationStatus{} // which tells of no Deployment any more, while the API server refuses to create it
-		mem.see(app, nil)
+		set.observe(deployment, live) // not controlled by the Application
+		set.observe(deployment, nil)
+		app.Status = v1alpha1.ApplicationStatus{} // as while the API server rejects the creation
+		set.observe(deployment, nil)
 		if got := ptr.Deref(mem.replicas, 1); got != c.want {
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}
 	}
 }
 
-// TestHiddenUntilGone: a hidden child is read past the caches, which must end with it.
-func TestHiddenUntilGone(t *testing.T) {
-	child := sighting{hidden: true}
-	if child.see(fixture.App(), fixture.Deployment()); !child.hidden {
-		t.Error("it is no longer hidden, although it exists")
+// A child that existed is read from the API server when the caches lack it. That must end once it is gone.
+func TestChildExistsUntilGone(t *testing.T) {
+	set := new(Syncer).newSet(fixture.App(), &Desired{}, &Memory{})
+	c := set.byID(desired.DeploymentID)
+	if set.observe(c, fixture.Deployment()); !c.mem.exists {
+		t.Error("the child is not recorded")
 	}
-	if child.see(fixture.App(), nil); child.hidden {
-		t.Error("it is still hidden, although it is gone")
+	if set.observe(c, nil); c.mem.exists {
+		t.Error("the child is still recorded")
 	}
 }

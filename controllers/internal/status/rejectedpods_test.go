@@ -51,8 +51,8 @@ func TestR15(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			live := fixture.Deployment(append(c.changes, fixture.Counts(0, 0, 0))...)
-			if got := observeRollout(live).progress; got.isTrue() || got.said.String() != c.message {
-				t.Errorf("got %q, want %q", got.said.String(), c.message)
+			if got := observeRollout(live).progress; got.isTrue() || got.message != c.message {
+				t.Errorf("got %q, want %q", got.message, c.message)
 			}
 		})
 	}

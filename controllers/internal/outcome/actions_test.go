@@ -30,7 +30,7 @@ func TestVocabularyIsComplete(t *testing.T) {
 // TestVocabularyInOnePlace: no other file invents an outcome, a reason or a key of the log.
 func TestVocabularyInOnePlace(t *testing.T) {
 	words := map[string]bool{}
-	for _, word := range constants(t, "words.go", "") {
+	for _, word := range constants(t, "actions.go", "") {
 		words[strconv.Quote(word)] = true
 	}
 	for _, word := range constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason") {

@@ -24,8 +24,8 @@ import (
 	"mycompany.io/application-operator/test/fixture"
 )
 
-// TestRefusal: users are told which child it is about, and what the API server said.
-func TestRefusal(t *testing.T) {
+// The message names the child, and quotes the API server.
+func TestRejectionMessage(t *testing.T) {
 	for words, err := range map[string]error{
 		`failed at webhook "check.example.com": Int`: fixture.WebhookFailed(40522),
 		`etcdserver: request timed out`:              fixture.Answered(500, "", "etcdserver: request timed out"),
@@ -35,34 +35,39 @@ func TestRefusal(t *testing.T) {
 		`duplicate entries for key`:                  fixture.Untyped(),
 		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, whose fields the operator knows: failed`: fixture.Answered(500, "",
 			"failed to create typed patch object (shop/web; apps/v1, Kind=Deployment): .spec.template.spec.containers[name=\"app\"].livenessProbe.grpc.mode: field not declared in schema"),
-		`The API server would refuse Deployment web: `:                                                               fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid),
 		`forbidden without the right to patch deployments: `:                                                         fixture.DeniedByRBAC(),
 		`is forbidden by quota q for count/deployments.apps: deployments.apps "web" is forbidden: exceeded quota: q`: fixture.OverQuota(),
 		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.Answered(403, "", `admission webhook "check.example.com" denied the request: no`),
 		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
 	} {
-		if told := saidOf(err).String(); !strings.Contains(told, "Deployment web") || !strings.Contains(told, words) {
+		if told := messageFor(err); !strings.Contains(told, "Deployment web") || !strings.Contains(told, words) {
 			t.Errorf("%q lacks the child or the words %q", told, words)
 		}
 	}
 }
 
-// TestPassingWords: an error of the network has ports and times in it, which make no difference to users.
-func TestPassingWords(t *testing.T) {
+func TestLocalRejectionMessage(t *testing.T) {
+	result := contestedChild(t, fixture.App(), "Deployment").Fail(fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid))
+	if got := rejectionMessage(nil, result); !strings.HasPrefix(got, "The API server would reject Deployment web: ") {
+		t.Errorf("got %q", got)
+	}
+}
+
+// The message omits the ports and times of a network error.
+func TestTransientErrorMessage(t *testing.T) {
 	for want, err := range map[string]error{
-		"Writing Deployment web keeps failing: the API server did not answer in time. The operator keeps trying":           fmt.Errorf("limiter: %w", context.DeadlineExceeded),
-		"Writing Deployment web keeps failing: the API server answered 503 Service Unavailable. The operator keeps trying": apierrors.NewServiceUnavailable("shutting down"),
-		"Writing Deployment web keeps failing: the connection to the API server broke. The operator keeps trying":          &url.Error{Op: "Patch", URL: "https://api:4711", Err: io.ErrUnexpectedEOF},
+		"Writing Deployment web keeps failing: the API server did not answer in time. The operator keeps trying":                        fmt.Errorf("limiter: %w", context.DeadlineExceeded),
+		"Writing Deployment web keeps failing: the API server answered 503 Service Unavailable. The operator keeps trying":              apierrors.NewServiceUnavailable("shutting down"),
+		"Writing Deployment web keeps failing: an error occurred in the operator, whose log has the details. The operator keeps trying": errors.New("B4: local"),
+		"Writing Deployment web keeps failing: the connection to the API server broke. The operator keeps trying":                       &url.Error{Op: "Patch", URL: "https://api:4711", Err: io.ErrUnexpectedEOF},
 	} {
-		result := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web"}, err)
-		result.Persists = true
-		if got := refusal(nil, result).String(); got != want {
+		result := (&outcome.Result{Kind: "Deployment", Name: "web"}).Fail(err)
+		if got := rejectionMessage(nil, result); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	unseen := outcome.Of(&outcome.Result{Kind: "Deployment", Name: "web", Unseen: true}, errors.New("broken"))
-	unseen.Persists = true
-	if got := refusal(nil, unseen).String(); !strings.HasPrefix(got, "Reading Deployment web keeps failing") {
+	unseen := (&outcome.Result{Kind: "Deployment", Name: "web", ReadFailed: true}).Fail(errors.New("broken"))
+	if got := rejectionMessage(nil, unseen); !strings.HasPrefix(got, "Reading Deployment web keeps failing") {
 		t.Errorf("got %q", got)
 	}
 }
@@ -108,45 +113,12 @@ func TestRefusedFieldsOfSpec(t *testing.T) {
 	}
 }
 
-// TestFirstWordsStay: a webhook's other words are not written to the status, unless the spec or the reason has changed as well.
-func TestFirstWordsStay(t *testing.T) {
-	denied := func(words string) saying {
-		return saidOf(fixture.Answered(403, "", `admission webhook "check.example.com" denied the request: `+words))
-	}
-	for _, c := range []struct {
-		reason string
-		age    int64
-		want   string
-	}{{v1alpha1.ReasonForbidden, 0, "first"}, {v1alpha1.ReasonForbidden, 1, "second"}, {v1alpha1.ReasonInvalid, 0, "second"}} {
-		app := fixture.App()
-		app.Status.Conditions = []metav1.Condition{{
-			Type: v1alpha1.ConditionSynced, Reason: c.reason, ObservedGeneration: app.Generation - c.age, Message: denied("first").String(),
-		}}
-		now := state{reason: v1alpha1.ReasonForbidden, said: denied("second")}
-		if got := now.asTold(app).said.String(); got != denied(c.want).String() {
-			t.Errorf("%+v: got %q", c, got)
-		}
-	}
-}
-
-// TestUnprepared: only a policy can be against the child as it is, and only if a step before the edit was refused.
-func TestUnprepared(t *testing.T) {
-	for _, c := range []struct {
-		err                 error
-		unprepared, advised bool
-	}{{fixture.DeniedByAdmissionPolicy(), true, true}, {fixture.DeniedByAdmissionPolicy(), false, false}, {fixture.OverQuota(), true, false}} {
-		if got := unpreparedMessage(&outcome.Result{Err: c.err, Unprepared: c.unprepared}); (got != "") != c.advised {
-			t.Errorf("%+v: got %q", c, got)
-		}
-	}
-}
-
 // TestNoAdviceToSetWhatIsNotInTheSpec: the field is in the way of one that the spec has given up, so no value in the spec would help.
 func TestNoAdviceToSetWhatIsNotInTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
-	got := waysOut(desired.SourcesOf(app), contestedChild(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
+	got := remedies(desired.SourcesOf(app), contestedChild(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
 	if got != takeField {
 		t.Errorf("got %q", got)
 	}

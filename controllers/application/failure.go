@@ -1,0 +1,90 @@
+package application
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"time"
+
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/report"
+	"mycompany.io/application-operator/controllers/internal/status"
+)
+
+// schedule picks the earliest retry of the Application and its children. It returns the error only if it is the operator's own, because
+// controller-runtime logs it and counts it for the alerts.
+func (r *Reconciler) schedule(app *v1alpha1.Application, mem *memory, started time.Time, err error) (ctrl.Result, error) {
+	result := r.record(app, &mem.statusRetry, err)
+	now := r.Clock.Now()
+	mem.pickNext(started, now)
+	switch {
+	case err == nil, errors.As(err, new(*pace.ThrottledError)):
+	case outcome.IsTooLarge(err): // an Event tells the author
+	case outcome.IsLostRace(err) && result.Deferred(): // if it persists for one resourceVersion, a proxy or webhook is at fault
+	default:
+		return ctrl.Result{}, err
+	}
+	return ctrl.Result{RequeueAfter: mem.untilNext(now)}, nil
+}
+
+// record updates a retry of the Application itself with the outcome of a write, and returns that outcome. A race that is lost against a
+// new edit starts the count again.
+func (r *Reconciler) record(app *v1alpha1.Application, retry *pace.Retry, err error) *outcome.Result {
+	result := (&outcome.Result{Kind: v1alpha1.Kind, Name: app.Name}).Fail(err)
+	var version [sha256.Size]byte
+	if copy(version[:], app.ResourceVersion); outcome.IsLostRace(err) && !retry.Repeats(version) {
+		*retry = pace.Retry{}
+	}
+	result.Schedule(r.Pacer, retry, version, r.Clock.Now())
+	return result
+}
+
+// reportFailure reports a failure that ends the reconcile before the children are applied. Its retry is already scheduled.
+func (r *Reconciler) reportFailure(ctx context.Context, app *v1alpha1.Application, mem *memory, failed *outcome.Result) error {
+	if report.IsOfDefinition(failed.Err) {
+		return failed.Err // the status would be rejected, too
+	}
+	var err error
+	if derived, reportable := status.OfFailure(app, failed, r.Clock.Now()); reportable {
+		err = r.Reporter.Report(ctx, app, &mem.reported, &derived)
+	}
+	if failed.Kind != v1alpha1.Kind || failed.Err == nil || failed.Outcome == outcome.Throttled {
+		return err
+	}
+	if err != nil || outcome.Classify(failed.Err) == outcome.FailureTransient { // only the log can show it
+		return errors.Join(err, failed.Err)
+	}
+	return nil
+}
+
+// reportPanic reports a panic in the status and lets it continue, so that controller-runtime logs and counts it.
+func (r *Reconciler) reportPanic(ctx context.Context, app *v1alpha1.Application, mem *memory, started time.Time) {
+	if fault := recover(); fault != nil {
+		failed := r.record(app, &mem.statusRetry, outcome.ErrPanicked)
+		mem.pickNext(started, r.Clock.Now())
+		_ = r.reportFailure(ctx, app, mem, failed) // the panic is the error
+		panic(fault)
+	}
+}
+
+// RateLimiter returns the rate limiter for the controller's work queue. It has no state of its own: after an error, it returns the retry
+// that the reconcile has scheduled.
+func (r *Reconciler) RateLimiter() workqueue.TypedRateLimiter[ctrl.Request] { return rateLimiter{r} }
+
+type rateLimiter struct{ *Reconciler }
+
+func (l rateLimiter) When(req ctrl.Request) time.Duration {
+	if mem := l.memories.find(req.NamespacedName); mem != nil && mem.next.Load() != nil {
+		return mem.untilNext(l.Clock.Now())
+	}
+	return l.Pacer.Min
+}
+
+func (rateLimiter) Forget(ctrl.Request) {}
+
+func (rateLimiter) NumRequeues(ctrl.Request) int { return 0 }

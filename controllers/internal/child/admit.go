@@ -1,0 +1,93 @@
+package child
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
+)
+
+// admit decides whether a write may be sent now. It concerns the first child; the others, which may be nil, share its cost.
+//
+// The retry of a failed write is free: the back-off bounds it, and the budget must not be empty when it finally succeeds.
+func (s *Set) admit(priority pace.Priority, children ...*child) error {
+	free := false
+	for _, c := range children {
+		if c == nil {
+			continue
+		}
+		isRetry, err := s.backOff(c)
+		if err != nil {
+			return err
+		}
+		free = free || isRetry
+	}
+	if !free {
+		if err := s.mem.Budget.Spend(priority, s.Clock.Now()); err != nil {
+			return err
+		}
+	}
+	children[0].sent = true
+	return nil
+}
+
+// backOff reports whether a write would repeat one that has failed. Until its retry is due, it returns the error of that failure.
+func (s *Set) backOff(c *child) (isRetry bool, err error) {
+	retry := &c.mem.retry
+	switch {
+	case retry.Err() == nil || !retry.Repeats(s.stateOf(c.live, retry.Err())):
+		return false, nil
+	case retry.IsDue(s.Clock.Now()):
+		return true, nil
+	default:
+		c.backedOff = true
+		return true, retry.Err()
+	}
+}
+
+// stateOf identifies the state of a child that an error depends on. A lost race holds for one resourceVersion; other errors hold while the
+// content stays the same, whatever the status of a rollout does.
+func (s *Set) stateOf(live client.Object, err error) Digest {
+	state := s.Applier.Digest(live)
+	if live != nil && (apierrors.IsConflict(err) && outcome.IsLostRace(err) || errors.As(err, new(*managedfields.TooLargeError))) {
+		return sha256.Sum256(append(state[:], live.GetResourceVersion()...))
+	}
+	return state
+}
+
+// confirm makes sure that the cached Application is current before a write. The child's resourceVersion cannot show that. The check costs
+// a request, so it is made only where a stale Application does harm:
+//
+//   - The first write of a process could revert a later spec that the previous leader has applied.
+//   - An adopted or re-created child would be collected if its Application is gone. The first child of a new Application loses nothing.
+func (s *Set) confirm(ctx context.Context, c *child) error {
+	var err error
+	switch {
+	case c.live == nil && s.app.Status.ObservedGeneration <= 0:
+		err = s.checkCurrent(ctx, s.Client)
+	case c.live == nil, c.mem.confirmed == 0, c.mem.confirmed > s.app.Generation, !metav1.IsControlledBy(c.live, s.app):
+		err = s.checkCurrent(ctx, s.APIReader)
+	}
+	if err == nil {
+		c.mem.confirmed = s.app.Generation
+	}
+	return err
+}
+
+// checkCurrent reads the Application again, and returns outcome.ErrStale if it is gone, is being deleted, or has another spec.
+func (s *Set) checkCurrent(ctx context.Context, reader client.Reader) error {
+	current := &v1alpha1.Application{}
+	err := reader.Get(ctx, client.ObjectKeyFromObject(s.app), current, client.UnsafeDisableDeepCopy)
+	if apierrors.IsNotFound(err) || err == nil && (current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero()) {
+		return outcome.ErrStale
+	}
+	return err
+}

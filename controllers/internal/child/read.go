@@ -1,0 +1,116 @@
+package child
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// Read is the first stage. It reads the live children, and returns the set that the other stages work on.
+func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
+	set := s.newSet(app, want, mem)
+	for _, c := range set.children {
+		live, err := set.read(ctx, c)
+		if live != nil && c.Wanted(app) { // a deletion decodes no managedFields
+			err = managedfields.CheckSize(live)
+		}
+		if err != nil {
+			c.result.Fail(err).ReadFailed = true
+			continue
+		}
+		set.observe(c, live)
+	}
+	return set
+}
+
+// read returns the object with the child's name, or nil. If the Application cannot touch it, the result may be metadata only. It shares
+// memory with the cache and must not be modified.
+//
+// The two caches together hold every object, except for a moment after its creation or a change of the label that they select by. The API
+// server is asked if the object existed before, and during a pause, when no rejected creation would reveal it.
+func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
+	key, live, wanted := s.key(c), c.Kind.New(), c.Wanted(s.app)
+	switch err := s.Client.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
+	case err == nil:
+		if failure := c.mem.retry.Err(); outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
+			return s.readUncached(ctx, c) // a write has shown that this version is stale
+		}
+		live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
+		return live, nil
+	case !apierrors.IsNotFound(err):
+		return nil, fmt.Errorf("reading %s %s from the cache: %w", c.Kind.Kind, key, err)
+	}
+
+	foreign := c.Kind.Metadata()
+	switch err := s.Foreign.Get(ctx, key, foreign); {
+	case apierrors.IsNotFound(err):
+		if !wanted || !c.mem.exists && !s.app.Spec.Paused {
+			return nil, nil
+		}
+	case err != nil:
+		return nil, fmt.Errorf("reading %s %s from the cache of foreign objects: %w", c.Kind.Kind, key, err)
+	case !metav1.IsControlledBy(foreign, s.app) && (metav1.GetControllerOfNoCopy(foreign) != nil || !wanted):
+		return foreign, nil
+	}
+	return s.readUncached(ctx, c)
+}
+
+func (s *Set) readUncached(ctx context.Context, c *child) (client.Object, error) {
+	live := c.Kind.New()
+	if err := s.APIReader.Get(ctx, s.key(c), live); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return live, nil
+}
+
+// observe records the latest known state of a child.
+func (s *Set) observe(c *child, live client.Object) {
+	controlled := live != nil && metav1.IsControlledBy(live, s.app)
+	c.live, c.mem.exists = live, controlled || live != nil && c.mem.exists
+	if controlled {
+		c.result.Live = live
+	}
+	if deployment, ok := live.(*appsv1.Deployment); ok && controlled {
+		s.mem.replicas = deployment.Spec.Replicas
+	} else if s.mem.replicas == nil {
+		s.mem.replicas = reportedReplicas(s.app)
+	}
+}
+
+// reportedReplicas returns the replica count in the status, which includes the surge of a rollout, or nil. Unless the Application was Ready,
+// a 0 may only mean that the Deployment had no pods yet.
+func reportedReplicas(app *v1alpha1.Application) *int32 {
+	reported := app.Status.DeploymentStatus
+	if reported == nil || reported.Replicas == 0 && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady) {
+		return nil
+	}
+	return new(reported.Replicas)
+}
+
+// Remaining returns the children of an Application that the cache still has.
+func (s *Syncer) Remaining(ctx context.Context, app *v1alpha1.Application) ([]ownership.Object, error) {
+	var children []ownership.Object
+	for _, row := range desired.Table {
+		live := row.Kind.New()
+		switch err := s.Client.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, live); {
+		case apierrors.IsNotFound(err):
+		case err != nil:
+			return nil, fmt.Errorf("reading %s %s from the cache: %w", row.Kind.Kind, row.Name(app), err)
+		case metav1.IsControlledBy(live, app):
+			live.GetObjectKind().SetGroupVersionKind(row.Kind.GroupVersionKind)
+			children = append(children, live)
+		}
+	}
+	return children, nil
+}

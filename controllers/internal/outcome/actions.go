@@ -1,0 +1,109 @@
+package outcome
+
+import (
+	"slices"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// Action is the outcome of a reconcile for one child, or of one apply. It is the value of "outcome" in logs and metrics.
+type Action string
+
+const (
+	// The child matches the spec.
+
+	Created    Action = "Created"
+	Configured Action = "Configured"
+	Unchanged  Action = "Unchanged"
+	Deleted    Action = "Deleted"
+	Unwanted   Action = "Unwanted" // no child is desired, and there is none
+
+	// The child does not match the spec, for a reason that the status reports.
+
+	Paused      Action = "Paused"
+	Conflict    Action = "Conflict"
+	NameTaken   Action = "NameTaken"   // the name is taken by an object that this Application does not control
+	Terminating Action = "Terminating" // the child or its namespace is being deleted
+	Rejected    Action = "Rejected"    // a request failed; Classify says how
+
+	Waiting   Action = "Waiting"   // one of Deployment and Service cannot be updated, and the Service would not reach the pods if the other was
+	Throttled Action = "Throttled" // the Application's budget of writes is used up
+	Unordered Action = "Unordered" // another client keeps reordering lists
+
+	// A transient error occurred, which is retried before it is reported.
+
+	Deferred Action = "Deferred"
+
+	// Only the ownership of the child changed.
+
+	Orphaned Action = "Orphaned"
+	Migrated Action = "Migrated"
+)
+
+var (
+	// AppliedOutcomes are those of an apply that was sent.
+	AppliedOutcomes = []Action{Created, Configured, Unchanged, Conflict, Terminating, Rejected, Deferred}
+	// ElidedOutcomes are those of an apply that was not sent, because it would change nothing, would conflict, or is held back.
+	ElidedOutcomes = []Action{Unchanged, Conflict, Paused, Unordered, Waiting}
+)
+
+// ConditionReasons are the reasons that the conditions of an Application can have. A Deployment's own condition Available
+// can have any other.
+var ConditionReasons = []string{
+	v1alpha1.ReasonSynced,
+	v1alpha1.ReasonFieldConflict,
+	v1alpha1.ReasonFieldsYielded,
+	v1alpha1.ReasonFieldsMutated,
+	v1alpha1.ReasonOwnershipLost,
+	v1alpha1.ReasonStatusContested,
+	v1alpha1.ReasonVersionDropped,
+	v1alpha1.ReasonResourceExists,
+	v1alpha1.ReasonInvalid,
+	v1alpha1.ReasonForbidden,
+	v1alpha1.ReasonApplyFailed,
+	v1alpha1.ReasonThrottled,
+	v1alpha1.ReasonOrderContested,
+	v1alpha1.ReasonTerminating,
+	v1alpha1.ReasonPaused,
+	v1alpha1.ReasonRolledOut,
+	v1alpha1.ReasonProgressing,
+	v1alpha1.ReasonProgressDeadlineExceeded,
+	v1alpha1.ReasonReplicaFailure,
+	v1alpha1.ReasonDeploymentMissing,
+	v1alpha1.ReasonDeploymentUnknown,
+	v1alpha1.ReasonAvailabilityUnknown,
+	"MinimumReplicasAvailable",
+	"MinimumReplicasUnavailable",
+}
+
+// Other replaces every unknown label value, so that the number of series is bounded.
+const Other = "other"
+
+// KnownOr returns value if it is among the known ones.
+func KnownOr(value string, known []string) string {
+	if slices.Contains(known, value) {
+		return value
+	}
+	return Other
+}
+
+// Keys of log lines. controller-runtime adds the Application's namespace and name.
+const (
+	KeyChild     = "child" // the kind of the child
+	KeyOutcome   = "outcome"
+	KeyCondition = "condition"
+	KeyStatus    = "status"
+	KeyReason    = "reason"
+	KeyConflicts = "conflicts" // conflicting fields and their managers
+	KeyManagers  = "managers"
+	KeyChanged   = "changed"  // fields that had another value
+	KeyClaimed   = "claimed"  // fields that the operator did not own yet
+	KeyReleased  = "released" // fields that it released
+	KeyRetry     = "retryIn"  // until the retry
+)
+
+// Levels of verbosity.
+const (
+	// LevelElided also logs skipped applies and lost races.
+	LevelElided = 1
+)

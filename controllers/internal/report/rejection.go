@@ -1,0 +1,95 @@
+package report
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/status"
+)
+
+// ExplainRejection writes an Event if an apply to an Application was rejected because of its CustomResourceDefinition or its size: the
+// status cannot report that. It returns the error, with the explanation if there is one.
+func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error {
+	var cause, reason, note string
+	switch {
+	case outcome.IsTooLarge(err):
+		cause, reason = "it is too large", v1alpha1.ReasonInvalid
+		note = fmt.Sprintf("Application %s is so large that there is no room for its status, which is not updated: make the spec smaller", app.Name)
+	case isOldDefinition(err):
+		cause, reason, note = "the CustomResourceDefinition has to be updated: it is older than the operator", v1alpha1.ReasonDefinitionOutdated, oldDefinitionMessage(app, outcome.ServerMessage(err))
+	case isDroppedVersion(err):
+		cause, reason, note = "the CustomResourceDefinition has to be updated: a version that managedFields name was dropped", v1alpha1.ReasonVersionDropped, droppedVersionMessage(app, outcome.ServerMessage(err))
+	default:
+		return err
+	}
+	r.Recorder.Eventf(app, nil, corev1.EventTypeWarning, reason, actionReconcile, "%s", printable.Line(note, maxNote))
+	return fmt.Errorf("%s: %s: %w", cause, note, err)
+}
+
+// IsOfDefinition reports whether the CustomResourceDefinition causes every apply to an Application to be rejected.
+func IsOfDefinition(err error) bool { return isOldDefinition(err) || isDroppedVersion(err) }
+
+// isDroppedVersion recognizes the rejection of every apply while managedFields name a version that the CRD has dropped
+// (kubernetes/kubernetes#111937).
+func isDroppedVersion(err error) bool {
+	words := unexplained(err)
+	return strings.Contains(words, "request to convert CR ") && strings.Contains(words, " an invalid group/version: ")
+}
+
+// isOldDefinition recognizes the rejection of a status field that the CRD lacks.
+func isOldDefinition(err error) bool { return undeclared.MatchString(unexplained(err)) }
+
+// unexplained returns the message of a 500 without a reason, which is the form of these rejections.
+func unexplained(err error) string {
+	if status := outcome.StatusOf(err); status.Code == http.StatusInternalServerError {
+		return status.Message
+	}
+	return ""
+}
+
+// undeclared matches the API server's message for a field that the schema lacks.
+var undeclared = regexp.MustCompile(`(\.status\S*): field not declared in schema`)
+
+func oldDefinitionMessage(app *v1alpha1.Application, words string) string {
+	var missing []string
+	for _, match := range undeclared.FindAllStringSubmatch(words, -1) {
+		missing = append(missing, match[1])
+	}
+	slices.Sort(missing)
+	return fmt.Sprintf("The status of Application %s cannot be reported: the CustomResourceDefinition %s.%s is older than this operator, and lacks %s. "+
+		"Apply the one that came with the operator: kubectl apply --server-side -k deploy/crd",
+		app.Name, v1alpha1.Resource, v1alpha1.GroupName, strings.Join(slices.Compact(missing), ", "))
+}
+
+// maxEntries bounds the list of entries, in bytes, so that the command after it is not truncated.
+const maxEntries = 256
+
+// droppedVersionMessage names the entries to correct, and a command that corrects them in one write. While one remains, the API server
+// ignores changes to the others, and before Kubernetes 1.37 it clears managedFields. words is the API server's message, which names the
+// version.
+func droppedVersionMessage(app *v1alpha1.Application, words string) string {
+	var entries []string
+	for i := range app.ManagedFields {
+		if entry := &app.ManagedFields[i]; strings.Contains(words, entry.APIVersion) {
+			owner := status.DescribeOwner(managedfields.ManagerOf(entry))
+			entries = append(entries, owner+" at "+entry.APIVersion)
+		}
+	}
+	which := ""
+	if len(entries) > 0 {
+		which = ", of " + printable.Line(strings.Join(entries, " and "), maxEntries)
+	}
+	return fmt.Sprintf("The API server rejects every apply to Application %[1]s, so its status is not updated: "+
+		"the CustomResourceDefinition no longer has the version of entries of its metadata.managedFields%[2]s. Correct all of them at once: "+
+		"kubectl get appl %[1]s --namespace %[3]s --show-managed-fields -o yaml | sed 's|apiVersion: %[4]s/.*|apiVersion: %[5]s|' | kubectl replace -f -",
+		app.Name, which, app.Namespace, v1alpha1.GroupName, v1alpha1.SchemeGroupVersion)
+}

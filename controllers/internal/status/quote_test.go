@@ -1,0 +1,105 @@
+package status
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/test/fixture"
+)
+
+// TestC1: the API server lists what it holds against an object in the order of a Go map.
+func TestC1(t *testing.T) {
+	path := field.NewPath("metadata", "annotations")
+	var list field.ErrorList
+	for i := range 12 {
+		list = append(list, field.Invalid(path, fmt.Sprintf("bad key %c", 'a'+i), "a qualified name"))
+	}
+	list = append(list, field.Required(field.NewPath("spec", "selector"), ""))
+	var first string
+	for range 20 {
+		rand.Shuffle(len(list), func(i, j int) { list[i], list[j] = list[j], list[i] })
+		err := apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", list)
+		got := messageFor(err)
+		if first == "" {
+			first = got
+		}
+		if got != first {
+			t.Fatalf("told in two ways:\n%s\n%s", first, got)
+		}
+	}
+	if !strings.HasPrefix(first, `The API server rejects Deployment web: metadata.annotations: Invalid value: "bad key a"`) || !strings.HasSuffix(first, "; and 5 more") {
+		t.Error(first)
+	}
+	for i := range 100 {
+		list = append(list, field.Invalid(path, fmt.Sprintf("bad key %d", i), "a qualified name"))
+	}
+	brief := outcome.Brief(apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", list))
+	if got := messageFor(brief); !strings.HasSuffix(got, "; and many more") {
+		t.Errorf("nobody knows how many: %s", got)
+	}
+}
+
+// messageFor returns the message for a Deployment whose apply failed with an error.
+func messageFor(err error) string {
+	return rejectionMessage(nil, (&outcome.Result{Kind: "Deployment", Name: "web"}).Fail(err))
+}
+
+// TestQuoteIsBounded: what comes from outside is as long as somebody made it.
+func TestQuoteIsBounded(t *testing.T) {
+	long := strings.Repeat("x", 1<<14)
+	causes := slices.Repeat([]metav1.StatusCause{{Field: long, Message: long}}, 100)
+	for i := range causes {
+		causes[i].Message += fmt.Sprint(i)
+	}
+	refused := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
+	for _, err := range []error{refused, fixture.Answered(500, "", long), errors.New(long), fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
+		if got := len(cause(err) + quote(err, strings.Clone)); got > 2*maxCauses*(maxQuoted+10) {
+			t.Errorf("%d bytes", got)
+		}
+	}
+}
+
+// The message for any response of the API server is bounded and printable.
+func FuzzRejectionMessage(f *testing.F) {
+	f.Add(int32(422), "Invalid", "spec.template.spec.containers[0].image", "Required value")
+	f.Add(int32(422), "Invalid", strings.Repeat("f", 600), "ValidatingAdmissionPolicy '"+strings.Repeat("p", 600)+"' denied")
+	for _, err := range []error{fixture.OverQuota(), fixture.DeniedByRBAC(), fixture.WebhookFailed(1), fixture.DeniedByAdmissionPolicy(), fixture.Untyped()} {
+		answer := apierrors.APIStatus(nil)
+		errors.As(err, &answer)
+		f.Add(answer.Status().Code, string(answer.Status().Reason), "", answer.Status().Message)
+	}
+	f.Fuzz(func(t *testing.T, code int32, reason, refused, message string) {
+		err := fixture.Answered(code, metav1.StatusReason(reason), message)
+		err.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: refused, Message: message}}}
+		if text := messageFor(err); text != printable.Line(text, 4*maxQuoted) {
+			t.Errorf("%q", text)
+		}
+	})
+}
+
+func TestMessageOmitsRecoveredChild(t *testing.T) {
+	app := fixture.App()
+	refused := func(kind string) *outcome.Result {
+		return (&outcome.Result{Kind: kind, Name: "web"}).Fail(fixture.OverQuota())
+	}
+	app.Status = Derive(app, "", fixture.Start, refused("Deployment"), refused("Service"))
+	if !strings.Contains(app.Status.Message, "Writing Service web") {
+		t.Fatal(app.Status.Message)
+	}
+	_, service := unchangedResults()
+	app.Status = Derive(app, "", fixture.Start, refused("Deployment"), service)
+	if strings.Contains(app.Status.Message, "Service web") || !strings.Contains(app.Status.Message, "Writing Deployment web") {
+		t.Error(app.Status.Message)
+	}
+}

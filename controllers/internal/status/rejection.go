@@ -1,0 +1,151 @@
+package status
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"sync"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/component-base/version"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// rejectionMessage explains why a request for an object failed.
+func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
+	named, tooLarge := fieldNames(sources, result), (*managedfields.TooLargeError)(nil)
+	switch failure := outcome.Classify(result.Err); {
+	case outcome.IsLocal(result.Err) && result.Intent == nil:
+		return InvalidSpec(result.Err)
+	case outcome.IsLocal(result.Err):
+		return "The API server would reject " + result.Describe() + ": " + printable.Line(result.Err.Error(), maxNote)
+	case errors.Is(result.Err, outcome.ErrPanicked):
+		return "The operator has a bug: its log has the details (\"Observed a panic\"). Report it, and undo the last change of the spec until it is fixed"
+	case errors.As(result.Err, &tooLarge):
+		return TooLarge(result, tooLarge)
+	case failure == outcome.FailureTransient:
+		return fmt.Sprintf("%s keeps failing: %s. The operator keeps trying", access(result), transientCause(result.Err))
+	case failure == outcome.FailureInvalid:
+		return "The API server rejects " + result.Describe() + olderCluster(result.Err) + ": " + quote(result.Err, named)
+	case failure == outcome.FailureForbidden:
+		return access(result) + " is forbidden" + cause(result.Err) + ": " + quote(result.Err, named)
+	default:
+		return access(result) + " failed" + cause(result.Err) + ": " + quote(result.Err, named)
+	}
+}
+
+// maxCauses bounds how many rejected fields a message names, and maxQuoted the bytes that it quotes for one.
+const (
+	maxCauses = 8
+	maxQuoted = 512
+)
+
+// quote returns the API server's explanation: for each rejected field under its name in the spec, or else as a whole.
+func quote(err error, named func(field string) string) string {
+	bound := func(text string) string { return printable.Line(strings.TrimSuffix(text, "."), maxQuoted) }
+	causes := outcome.RejectedFields(err)
+	if len(causes) == 0 {
+		message, _ := outcome.Denial(err)
+		return bound(message)
+	}
+	var parts []string
+	for _, cause := range firstOf(causes, maxCauses) {
+		parts = append(parts, printable.Line(named(cause.Field), maxQuoted)+": "+bound(cause.Message))
+	}
+	switch {
+	case apierrors.HasStatusCause(err, outcome.CauseTruncated):
+		parts = append(parts, "and many more")
+	case len(causes) > maxCauses:
+		parts = append(parts, fmt.Sprintf("and %d more", len(causes)-maxCauses))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// cause returns outcome.Cause with a leading space, or nothing.
+func cause(err error) string {
+	return strings.TrimRight(" "+printable.Line(outcome.Cause(err), maxQuoted), " ")
+}
+
+// written matches the parts of a path as the API server writes it after a dot.
+var written = regexp.MustCompile(`\.[^.[]*|\[[^\]]*\]`)
+
+// fieldNames returns a function that maps a rejected field to its path in the spec. A field that is not from the spec keeps its path in the
+// child.
+func fieldNames(sources *desired.Sources, result *outcome.Result) func(rejected string) string {
+	merged := sync.OnceValue(func() *ownership.Merged {
+		if result.Live == nil {
+			return result.Intent.Alone()
+		}
+		merged, _, _ := result.Intent.Merge(result.Live) // conflicts are reported separately
+		return merged
+	})
+	return func(rejected string) string {
+		if result.Intent == nil || merged() == nil {
+			return rejected
+		}
+		path := merged().Locate(rejected)
+		for n := len(path); n > 0 && n >= len(path)-1; n-- { // a missing field is named by its parent
+			source, exists := sources.Of(result.Kind, path[:n])
+			switch name := strings.TrimPrefix(source.Path.String(), "."); {
+			case !exists || !source.Held:
+			case !source.Copied:
+				return name
+			default:
+				parts := written.FindAllString("."+rejected, -1)
+				return name + strings.Join(parts[min(n, len(parts)):], "") // a key may have a bracket in it
+			}
+		}
+		return rejected
+	}
+}
+
+// olderCluster explains the rejection of a field that the operator knows and the API server does not.
+func olderCluster(err error) string {
+	if !strings.Contains(outcome.ServerMessage(err), ": field not declared in schema") {
+		return ""
+	}
+	return ", since this cluster is older than Kubernetes " + version.DefaultKubeBinaryVersion + ", whose fields the operator knows"
+}
+
+// maxNote bounds a quoted error, in bytes.
+const maxNote = 1024
+
+// access names the request that failed.
+func access(result *outcome.Result) string {
+	if result.ReadFailed {
+		return "Reading " + result.Describe()
+	}
+	return "Writing " + result.Describe()
+}
+
+// transientCause describes a transient error without its text, in which ports and times change at each retry.
+func transientCause(err error) string {
+	switch code := int(outcome.StatusOf(err).Code); {
+	case errors.Is(err, context.DeadlineExceeded):
+		return "the API server did not answer in time"
+	case code != 0:
+		return fmt.Sprintf("the API server answered %d %s", code, http.StatusText(code))
+	case outcome.IsNetwork(err):
+		return "the connection to the API server broke"
+	default:
+		return "an error occurred in the operator, whose log has the details"
+	}
+}
+
+// InvalidSpec returns the message for a spec from which no child can be built.
+func InvalidSpec(err error) string {
+	return "The spec is invalid, so no change is applied: " + err.Error()
+}
+
+// TooLarge returns the message for a child whose managedFields are too large to decode.
+func TooLarge(result *outcome.Result, err error) string {
+	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), maxNote) + ". Remove that entry from metadata.managedFields with kubectl patch"
+}
