@@ -63,7 +63,7 @@ var _ = Describe("Rolling out", func() {
 		s.kubectl(ctx, "rollout", "pause", "deployment/web")
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 1")
 		Eventually(func() string { return s.application(ctx, "web").Status.Message }).WithContext(ctx).Should(Equal(
-			`Deployment web is paused by field manager "kubectl-rollout": its rollout goes on once its .spec.paused is no longer true`))
+			`Deployment web is paused by field manager "kubectl-rollout": its rollout continues once its .spec.paused is no longer true`))
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, progressing)
 		s.kubectl(ctx, "rollout", "resume", "deployment/web")
 		s.expectReady(ctx, "web")
