@@ -517,6 +517,9 @@ linters:
       # Tests play the other managers, so they may force, write in any way, and wait.
       - path: (_test\.go$|^test/)
         linters: [forbidigo]
+      # This example needs a cluster, so it is only compiled.
+      - path: ^applyconfigs/ssa/example_test\.go$
+        linters: [testableexamples]
       # The way of writing is a rule for the operator alone.
       - path-except: ^(applyconfigs/ssa|controllers|cmd/application-operator)/
         linters: [forbidigo]

@@ -125,6 +125,8 @@ func (a *Applier) send(ctx context.Context, intent *ownership.Intent, live clien
 
 // sendUnstructured applies a kind that the client's scheme does not know, for which Client.Apply cannot encode its options.
 // client.ApplyConfigurationFromUnstructured would bypass the escaping of package wire.
+//
+//nolint:forbidigo // the patch is an apply
 func (a *Applier) sendUnstructured(ctx context.Context, config *wire.Configuration, o *client.ApplyOptions) (client.Object, error) {
 	response := config.Object()
 	body, err := config.MarshalJSON()

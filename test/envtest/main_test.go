@@ -62,15 +62,11 @@ func run(m *testing.M) (err error) {
 func waitForSchemas() error {
 	var last error
 	err := wait.PollUntilContextTimeout(context.Background(), 100*time.Millisecond, timeout, true, func(context.Context) (bool, error) {
-		if serverTypes, last = ssa.ServerTypes(config); last != nil {
-			return false, nil
+		serverTypes, last = ssa.ServerTypes(config)
+		for i := 0; i < len(kinds) && last == nil; i++ {
+			_, last = serverTypes.ObjectToTyped(kinds[i].identity("probe"))
 		}
-		for _, k := range kinds {
-			if _, last = serverTypes.ObjectToTyped(k.identity("probe")); last != nil {
-				return false, nil
-			}
-		}
-		return true, nil
+		return last == nil, nil
 	})
 	return errors.Join(err, last)
 }
