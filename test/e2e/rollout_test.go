@@ -160,7 +160,8 @@ var _ = Describe("Rolling out", func() {
 		}
 		s.expectReady(ctx, "web")
 		w.expectTruth(ctx, s, "web")
-		Expect(operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"))).To(HaveLen(len(specs)), "one apply for each change")
+		Expect(operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.Except(cluster.WithCode(409)))).
+			To(HaveLen(len(specs)), "one apply for each change, besides lost races")
 	})
 })
 
