@@ -43,7 +43,7 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	key, live, wanted := s.key(c), c.Kind.New(), c.Wanted(s.app)
 	switch err := s.Client.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
 	case err == nil:
-		if failure := c.mem.retry.Err(); outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
+		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
 			return s.readUncached(ctx, c) // a write has shown that this version is stale
 		}
 		live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)
