@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
 )
 
 // deploymentController is the domain of the annotations that the Deployment controller keeps its notes in.
@@ -84,7 +85,7 @@ func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string
 		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
 			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. It must be %[2]s=%[4]s, by which the operator finds its objects: change it before the %[1]s is adopted.",
 				kind.Kind, key, value, v1alpha1.LabelOwnerValue)
-		case trackerOf(key, value) == nil:
+		case !tracker.IsMark(key, value):
 			rest[key] = value
 		}
 	}
@@ -96,7 +97,7 @@ func (c *converter) annotations(all map[string]string) map[string]any {
 	for key, value := range all {
 		switch {
 		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentController):
-		case trackerOf(key, value) == nil:
+		case !tracker.IsMark(key, value):
 			rest[key] = value
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
@@ -223,7 +224,7 @@ func (p *proof) tellClaims() {
 // tell this, so the Application's comments do not say it.
 func (p *proof) tellTrackers() {
 	for _, live := range p.running {
-		for _, sentence := range conversion.Tracked(live) {
+		for _, sentence := range tracker.Warnings(live) {
 			p.say("%s", sentence)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
 )
 
 // subject is a Deployment that becomes an Application.
@@ -190,7 +191,7 @@ func (s *subject) notes() []conversion.Note {
 		if object == nil {
 			continue
 		}
-		for _, sentence := range conversion.Tracked(object) {
+		for _, sentence := range tracker.Warnings(object) {
 			notes = append(notes, conversion.Note{Text: sentence})
 		}
 	}

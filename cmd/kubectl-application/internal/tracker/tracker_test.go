@@ -1,4 +1,4 @@
-package conversion
+package tracker
 
 import (
 	"strings"
@@ -14,7 +14,7 @@ func TestTrackedByLabel(t *testing.T) {
 		object := &unstructured.Unstructured{Object: map[string]any{}}
 		object.SetLabels(map[string]string{"app.kubernetes.io/instance": "shop"})
 		object.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: manager, Operation: metav1.ManagedFieldsOperationApply}})
-		if got := strings.Join(Tracked(object), "\n"); strings.Contains(got, "Argo CD") != want {
+		if got := strings.Join(Warnings(object), "\n"); strings.Contains(got, "Argo CD") != want {
 			t.Errorf("%s: %q", manager, got)
 		}
 	}
@@ -24,7 +24,18 @@ func TestTrackedByLabel(t *testing.T) {
 func TestTrackedByHelmRelease(t *testing.T) {
 	object := &unstructured.Unstructured{Object: map[string]any{}}
 	object.SetLabels(map[string]string{"app.kubernetes.io/managed-by": "Helm", "helm.toolkit.fluxcd.io/name": "shop", "helm.toolkit.fluxcd.io/namespace": "flux-system"})
-	if got := Tracked(object); len(got) != 1 || !strings.Contains(got[0], "helm.sh/resource-policy: keep") {
+	if got := Warnings(object); len(got) != 1 || !strings.Contains(got[0], "helm.sh/resource-policy: keep") {
 		t.Errorf("%q", got)
+	}
+}
+
+func TestGitOps(t *testing.T) {
+	for label, want := range map[string]*Tool{
+		"argocd.argoproj.io/instance": ArgoCD, "kustomize.toolkit.fluxcd.io/name": Flux, "helm.toolkit.fluxcd.io/name": Flux,
+		"meta.helm.sh/release-name": nil, "app.kubernetes.io/instance": nil,
+	} {
+		if got := GitOps(&metav1.ObjectMeta{Labels: map[string]string{label: "shop"}}); got != want {
+			t.Errorf("%s: got %v, want %v", label, got, want)
+		}
 	}
 }
