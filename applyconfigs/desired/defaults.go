@@ -13,9 +13,9 @@ import (
 // field managers as well.
 func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpath.Set) {
 	all, decoration = fieldpath.NewSet(), fieldpath.NewSet()
-	for _, name := range []string{v1alpha1.LabelApp, v1alpha1.LabelName, v1alpha1.LabelInstance, v1alpha1.LabelManagedBy} {
+	for _, name := range []string{v1alpha1.LabelApp, v1alpha1.LabelOwner, v1alpha1.LabelName, v1alpha1.LabelInstance, v1alpha1.LabelManagedBy} {
 		decoration.Insert(fieldpath.MakePathOrDie("metadata", "labels", name))
-		if kind == DeploymentKind.Kind && app.Spec.Selector == nil && name != v1alpha1.LabelApp {
+		if kind == DeploymentKind.Kind && app.Spec.Selector == nil && name != v1alpha1.LabelApp && name != v1alpha1.LabelOwner {
 			decoration.Insert(fieldpath.MakePathOrDie("spec", "template", "metadata", "labels", name))
 		}
 	}

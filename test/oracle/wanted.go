@@ -40,7 +40,7 @@ func portName(kind string, spec map[string]any) string {
 // decoration are the fields that the operator leaves to whoever wants them otherwise, without a word.
 func decoration(app *unstructured.Unstructured, kind string) []string {
 	spec := specOf(app)
-	paths := []string{".metadata.labels.app"}
+	paths := []string{".metadata.labels.app", ".metadata.labels." + ownerLabel}
 	for _, name := range toolLabels {
 		paths = append(paths, ".metadata.labels."+name)
 		if kind == deployment {

@@ -30,7 +30,7 @@ const (
 	// immutable, so neither these keys nor their values may ever change.
 	LabelApp   = "app"
 	LabelOwner = "owner"
-	// LabelOwnerValue is the value of LabelOwner. The operator caches only objects that carry it.
+	// LabelOwnerValue is the value of LabelOwner. The operator caches children that carry it, and reads others from the API server.
 	LabelOwnerValue = "application-operator"
 
 	// The labels that Kubernetes recommends for tools.

@@ -40,7 +40,18 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 // The two caches together hold every object, except for a moment after its creation or a change of the label that they select by. The API
 // server is asked if the object existed before, and during a pause, when no rejected creation would reveal it.
 func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
-	key, live, wanted := s.key(c), c.Kind.New(), c.Wanted(s.app)
+	key, live, foreign, wanted := s.key(c), c.Kind.New(), c.Kind.Metadata(), c.Wanted(s.app)
+	// The foreign cache comes first: for a child without the operator's label, the other cache would wait for a write that it never sees.
+	switch err := s.Foreign.Get(ctx, key, foreign); {
+	case apierrors.IsNotFound(err):
+	case err != nil:
+		return nil, fmt.Errorf("reading %s %s from the cache of foreign objects: %w", c.Kind.Kind, key, err)
+	case !metav1.IsControlledBy(foreign, s.app) && (metav1.GetControllerOfNoCopy(foreign) != nil || !wanted):
+		return foreign, nil
+	default:
+		return s.readUncached(ctx, c)
+	}
+
 	switch err := s.Client.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
 	case err == nil:
 		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
@@ -50,20 +61,11 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 		return live, nil
 	case !apierrors.IsNotFound(err):
 		return nil, fmt.Errorf("reading %s %s from the cache: %w", c.Kind.Kind, key, err)
+	case wanted && (c.mem.exists || s.app.Spec.Paused):
+		return s.readUncached(ctx, c)
+	default:
+		return nil, nil
 	}
-
-	foreign := c.Kind.Metadata()
-	switch err := s.Foreign.Get(ctx, key, foreign); {
-	case apierrors.IsNotFound(err):
-		if !wanted || !c.mem.exists && !s.app.Spec.Paused {
-			return nil, nil
-		}
-	case err != nil:
-		return nil, fmt.Errorf("reading %s %s from the cache of foreign objects: %w", c.Kind.Kind, key, err)
-	case !metav1.IsControlledBy(foreign, s.app) && (metav1.GetControllerOfNoCopy(foreign) != nil || !wanted):
-		return foreign, nil
-	}
-	return s.readUncached(ctx, c)
 }
 
 func (s *Set) readUncached(ctx context.Context, c *child) (client.Object, error) {
