@@ -60,6 +60,9 @@ type Options struct {
 	// LegacyFieldManagers are the field managers of older operators whose Update entries on children are folded into the
 	// operator's Apply entry. The operator's own name need not be among them, unless an older operator wrote after this one.
 	LegacyFieldManagers []string
+	// OneTimeFieldManagers are field managers, such as kubectl-edit, whose Update claim on a field of a child is dropped once the spec has
+	// the same value.
+	OneTimeFieldManagers []string
 	// Namespaces are those that the manager's cache was limited to. Empty: all.
 	Namespaces []string
 	// ReconciliationTimeout bounds one reconcile. Default: one minute.
@@ -171,7 +174,7 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 		Children: &child.Syncer{
 			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk,
 			Applier:        &ssa.Applier{Client: children, Types: types, FieldManager: v1alpha1.FieldManager},
-			LegacyManagers: options.LegacyFieldManagers, Pacer: pacer, Metrics: instruments,
+			LegacyManagers: options.LegacyFieldManagers, OneTimeManagers: options.OneTimeFieldManagers, Pacer: pacer, Metrics: instruments,
 		},
 		Reporter: &report.Reporter{
 			Client: cached, APIReader: deps.apiReader, Recorder: deps.recorder, Clock: clk, Types: types, Metrics: instruments,

@@ -80,7 +80,16 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	if !held && s.isReserved(kind, path) {
 		return Source{}, false
 	}
-	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held}, true
+	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
+}
+
+// hasFirmDefault reports whether the operator applies a field of the Service even if the spec does not set it, and does not give way.
+func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
+	if kind != ServiceKind.Kind {
+		return false
+	}
+	all, decoration := byDefault(s.app, kind)
+	return all.Has(path) && !decoration.Has(path)
 }
 
 // ToSet returns the field of the spec by which the Application can want another value of a child's field that it wants. Mostly the field
@@ -90,7 +99,7 @@ func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	if !exists || source.Held && source.Settable {
 		return source, exists
 	}
-	if all, decoration := byDefault(s.app, kind); kind != ServiceKind.Kind || !all.Difference(decoration).Has(path) {
+	if !s.hasFirmDefault(kind, path) {
 		return source, source.Held
 	}
 	return Source{Path: append(serviceOverride.path(), path...), Partial: serviceOverride.field, Copied: true, Settable: true}, true
@@ -158,6 +167,11 @@ var nameField = fieldpath.MakePathOrDie("name")[0]
 // mainContainer returns where the container that the spec describes is in the Deployment.
 func mainContainer(app *v1alpha1.Application) fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", app.ContainerName()))
+}
+
+// ImagePath returns where spec.image is in the Deployment.
+func ImagePath(app *v1alpha1.Application) fieldpath.Path {
+	return append(mainContainer(app), fieldpath.FieldNameElement("image"))
 }
 
 // containerFields are the fields of the spec that are those of the main container, under the same names.

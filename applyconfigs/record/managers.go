@@ -1,6 +1,8 @@
 package record
 
 import (
+	"slices"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -15,6 +17,8 @@ var (
 	Handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 	// Finalizer applies the finalizer of an Application.
 	Finalizer = managedfields.Applier(v1alpha1.FieldManagerFinalizer)
+	// Kept holds a hotfix until it is in Git. It is an Update entry, so that a later hotfix replaces it without a conflict.
+	Kept = managedfields.Manager{Name: v1alpha1.FieldManagerKept, Operation: metav1.ManagedFieldsOperationUpdate}
 	// Status applies the status of an Application.
 	Status = managedfields.Manager{
 		Name:        v1alpha1.FieldManagerStatus,
@@ -22,6 +26,16 @@ var (
 		Subresource: "status",
 	}
 )
+
+// IsOneTime reports whether a manager's entry is an Update entry of one of the names in --one-time-field-managers.
+func IsOneTime(m managedfields.Manager, names []string) bool {
+	return m.Operation == metav1.ManagedFieldsOperationUpdate && m.Name != Kept.Name && slices.Contains(names, m.Name)
+}
+
+// MayKeepWriting reports whether a manager may be a controller, so that only its users know whether taking a field from it lasts.
+func MayKeepWriting(m managedfields.Manager) bool {
+	return !m.IsOneTime() && m != Kept && m != managedfields.ScaledToZero && m != managedfields.Autoscaler && m.Name != managedfields.BeforeFirstApply
+}
 
 // Of returns what can be read of the managedFields of an object, or nil for no object: an entry that cannot be read names
 // nobody.

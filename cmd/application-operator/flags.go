@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"go.uber.org/zap/zapcore"
 	"k8s.io/apimachinery/pkg/labels"
@@ -20,6 +19,7 @@ import (
 	ctrlconfig "sigs.k8s.io/controller-runtime/pkg/client/config"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/controllers"
 )
@@ -51,14 +51,15 @@ type options struct {
 
 // lists are the flags that are read further: lists, selectors and levels.
 type lists struct {
-	namespaces, selector, legacyManagers string
-	verbosity                            uint
+	namespaces, selector, legacyManagers, oneTimeManagers string
+	verbosity                                             uint
 }
 
 func (l *lists) register(flags *flag.FlagSet) {
 	flags.StringVar(&l.namespaces, "watch-namespaces", "", "Comma-separated namespaces to watch. Empty: all.")
 	flags.StringVar(&l.selector, "application-selector", "", "Label selector of the Applications to handle, as for kubectl get --selector. Empty: all.")
 	flags.StringVar(&l.legacyManagers, "legacy-field-managers", "", "Comma-separated field managers of older operators. The operator takes over the fields of Deployments and Services that these managers own through updates, not through Server-Side Apply. List only managers that no longer write.")
+	flags.StringVar(&l.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit,kubectl-set. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
 	flags.UintVar(&l.verbosity, "v", 0, "Log verbosity. 0 logs what was changed or reported; 1 also logs what was already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
 }
 
@@ -124,7 +125,13 @@ func parseFlags(args []string, output io.Writer) (*options, error) {
 		}
 	}
 	if o.controller.LegacyFieldManagers, err = parseManagers(l.legacyManagers); err != nil {
-		return nil, err
+		return nil, fmt.Errorf("--legacy-field-managers: %w", err)
+	}
+	if o.controller.OneTimeFieldManagers, err = parseManagers(l.oneTimeManagers); err != nil {
+		return nil, fmt.Errorf("--one-time-field-managers: %w", err)
+	}
+	if slices.Contains(o.controller.OneTimeFieldManagers, v1alpha1.FieldManagerKept) {
+		return nil, fmt.Errorf("--one-time-field-managers: %q protects a kept hotfix until it is in Git: remove it from the list", v1alpha1.FieldManagerKept)
 	}
 	if o.webhookAddress != none {
 		if o.webhookHost, o.webhookPort, err = parseAddress(o.webhookAddress); err != nil {
@@ -201,7 +208,7 @@ func parseNamespaces(flagName, list string) ([]string, error) {
 	return slices.Compact(namespaces), nil
 }
 
-// maxManagerName is the API server's limit on the name of a field manager, in characters.
+// maxManagerName is the API server's limit on the name of a field manager, in bytes.
 const maxManagerName = 128
 
 func parseManagers(list string) ([]string, error) {
@@ -211,11 +218,11 @@ func parseManagers(list string) ([]string, error) {
 	managers := strings.Split(list, ",")
 	for i, name := range managers {
 		managers[i] = strings.TrimSpace(name)
-		if managers[i] == "" || utf8.RuneCountInString(managers[i]) > maxManagerName {
-			return nil, fmt.Errorf("--legacy-field-managers: %q is not a valid field manager name: it has 1 to %d characters", managers[i], maxManagerName)
+		if managers[i] == "" || len(managers[i]) > maxManagerName {
+			return nil, fmt.Errorf("%q is not a valid field manager name: it has 1 to %d bytes", managers[i], maxManagerName)
 		}
 		if managers[i] == managedfields.BeforeFirstApply || managers[i] == managedfields.AncientChanges {
-			return nil, fmt.Errorf("--legacy-field-managers: %q is not a single client: the API server uses it where it does not know the manager, so the operator would take over the fields of others", managers[i])
+			return nil, fmt.Errorf("%q is not a single client: the API server uses it where it does not know the manager, so the operator would take over the fields of others", managers[i])
 		}
 	}
 	return managers, nil

@@ -51,6 +51,9 @@ func TestFlags(t *testing.T) {
 		{"selector", []string{"--application-selector=team in (red, blue),!legacy"}, func(o *options) {
 			o.selector, _ = labels.Parse("team in (red,blue),!legacy")
 		}},
+		{"one-time field managers", []string{"--one-time-field-managers=kubectl-set, kubectl-edit"}, func(o *options) {
+			o.controller.OneTimeFieldManagers = []string{"kubectl-set", "kubectl-edit"}
+		}},
 		{"legacy field managers", []string{"--legacy-field-managers=old operator, older"}, func(o *options) {
 			o.controller.LegacyFieldManagers = []string{"old operator", "older"}
 		}},
@@ -112,7 +115,9 @@ func TestBadFlags(t *testing.T) {
 		{"--application-selector=team=a=b", "--application-selector: found '='"},
 		{"--watch-namespaces=Shop", `--watch-namespaces: "Shop" is not a valid namespace name`},
 		{"--legacy-field-managers=a,,b", `--legacy-field-managers: "" is not a valid field manager name`},
-		{"--legacy-field-managers=" + strings.Repeat("m", 129), "it has 1 to 128 characters"},
+		{"--legacy-field-managers=" + strings.Repeat("m", 129), "it has 1 to 128 bytes"},
+		{"--one-time-field-managers=" + strings.Repeat("é", 65), "it has 1 to 128 bytes"},
+		{"--one-time-field-managers=kubectl-set,application-kept", `--one-time-field-managers: "application-kept" protects a kept hotfix`},
 		{"--legacy-field-managers=before-first-apply", "would take over the fields of others"},
 		{"--legacy-field-managers=ancient-changes", "would take over the fields of others"},
 		{"--zap-log-level=loud", "invalid log level"},
@@ -146,7 +151,7 @@ func TestHelp(t *testing.T) {
 		usage := stdout.String() + stderr.String()
 		for _, name := range []string{
 			"metrics-bind-address", "metrics-secure", "metrics-cert-dir", "webhook-bind-address", "webhook-cert-dir", "health-probe-bind-address", "leader-elect", "leader-election-namespace", "leader-election-lease-duration", "leader-election-renew-deadline", "leader-election-retry-period", "v", "kubeconfig", "max-concurrent-reconciles",
-			"enable-http2", "min-backoff", "max-backoff", "write-burst", "write-interval", "reconciliation-timeout", "kube-api-qps", "kube-api-burst", "watch-namespaces", "application-selector", "legacy-field-managers", "version", "zap-log-level",
+			"enable-http2", "min-backoff", "max-backoff", "write-burst", "write-interval", "reconciliation-timeout", "kube-api-qps", "kube-api-burst", "watch-namespaces", "application-selector", "legacy-field-managers", "one-time-field-managers", "version", "zap-log-level",
 		} {
 			if !strings.Contains(usage, "-"+name) {
 				t.Errorf("%s does not tell of --%s", arg, name)

@@ -25,6 +25,8 @@ affinity: {}
 watchNamespaces: []
 # Applications to handle, by their labels; empty: all.
 applicationSelector: ""
+# Field managers, such as kubectl-edit and kubectl-set, whose claim on a field is dropped once the spec has the same value.
+oneTimeFieldManagers: []
 # More flags of the operator, such as --max-concurrent-reconciles=8.
 extraArgs: []
 

@@ -142,6 +142,9 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 		if !own[path] {
 			report("%s is wanted and not contested, and the operator does not own it", path)
 		}
+		if _, isMap := v.held[path].(map[string]any); !isMap && !isItemOrKey(path) && slices.ContainsFunc(owners.others(path), owner.isOneTime) {
+			report("%s has the value of the spec, and a one-time manager still owns it", path)
+		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(own)) {
 		if _, wanted := v.held[path]; !wanted {
@@ -156,6 +159,12 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 		}
 	}
 	return problems
+}
+
+// isItemOrKey reports whether a path is a list item, or one of its keys.
+func isItemOrKey(path string) bool {
+	item := itemAround(path)
+	return strings.HasSuffix(path, "]") || item != "" && strings.Contains(item[strings.LastIndex(item, "["):], path[len(item)+1:]+"=")
 }
 
 // checkStatus: the status tells all of it, and of this very generation.

@@ -155,7 +155,7 @@ func (g *generator) contradictions() settings {
 }
 
 func (g *generator) scaleApplication() step {
-	return step{verb: verbScaleApp, actor: g.pick("kubectl", autoscaler), settings: settings{{key: "replicas", value: g.value("replicas")}}}
+	return step{verb: verbScaleApp, actor: g.pick("kubectl", autoscaler, oneTimeName), settings: settings{{key: "replicas", value: g.value("replicas")}}}
 }
 
 func (g *generator) tamper() step {
@@ -214,7 +214,7 @@ func (g *generator) release() step {
 
 func (g *generator) update() step {
 	kind := g.kind()
-	return step{verb: verbUpdate, actor: person, kind: kind, settings: g.some(childKeys[kind], 1+g.IntN(2), 20)}
+	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName), kind: kind, settings: g.some(childKeys[kind], 1+g.IntN(2), 20)}
 }
 
 func (g *generator) patchJSON() step {
@@ -228,7 +228,7 @@ func (g *generator) put() step {
 }
 
 func (g *generator) scale() step {
-	return step{verb: verbScale, actor: g.pick("kubectl", autoscaler), settings: settings{{key: "replicas", value: g.value("replicas")}}}
+	return step{verb: verbScale, actor: g.pick("kubectl", autoscaler, oneTimeName), settings: settings{{key: "replicas", value: g.value("replicas")}}}
 }
 
 // label sets or removes a label, the operator's own among them: without it the operator's caches do not hold the child.

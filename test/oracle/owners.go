@@ -21,6 +21,11 @@ const (
 	unknownName   = "before-first-apply"
 )
 
+// oneTimeName is the manager in --one-time-field-managers.
+const oneTimeName = "hotfix"
+
+func (o owner) isOneTime() bool { return o.name == oneTimeName && o.operation == "Update" }
+
 func (o owner) isOperator() bool { return o.name == operatorName && o.operation == "Apply" }
 func (o owner) isHandover() bool { return o.name == handoverName && o.operation == "Apply" }
 

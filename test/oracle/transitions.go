@@ -200,7 +200,27 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 			return found
 		}
 	}
-	return judgeOthers(ownedBefore, ownedAfter, is)
+	return judgeOthers(r.withoutDroppedClaims(kind, ownedBefore, ownedAfter, was), ownedAfter, is)
+}
+
+// withoutDroppedClaims removes the claims that a one-time manager may lose: those on a field whose live value a spec has and that the
+// operator owns afterwards, and those on the maps and lists around such fields.
+func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fields) ownership {
+	rest := maps.Clone(before)
+	for by, paths := range before {
+		if !by.isOneTime() {
+			continue
+		}
+		rest[by] = maps.Clone(paths)
+		maps.DeleteFunc(rest[by], func(path string, _ bool) bool {
+			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)), func(other string) bool { return other != path && isInside(other, path) })
+			return !after[by][path] && (isParent || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {
+				value, wanted := wantedFields(app, kind)[path]
+				return wanted && was.holds(path, value)
+			}))
+		})
+	}
+	return rest
 }
 
 func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAfter ownership) *failure {

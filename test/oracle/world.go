@@ -44,6 +44,7 @@ var errBroken = errors.New("the world is broken")
 var operatorFlags = []string{
 	"--min-backoff=100ms",
 	"--max-backoff=1s",
+	"--one-time-field-managers=" + oneTimeName,
 	"--max-concurrent-reconciles=80", // with fewer, those of slow namespaces wait for each other
 	// Programs, and stories, provoke more writes in a second than people do in an hour.
 	"--write-burst=10000",

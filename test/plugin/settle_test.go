@@ -45,9 +45,9 @@ func appliedBlank(fields string) func(context.Context) {
 const exposed = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`
 
 var kindsOfConflict = map[string]kindOfConflict{
-	"P3: an atomic map that follows from the name":    {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
-	"where a port leads":                              {spec: exposed, begin: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
-	"a label by which the operator finds its objects": {spec: exposed, begin: patched("merge", "service/web", `{"metadata":{"labels":{"owner":"team-a"}}}`), onlyTake: true},
+	"P3: an atomic map that follows from the name": {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
+	"where a port leads":                           {spec: exposed, begin: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
+	"a type that the spec cannot have":             {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
 	"P3: an atomic map of the spec": {
 		spec:  `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {nodeSelector: {disk: ssd}}}}}}`,
 		begin: patched("merge", "deployment/web", `{"spec":{"template":{"spec":{"nodeSelector":{"zone":"a"}}}}}`),

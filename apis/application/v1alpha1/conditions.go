@@ -55,6 +55,9 @@ const (
 	// ReasonFieldsRetained: fields that the spec no longer sets stay in a child, since other managers own them as well. Only an Event
 	// reports this.
 	ReasonFieldsRetained = "FieldsRetained"
+	// ReasonClaimDropped: the operator took fields from a manager in --one-time-field-managers, because the spec has the same values. Only
+	// an Event reports this.
+	ReasonClaimDropped = "ClaimDropped"
 	// ReasonPaused: spec.paused keeps the operator from writing.
 	ReasonPaused = "Paused"
 

@@ -12,6 +12,9 @@ const (
 	FieldManagerHandover = "application-operator-handover"
 	// FieldManagerFinalizer applies the finalizer of an Application.
 	FieldManagerFinalizer = "application-operator-finalizer"
+	// FieldManagerKept holds a value that "kubectl application keep" has copied into the spec, until it is in Git. If a GitOps tool resets
+	// the spec before that, the result is a conflict and the value stays.
+	FieldManagerKept = "application-kept"
 )
 
 // LeaseName is the name of the Lease that the replicas of an operator compete for, in the namespace of each operator.

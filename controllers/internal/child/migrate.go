@@ -2,30 +2,38 @@ package child
 
 import (
 	"context"
+	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Migrate folds the Update entries of an older operator into the operator's Apply entry. Such an entry keeps removed fields alive, and
-// conflicts with the operator's applies. The patch changes only managedFields, under an optimistic lock.
+// Migrate moves claims that nobody will release into the operator's Apply entry: the Update entries of an older operator, and the claims of
+// one-time managers on values that the spec has, too. Such a claim keeps a removed field alive, and conflicts with its next change. Each
+// patch changes only managedFields, under an optimistic lock.
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
-		if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
-			c.result.Fail(s.migrate(ctx, c))
+		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims} {
+			if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
+				c.result.Fail(migrate(ctx, c))
+			}
 		}
 	}
 }
 
-func (s *Set) migrate(ctx context.Context, c *child) error {
+func (s *Set) foldLegacy(ctx context.Context, c *child) error {
 	managers := record.Former(c.live, s.LegacyManagers)
 	if managers.Len() == 0 || !adoption.Of(c.live, s.app).MayTouch() {
 		return nil
@@ -48,6 +56,49 @@ func (s *Set) migrate(ctx context.Context, c *child) error {
 	log.FromContext(ctx).Info("Folded the field managers of an older operator", outcome.KeyChild, c.Kind.Kind, outcome.KeyOutcome, outcome.Migrated,
 		outcome.KeyManagers, sets.List(managers))
 	return nil
+}
+
+func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
+	isListed := func(e metav1.ManagedFieldsEntry) bool {
+		return record.IsOneTime(managedfields.ManagerOf(&e), s.OneTimeManagers)
+	}
+	if !slices.ContainsFunc(c.live.GetManagedFields(), isListed) || !adoption.Of(c.live, s.app).MayTouch() {
+		return nil
+	}
+	intents, err := s.want.intents()
+	if err != nil {
+		return err
+	}
+	c.result.Intent = intents[c.ID]
+	// The operator must not get a field that it would yield along with a conflicting one: releasing it would remove the value.
+	plan, err := s.Applier.Plan(c.result.Intent, c.live, ssa.Yield)
+	if err != nil {
+		return err
+	}
+	claims, err := record.Claims(plan.Target, c.live, func(owner managedfields.Manager, _ fieldpath.Path, matches bool) bool {
+		return matches && record.IsOneTime(owner, s.OneTimeManagers)
+	})
+	if err != nil || len(claims) == 0 {
+		return err
+	}
+	entries, err := record.Move(plan.Target, c.live, claims, record.Operator)
+	if err != nil {
+		return err
+	}
+	patch, err := record.Replace(c.live, entries)
+	if err != nil {
+		return err
+	}
+	// With a stale Application, the claim on a hotfix that a later spec does not have would be lost.
+	if err := s.confirm(ctx, c); err != nil {
+		return err
+	}
+	patched, err := s.patchOwnership(ctx, c, patch)
+	if err == nil {
+		s.observe(c, patched)
+		c.result.Dropped = claims
+	}
+	return err
 }
 
 // patchOwnership sends a JSON patch that changes the ownership of a child, and returns the response.

@@ -29,9 +29,11 @@ type Syncer struct {
 	Applier *ssa.Applier
 	// LegacyManagers are the field managers whose Update entries are folded into the operator's Apply entry.
 	LegacyManagers []string
-	Clock          clock.PassiveClock
-	Pacer          *pace.Pacer
-	Metrics        *metrics.Instruments
+	// OneTimeManagers are the field managers that lose an Update claim once the spec has the same value.
+	OneTimeManagers []string
+	Clock           clock.PassiveClock
+	Pacer           *pace.Pacer
+	Metrics         *metrics.Instruments
 }
 
 // Set is the children of one Application during one reconcile, in the order of desired.Table. Each stage skips a child whose outcome an

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
@@ -27,6 +28,8 @@ type Result struct {
 	Mutated    *ownership.Difference
 	// Restored lists the fields that another client had changed or removed, and that the apply restored.
 	Restored []string
+	// Dropped are the claims of one-time managers that the operator has taken over.
+	Dropped managedfields.Entries
 	// Message explains the outcomes NameTaken and Terminating. With Rejected, it is a remedy.
 	Message string
 	// Err is why the object could not be read or written.

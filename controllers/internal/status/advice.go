@@ -7,12 +7,12 @@ import (
 	"strings"
 	"sync"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -27,7 +27,10 @@ func sourceOf(sources *desired.Sources, c *outcome.Result, conflict ownership.Co
 	return sources.Of(c.Kind, conflict.Path)
 }
 
-const takeField = "take the field (kubectl application take)"
+const (
+	takeField   = "take the field (kubectl application take)"
+	takeOrYield = takeField + " if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
+)
 
 // remedies lists the ways to resolve the conflict on one field.
 func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, field ownership.FieldConflict) string {
@@ -46,21 +49,20 @@ func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, fi
 		}
 		set := wayToSet(source, c, valueAt, conflict)
 		if set != "" && !isScaledToZero {
-			set += ", which is then shared"
+			set += " (kubectl application keep)"
 		}
 		ways = append(ways, set, remove)
 	}
 	if isScaledToZero {
 		ways = append(ways, "scale the object to the count in the spec")
 	}
-	switch {
-	case !slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Operation == metav1.ManagedFieldsOperationApply }):
-		ways = append(ways, takeField)
-	case excludes:
-		ways = append(ways, "have its manager release it")
+	switch mayKeepWriting := slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return record.MayKeepWriting(c.Owner()) }); {
+	case conflict.Owner() == record.Kept:
+		return "put the kept value into Git, or " + takeField
+	case mayKeepWriting && !slices.ContainsFunc(field.Conflicts, ownership.Conflict.IsFirm):
+		ways = append(ways, takeOrYield)
 	default:
-		// A released field has no value, or its default, until the next apply.
-		ways = append(ways, "have its manager apply the desired value")
+		ways = append(ways, takeField)
 	}
 	return strings.Join(slices.DeleteFunc(ways, func(way string) bool { return way == "" }), ", or ")
 }

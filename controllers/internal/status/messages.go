@@ -70,7 +70,7 @@ func ownershipLost(result *outcome.Result) bool {
 // ownershipLostMessage explains cleared managedFields, and a remedy without force.
 func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
-		"For each field, write the desired value to the live object yourself, for instance with kubectl edit: the operator then shares it and continues",
+		"For each field, "+takeField+", or write the desired value to the live object yourself, for instance with kubectl edit",
 		result.Describe(), listConflicts(result.Conflicts))
 }
 

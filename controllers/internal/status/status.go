@@ -50,6 +50,9 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		work.progress.message = sentences(work.progress.message, sync.hint)
 	}
 	ready := readyState(sync, work)
+	if sync.isTrue() && !sync.stalled {
+		ready.message = sentences(ready.message, yieldedImage(app, children))
+	}
 	status.Phase = phase(sync, work)
 	if work.unknown && app.Status.Phase != "" {
 		status.Phase = app.Status.Phase
@@ -188,7 +191,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.message = sentences(matches(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
-	synced.message = sentences(synced.message, paused, synced.hint)
+	synced.message = sentences(synced.message, paused, synced.hint, sharedMessage(app, sources, results))
 	return synced
 }
 

@@ -53,6 +53,7 @@ var settings = []setting{
 	{deployment, manager + "args.1", expression(`--metrics-bind-address={{ .Values.metrics.enabled | ternary ":8080" "0" }}`)},
 	{deployment, manager + "args+", optional{".Values.watchNamespaces", expression(`{{ printf "--watch-namespaces=%s" (join "," .Values.watchNamespaces) | quote }}`)}},
 	{deployment, manager + "args+", optional{".Values.applicationSelector", expression(`{{ printf "--application-selector=%s" .Values.applicationSelector | quote }}`)}},
+	{deployment, manager + "args+", optional{".Values.oneTimeFieldManagers", expression(`{{ printf "--one-time-field-managers=%s" (join "," .Values.oneTimeFieldManagers) | quote }}`)}},
 	{deployment, manager + "args+", more(".Values.extraArgs")},
 	{deployment, pod + "imagePullSecrets", block(".Values.imagePullSecrets")},
 	{deployment, pod + "nodeSelector", block(".Values.nodeSelector")},

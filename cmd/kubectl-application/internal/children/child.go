@@ -178,7 +178,16 @@ func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
 }
 
 // LiveAt returns what the live object has at a path, or nil. It may be a map or list that is no field of its own to the wish.
+// Of list items with the same key the last one counts, as it does for a container's variables.
 func (c *Child) LiveAt(path fieldpath.Path) any {
+	if last := len(path) - 1; last > 0 && path[last].Key != nil {
+		items, _ := ownership.ValueAt(c.Live.Object, path[:last]).([]any)
+		for n := len(items) - 1; n > max(ownership.IndexOf(items, path[last]), 0); n-- {
+			if ownership.IndexOf(items[n:n+1], path[last]) == 0 {
+				return items[n]
+			}
+		}
+	}
 	if c.valuesOf != c.Live {
 		c.valuesOf = c.Live
 		c.values, _ = c.Intent.LiveValues(c.Live) // what does not fit the kind is read as it is

@@ -141,13 +141,13 @@ func (c Contested) Notes() []string {
 			counts[conflict.Reference()] = 0
 		}
 		if conflict.Excludes != "" {
-			notes = append(notes, fmt.Sprintf("%s excludes what is wanted of %s", conflict.Field, conflict.Excludes))
+			notes = append(notes, fmt.Sprintf("%s excludes the desired %s", conflict.Field, conflict.Excludes))
 		}
 		if conflict.isRefused() {
-			notes = append(notes, conflict.Field+" excludes another field that is wanted: \"kubectl application status\" says which")
+			notes = append(notes, conflict.Field+" excludes another desired field: \"kubectl application status\" says which")
 		}
 		for _, owner := range conflict.Owners {
-			if advice := owner.letGo(); advice != "" && !slices.Contains(notes, advice) {
+			if advice := owner.Advice(); advice != "" && !slices.Contains(notes, advice) {
 				notes = append(notes, advice)
 			}
 		}
@@ -169,21 +169,17 @@ func (c *Conflict) wanted() string {
 	return shown(c.Wanted)
 }
 
-// effect says what is held up by the object's contested fields, of which there are n, some of them firm or none.
+// effect says what the n conflicts of an object block. IsFirm is set if no policy yields one of them.
 func (c *Conflict) effect(n int, isFirm bool) string {
-	fields := "field is"
-	if n > 1 {
-		fields = "fields are"
-	}
 	switch {
 	case c.Kind == v1alpha1.Kind:
-		return fmt.Sprintf("%s: %d %s not what the operator reports, but what others wrote", c.Reference(), n, fields)
+		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(n, "field"))
 	case isFirm:
-		return fmt.Sprintf("%s: while %d %s contested, nothing of it is applied (a whole container is contested, and not even conflictPolicy Yield gives that up)", c.Reference(), n, fields)
+		return fmt.Sprintf("%s: updates are blocked by %s (not even conflictPolicy Yield gives up a whole container)", c.Reference(), words.Count(n, "conflict"))
 	case c.Policy == v1alpha1.ConflictYield:
-		return fmt.Sprintf("%s: %d %s left to others, and all else is applied (conflictPolicy Yield)", c.Reference(), n, fields)
+		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(n, "field"))
 	}
-	return fmt.Sprintf("%s: while %d %s contested, nothing of it is applied (conflictPolicy Abort)", c.Reference(), n, fields)
+	return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Abort)", c.Reference(), words.Count(n, "conflict"))
 }
 
 // String names an owner and how it writes: kubectl (Update, scale).

@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
@@ -86,8 +88,13 @@ func (w *ways) resolve(target shell.Target, conflicts []Conflict) {
 			effect = "removes it"
 		}
 		add(GetWanted, "Take the field from "+c.owners()+": the operator "+effect, "take")
+		if c.canYield() {
+			c.Resolutions = append(c.Resolutions, Resolution{
+				Outcome: KeepLive, Description: "If " + c.owners() + " keeps writing the field, yield it", Commands: []string{YieldCommand(target, c.Application)},
+			})
+		}
 		for _, owner := range c.Owners {
-			if advice := owner.letGo(); advice != "" {
+			if advice := owner.Advice(); advice != "" {
 				c.Resolutions = append(c.Resolutions, Resolution{Outcome: GetWanted, Description: advice})
 			}
 		}
@@ -112,16 +119,38 @@ func (o Owner) Identity() managedfields.Manager {
 	return managedfields.Manager{Name: o.Manager, Operation: o.Operation, Subresource: o.Subresource}
 }
 
-// letGo says what the owner will do about a field that is taken from it, or nothing if it will leave that alone.
-func (o Owner) letGo() string {
-	switch {
-	case o.Operation == metav1.ManagedFieldsOperationApply:
-		return fmt.Sprintf("%q contests the field again when it applies next, unless it applies without the field", o.Manager)
-	case o.Identity() == managedfields.Autoscaler:
+// Advice says whether taking a field from the owner lasts. It is empty for a manager that does not write again.
+func (o Owner) Advice() string {
+	switch manager := o.Identity(); {
+	case manager == managedfields.Autoscaler:
 		return words.Rescales
+	case manager == record.Kept:
+		return fmt.Sprintf("%q protects a kept value from a GitOps tool that has reset the spec: put the value into Git, or take the field", o.Manager)
+	case record.MayKeepWriting(manager) && o.Subresource != record.Status.Subresource:
+		return fmt.Sprintf("If %q has stopped writing the field, take it. If not, its next write conflicts again: leave the field to it with conflictPolicy Yield", o.Manager)
 	default:
 		return ""
 	}
+}
+
+// canYield reports whether conflictPolicy Yield would end a conflict with a manager that may keep writing.
+func (c *Conflict) canYield() bool {
+	return c.Object.IsChild() && c.Policy != v1alpha1.ConflictYield && !c.isFirm &&
+		slices.ContainsFunc(c.Owners, func(o Owner) bool { return record.MayKeepWriting(o.Identity()) })
+}
+
+// YieldCommand returns the command that sets conflictPolicy Yield.
+func YieldCommand(target shell.Target, name string) string {
+	return target.Kubectl("patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"conflictPolicy":"Yield"}}`)
+}
+
+// RemoveCommand returns the command that removes parts of a child which the spec does not have.
+func RemoveCommand(target shell.Target, child *children.Child, parts []fieldpath.Path) string {
+	args := []string{"application", "take", child.App.Name, "--remove", "--object=" + string(child.Object)}
+	for _, part := range parts {
+		args = append(args, "--field="+part.String())
+	}
+	return target.Kubectl(args...)
 }
 
 // commands are those that end all conflicts of an Application, each with a title.
@@ -144,8 +173,11 @@ func (w *ways) commands(target shell.Target, name string, conflicts []Conflict) 
 		all = append(all, [2]string{title, command("keep", name, "--all")})
 	}
 	all = append(all, [2]string{"To restore the spec's values", command("take", name, "--all")})
+	if slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.canYield() }) {
+		all = append(all, [2]string{"To leave the fields to a manager that keeps writing them", YieldCommand(target, name)})
+	}
 	if len(conflicts) > 1 {
-		all = append(all, [2]string{"To decide about each field", command("resolve", name)})
+		all = append(all, [2]string{"To decide for each field", command("resolve", name)})
 	}
 	return all
 }

@@ -15,12 +15,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 )
 
-const long = `Show the state of an Application: its pods, whether the Deployment and the Service match the spec, contested fields, the last Events, and
-the next command to run, if there is something to do. Without NAME, list the Applications of the namespace, problems first.
+const long = `Show the state of an Application: its pods, whether its children match the spec, conflicts, warnings about the next release, the last
+Events, and the next command to run. Without NAME, list the Applications of the namespace, problems first.
 
-Contested fields are computed from the objects, so they are also correct while the operator is down.
+Conflicts are computed from the objects, so they are also correct while the operator is down.
 
-The exit code is 0 if all Applications shown are in sync with their spec, 1 if one is not, and 2 if that could not be found out.`
+The exit code is 0 if all Applications shown are in sync with their spec, 1 if one is not, and 2 if that could not be found out.
+Warnings do not change it.`
 
 const example = `  # Is the Application web in sync, and what is there to do?
   kubectl application status web
@@ -77,6 +78,7 @@ func (o *options) reports(ctx context.Context, c *cli.Client, args []string) ([]
 		return nil, err
 	}
 	if len(args) > 0 {
+		states[0].ReadAutoscaler(ctx, c)
 		// Whether it is in sync can be told without these.
 		if err := errors.Join(states[0].ReadPods(ctx, c), states[0].ReadEvents(ctx, c)); err != nil {
 			fmt.Fprintf(o.Factory.ErrOut, "Warning: %v\n", err)

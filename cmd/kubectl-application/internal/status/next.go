@@ -57,6 +57,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
 		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
+	case len(r.Warnings) > 0:
+		return &r.Warnings[0].Remedy
 	case r.Rollout == state.RollingOut:
 		return do("watch the rollout", "rollout", "status", "deployment/"+name)
 	}

@@ -40,6 +40,7 @@ type Report struct {
 	Waiting string `json:"waiting,omitempty"`
 
 	Conflicts []conflicts.Conflict `json:"conflicts,omitempty"`
+	Warnings  []Warning            `json:"warnings,omitempty"`
 	Events    []Event              `json:"events,omitempty"`
 	Next      *Next                `json:"next,omitempty"`
 
@@ -97,6 +98,9 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 		r.Waiting = ready.Message
 	}
 	r.Pods, r.Events = troubles(s.Pods), eventsOf(s)
+	if r.InSync {
+		r.Warnings = warnings(target, s, contested)
+	}
 	r.Next = next(target, s, r)
 	return r
 }
@@ -136,10 +140,12 @@ func (r *Report) isBehind(child *children.Child) bool {
 func (r *Report) trouble() int {
 	switch {
 	case !r.InSync:
-		return 3
+		return 4
 	case r.Phase == v1alpha1.PhaseFailed || r.Rollout == state.Stuck:
-		return 2
+		return 3
 	case r.Rollout != state.Available:
+		return 2
+	case len(r.Warnings) > 0:
 		return 1
 	}
 	return 0

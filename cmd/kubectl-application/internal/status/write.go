@@ -20,7 +20,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	fmt.Fprint(out, table.Wrap(terminal, 0, fmt.Sprintf("Application %s in namespace %s", r.Name, r.Namespace)))
 	synced := r.Synced
 	if r.Since != nil {
-		synced += ", since " + table.Age(now, r.Since.Time)
+		synced += " for " + table.Age(now, r.Since.Time)
 	}
 	facts := [][]table.Cell{
 		{{Text: "  Phase"}, {Text: string(r.Phase)}},
@@ -50,6 +50,9 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 			pods = "pod"
 		}
 		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, fmt.Sprintf("%d %s %s: %s", trouble.Count, pods, trouble.Reason, trouble.Message)))
+	}
+	for _, warning := range r.Warnings {
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, "Warning: "+warning.Message))
 	}
 	if len(r.Conflicts) > 0 {
 		fmt.Fprintln(out)

@@ -30,33 +30,37 @@ func isOperator(m managedfields.Manager) bool { return m == operator || m == han
 
 func isOther(m managedfields.Manager) bool { return !isOperator(m) }
 
-// Change is a change of one object: of who owns fields of it or, for an Application, of what its spec wants.
+// Change is one patch: of the managedFields of an object, or of the spec of an Application.
 type Change struct {
 	verb   verb
 	Child  *children.Child
 	Fields []FieldChange
 	// Kept is the change of the spec.
 	Kept *spec.Kept
-	// Patch does it. It is empty if there is nothing to do.
+	// Patch is empty if there is nothing to do.
 	Patch []byte
-	// After is the child with the record that the patch makes.
+	// After is the child with the patched managedFields.
 	After *children.Child
+
+	// move is set if the change only moves claims. It follows a keep if followsKeep is set, and failed is set if it then could not be sent.
+	move                *claimMove
+	followsKeep, failed bool
 }
 
-// FieldChange is what a Change does to one field.
+// FieldChange is the effect of a Change on one field.
 type FieldChange struct {
 	Path fieldpath.Path
 	// From lose their claim, sorted.
 	From []managedfields.Manager
 	// To gains one, if not nil.
 	To *managedfields.Manager
-	// Live is the present value, which the change itself leaves alone. Wanted is what the operator applies, if anything.
+	// Live is the current value, which the patch does not change. Wanted is the desired value, or nil.
 	Live, Wanted any
-	// Beside: the operator has no part in this, and the value stays.
+	// Beside is set if the spec does not have the field, so that its value stays without an owner.
 	Beside bool
 }
 
-// sameAs reports whether another change would do the same to the same fields. Then it was agreed to as well.
+// sameAs reports whether another change has the same effect, so that the confirmation holds for it, too.
 func (c *Change) sameAs(other *Change) bool {
 	if c.Kept != nil {
 		return reflect.DeepEqual(c.Kept.Steps, other.Kept.Steps)
@@ -78,11 +82,11 @@ func refuse(format string, args ...any) error {
 	return &RefusalError{Reason: fmt.Sprintf(format, args...)}
 }
 
-// begin checks what every transfer needs: a child that the operator applies to, and a record that can be rewritten.
+// begin starts a rewrite of managedFields. It fails unless the operator applies to the child.
 func begin(child *children.Child) (*ownership.Rewrite, error) {
 	switch {
 	case child.Intent == nil:
-		return nil, refuse("the Application wants no %s", child.Object.GroupVersionKind().Kind)
+		return nil, refuse("the Application has no %s", child.Object.GroupVersionKind().Kind)
 	case child.Live == nil:
 		return nil, refuse("there is no %s yet, so nobody owns a field of it", child.Reference())
 	}
@@ -101,7 +105,7 @@ func begin(child *children.Child) (*ownership.Rewrite, error) {
 	return rewrite, err
 }
 
-// end makes the change complete.
+// end turns a rewrite into a change.
 func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
 	change := &Change{verb: verb, Child: child, Fields: fields, After: child}
 	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
@@ -123,11 +127,10 @@ func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []
 	return change, nil
 }
 
-// errLastClaim says that no entry of managedFields would be left. To the API server that is the wish to leave them as they are.
+// errLastClaim means that no entry of managedFields would be left. The API server ignores such a patch.
 var errLastClaim = errors.New("the object would be left without any owner on record")
 
-// patchOf returns the JSON patch that gives a live object another record of who owns its fields. It fails if the object is no longer
-// of this version.
+// patchOf returns the JSON patch that replaces the managedFields of an object, under an optimistic lock.
 func patchOf(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {
 	if len(entries) == 0 {
 		return nil, errLastClaim
@@ -165,11 +168,11 @@ func below(fields *fieldpath.Set, parent fieldpath.Path) []string {
 	return within
 }
 
-// record reads who owns what. The record has been found readable before.
+// record returns the readable entries of a child's managedFields.
 func record(child *children.Child) managedfields.Entries {
 	managed, _ := managedfields.Parse(child.Live.GetManagedFields())
 	return managed
 }
 
-// now is when a new entry of the record is made.
+// now returns the time for a new entry of managedFields.
 func now() metav1.Time { return metav1.Now().Rfc3339Copy() }

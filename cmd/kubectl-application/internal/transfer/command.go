@@ -14,7 +14,6 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/suggest"
 )
@@ -36,10 +35,12 @@ type options struct {
 	all     bool
 	manager string
 	yes     bool
-	// answered: who was asked about each change has agreed to it, but not to what else comes of it.
+	// answered is set if the user confirms each field separately, which does not cover the edits that a conflict has blocked.
 	answered bool
-	dryRun   string
-	redact   bool
+	// shared is the flag --shared of take.
+	shared bool
+	dryRun string
+	redact bool
 }
 
 func (o *options) addFlags(flags *pflag.FlagSet) {
@@ -56,8 +57,8 @@ func (o *options) addRunFlags(flags *pflag.FlagSet) {
 
 // addSelection adds the flags that choose many fields at once.
 func (o *options) addSelection(flags *pflag.FlagSet) {
-	flags.BoolVar(&o.all, "all", false, "All contested fields. Cannot be combined with --field. With --manager, take also takes that manager's uncontested fields.")
-	flags.StringVar(&o.manager, "manager", "", "Only what this field manager owns.")
+	flags.BoolVar(&o.all, "all", false, "All conflicting fields. Cannot be combined with --field. With --manager, take also takes that manager's other fields.")
+	flags.StringVar(&o.manager, "manager", "", "Only the fields of this field manager.")
 }
 
 func (o *options) addCompletions(cmd *cobra.Command, fields cobra.CompletionFunc) {
@@ -66,7 +67,7 @@ func (o *options) addCompletions(cmd *cobra.Command, fields cobra.CompletionFunc
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions(dryRuns, cobra.ShellCompDirectiveNoFileComp)))
 }
 
-// complete makes paths of fields whole and checks the flags.
+// complete normalizes the field paths and checks the flags.
 func (o *options) complete() error {
 	for i, field := range o.fields {
 		if field != "" && !strings.HasPrefix(field, ".") {
@@ -74,7 +75,7 @@ func (o *options) complete() error {
 		}
 	}
 	switch {
-	case len(o.fields) == 0 && !o.all && o.manager == "":
+	case len(o.fields) == 0 && !o.all && !o.shared && o.manager == "":
 		return errors.New("no field: name one with --field, or see --help for how to choose many")
 	case len(o.fields) > 0 && o.all:
 		return errors.New("--field and --all exclude each other")
@@ -89,7 +90,7 @@ func (o *options) checkDryRun() error {
 	return nil
 }
 
-// childFlag is the value of --object where only children have what is asked for.
+// childFlag is the value of --object: a child, or the status.
 type childFlag struct{ *cli.Object }
 
 // Set accepts the names of children.
@@ -122,62 +123,24 @@ func (o *options) selected() (*children.Selection, error) {
 	return selection, err
 }
 
-// NewTakeCommand returns "kubectl application take".
-func NewTakeCommand(f *cli.Factory) *cobra.Command {
-	o := &options{factory: f}
-	cmd := &cobra.Command{
-		Use:   "take NAME (--all | --manager MANAGER | --field PATH)",
-		Short: "Take contested fields from other managers, and restore the spec's values",
-		Long: `Take fields of the Deployment, the Service or the status from the managers that own them, so that the operator applies the
-Application's values without a conflict. A field may be a whole map or list.
-
-Only these fields, and those that exclude them, are removed from the other managers' entries in metadata.managedFields, with one patch
-per object. The patch changes no value, and fails if the object has changed in the meantime. The operator's next apply sets the values.
-Nothing is forced. A manager that keeps writing a field will contest it again.
-
-The command shows what will happen, and asks before it does it. An Event on the Application records who did it.`,
-		Example: `  # Restore the spec's values of all contested fields
-  kubectl application take web --all
-
-  # Only of those that this manager has changed
-  kubectl application take web --manager=kubectl-edit
-
-  # Take all fields of a manager, contested or not, for instance because it created the objects but no longer writes to them
-  kubectl application take web --all --manager=kubectl-client-side-apply
-
-  # Take one field, but only show what would happen
-  kubectl application take web --field='.spec.template.spec.containers[name="app"].image' --dry-run=server`,
-		Args:              cobra.ExactArgs(1),
-		ValidArgsFunction: f.CompleteNames,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.settle(cmd.Context(), args[0], func(_ context.Context, _ *cli.Client, s *state.State, selection *children.Selection) ([]*Change, error) {
-				return takeAll(s, selection)
-			})
-		},
-	}
-	o.addFlags(cmd.Flags())
-	o.addSelection(cmd.Flags())
-	o.addCompletions(cmd, f.CompleteFrom(o.completeContested))
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", o.completeManagers()))
-	return cmd
-}
-
 // NewKeepCommand returns "kubectl application keep".
 func NewKeepCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f}
 	unset := false
 	cmd := &cobra.Command{
 		Use:   "keep NAME (--all | --manager MANAGER | --field PATH)",
-		Short: "Change the spec so that contested fields keep their live values",
-		Long: `Change the spec of the Application so that contested fields keep their live values. The operator and the other managers then share the
-fields. With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec instead and left to their
-owners. A field that has no other owner is refused then, since its value would go: see "kubectl application release".
+		Short: "Copy the live values of conflicting fields into the spec",
+		Long: `Copy the live values of conflicting fields into the spec of the Application. If it comes from a file or from Git, change it there, too.
 
-This is one patch of the spec. The API server checks it first, and it fails if the Application has changed in the meantime. If the
-Application is kept in a file or in Git, change it there as well.
+The claim that a kubectl command left on these fields is dropped, so that the next release goes out. If Argo CD or Flux tracks the
+Application, the claim moves to the manager application-kept instead, which protects the value until it is in Git. Any other manager keeps
+its claim: take the field if that manager has stopped writing it, and otherwise set conflictPolicy Yield.
 
-The command shows what will happen, and asks before it does it. An Event on the Application records who did it.`,
-		Example: `  # Keep the live values of all contested fields
+With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec and left to their owners. A field
+without another owner would lose its value, so it is rejected: see "kubectl application release".
+
+The command prints its plan and asks first. Each patch fails if its object has changed since. An Event records who ran the command.`,
+		Example: `  # Keep the live values of all conflicting fields
   kubectl application keep web --all
 
   # Leave the number of pods to others from now on
@@ -189,8 +152,7 @@ The command shows what will happen, and asks before it does it. An Event on the 
 				if err := knownFields(s, selection); err != nil {
 					return nil, err
 				}
-				change, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
-				return []*Change{change}, err
+				return keepAll(ctx, c, s, selection, unset)
 			})
 		},
 	}

@@ -1,4 +1,3 @@
-// Package transfer moves the ownership of single fields of a child, when a person says so: from other managers to the
-// operator, or from the operator to another manager. It rewrites who owns a field, in one patch that changes no value and
-// that fails if the object has changed. It never applies anything, let alone by force.
+// Package transfer has the commands that end conflicts: take, keep, resolve and release. They patch the managedFields of a child, which
+// changes no value, or the spec of the Application, each under an optimistic lock. They never force an apply.
 package transfer

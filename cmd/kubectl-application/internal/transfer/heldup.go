@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
-// heldUp says what else the operator applies once the changes have ended the last conflict of a child. One contested field holds up all
-// later edits of the spec, which may be long forgotten, and may replace all pods. What cannot be planned is not foretold.
+// heldUp lists the other edits that the operator applies once the changes have ended the last conflict of a child. One conflict blocks all
+// later edits of the spec, which may be long forgotten and may replace all pods.
 func (t *transfer) heldUp(changes []*Change, before *children.Child) string {
 	if before.Intent == nil || before.Live == nil || before.Hindrance() != "" || before.App.Spec.Paused {
 		return ""
@@ -30,7 +30,7 @@ func (t *transfer) heldUp(changes []*Change, before *children.Child) string {
 			if child, err = child.After(change.Kept.Edited); err != nil || child.Intent == nil {
 				return ""
 			}
-		case change.Child.Object == before.Object:
+		case change.Child.Object == before.Object && change.move == nil:
 			child = change.After
 			for i := range change.Fields {
 				settled.Insert(change.Fields[i].Path)
@@ -58,7 +58,7 @@ func (t *transfer) heldUp(changes []*Change, before *children.Child) string {
 	if more := len(lines) - maxShown; more > 0 {
 		lines = append(lines[:maxShown], fmt.Sprintf("  and %d more\n", more))
 	}
-	return fmt.Sprintf("The operator then also applies these changes of %s, which the conflict has held up:\n%s", child.Reference(), strings.Join(lines, ""))
+	return fmt.Sprintf("The operator then also applies these changes of %s, which the conflict has blocked:\n%s", child.Reference(), strings.Join(lines, ""))
 }
 
 // dropped returns those of the fields that nobody has once the operator gives them up. The count of replicas is handed over.

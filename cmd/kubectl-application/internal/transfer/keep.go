@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 )
 
-// Keep plans how the Application comes to agree with what others have made of the selected fields, in one patch.
+// Keep plans the patch that gives the spec the live values of the selected fields.
 func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change, error) {
 	kept, err := spec.Keep(s.Application, s.Children, selection, how)
 	if err != nil {
@@ -37,7 +37,20 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	return change, err
 }
 
-// accepts returns a func that asks the API server in a dry run what it would store for an edited Application. The error says that this is
+// keepAll plans a keep, followed by the changes of the claims on the kept fields. Earlier are the changes that precede it.
+func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
+	if err != nil {
+		return nil, err
+	}
+	var claims []*Change
+	if !unset {
+		claims, err = afterKeep(s, selection, kept, earlier)
+	}
+	return slices.Concat(earlier, []*Change{kept}, claims), err
+}
+
+// accepts returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
 // invalid.
 func accepts(ctx context.Context, c *cli.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
@@ -49,7 +62,7 @@ func accepts(ctx context.Context, c *cli.Client, application *unstructured.Unstr
 		case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 			return nil, err
 		}
-		return edited, nil // whatever else is wrong has nothing to do with this edit, and the patch itself meets it
+		return edited, nil // the real patch reports any other error
 	}
 }
 
@@ -60,7 +73,7 @@ func try(ctx context.Context, c *cli.Client) func(*unstructured.Unstructured) er
 	}
 }
 
-// takeAll plans a Take of every object that there is something to take of.
+// takeAll plans a Take for each object with selected fields.
 func takeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
 	for _, object := range children.Objects {

@@ -21,8 +21,12 @@ import (
 // maxShown is how many fields are shown of a change.
 const maxShown = 30
 
-// announce shows what the change does, before it is done.
+// announce prints the plan of a change.
 func (t *transfer) announce(change *Change) {
+	if change.move != nil {
+		t.announceMove(change)
+		return
+	}
 	var b strings.Builder
 	var fields, beside []FieldChange
 	for _, field := range change.Fields {
@@ -48,6 +52,23 @@ func (t *transfer) announce(change *Change) {
 	fmt.Fprint(t.factory.Out, b.String())
 }
 
+// announceMove lists the fields that change their owner. The defaults that go with them are not listed.
+func (t *transfer) announceMove(change *Change) {
+	out := t.factory.Out
+	fmt.Fprintf(out, "These fields of %s in namespace %s go from %s to %s. No value changes:\n", change.Child.Reference(), change.Child.App.Namespace,
+		words.Managers(losers(change)), words.Managers([]managedfields.Manager{change.move.to}))
+	fields := slices.DeleteFunc(slices.Clone(change.Fields), func(f FieldChange) bool { return f.Beside })
+	if len(fields) == 0 {
+		fields = change.Fields
+	}
+	for i := range fields[:min(len(fields), maxShown)] {
+		fmt.Fprintf(out, "  %s\n", words.Path(fields[i].Path))
+	}
+	if more := len(fields) - maxShown; more > 0 {
+		fmt.Fprintf(out, "  and %d more\n", more)
+	}
+}
+
 func (t *transfer) announceKept(b *strings.Builder, change *Change) {
 	for _, step := range change.Kept.Steps {
 		before, after := t.value(step.Path, step.Before), t.value(step.Path, step.After)
@@ -56,7 +77,7 @@ func (t *transfer) announceKept(b *strings.Builder, change *Change) {
 	for _, left := range change.Kept.Left {
 		command := t.factory.Target(change.Child.App.Namespace).Kubectl(
 			"application", "take", change.Child.App.Name, "--object="+string(left.Object), "--field="+left.Field)
-		fmt.Fprintf(b, "%s of the %s stays contested, since the spec cannot follow it. To restore the spec's value:\n  %s\n",
+		fmt.Fprintf(b, "%s of the %s still conflicts, because no spec can have its live value. To restore the spec's value:\n  %s\n",
 			printable.Text(left.Field), left.Object, command)
 	}
 }
@@ -86,7 +107,7 @@ func (t *transfer) announceField(b *strings.Builder, change *Change, field *Fiel
 	}
 }
 
-// announceBeside names what else a former manager loses.
+// announceBeside names the fields outside the spec that a former manager loses.
 func announceBeside(b *strings.Builder, change *Change, fields []FieldChange) {
 	if len(fields) == 0 {
 		return
@@ -131,10 +152,10 @@ func (t *transfer) value(path fieldpath.Path, value any) string {
 
 func (t *transfer) hides(path fieldpath.Path) bool { return t.redact && redact.Hides(path) }
 
-// next says what happens after the change, and what the user has to do for it.
+// next prints the user's next step after a change.
 func (t *transfer) next(change *Change) {
 	if change.Kept != nil && len(change.Patch) > 0 {
-		fmt.Fprintln(t.factory.Out, "Where the Application is kept in a file or in Git, change its spec there as well.")
+		fmt.Fprintln(t.factory.Out, "If the Application comes from a file or from Git, change its spec there, too.")
 	}
 	if change.verb != releaseVerb {
 		return
@@ -144,13 +165,22 @@ func (t *transfer) next(change *Change) {
 	}
 }
 
-// prospect says what the operator can apply once the fields are taken, or nothing if there is nothing to say.
+// prospect names the conflicts or the pause that remain after all changes, if there are any.
 func (t *transfer) prospect(change *Change) string {
 	app := change.Child.App
 	if app.Spec.Paused {
 		return "The Application is paused: the operator applies its values once spec.paused is false.\n"
 	}
-	plan, err := change.After.Plan()
+	after := change.After
+	for _, later := range t.changes {
+		if later.Kept == nil {
+			continue
+		}
+		if edited, err := after.After(later.Kept.Edited); err == nil && edited.Intent != nil {
+			after = edited
+		}
+	}
+	plan, err := after.Plan()
 	if err != nil || len(plan.Conflicts) == 0 {
 		return ""
 	}
@@ -158,12 +188,12 @@ func (t *transfer) prospect(change *Change) string {
 	for _, field := range ownership.GroupByField(plan.Conflicts) {
 		contested = append(contested, printable.Text(field.Field))
 	}
-	effect := "the operator applies nothing of it before these are settled"
+	effect := "they block its updates"
 	if !plan.Blocked {
-		effect = "the operator leaves these to their owners and applies the rest"
+		effect = "the operator yields them and applies the rest"
 	}
 	command := t.factory.Target(app.Namespace).Kubectl("application", "conflicts", app.Name)
-	return fmt.Sprintf("Still contested of %s then: %s. Under conflictPolicy %s %s. See:\n  %s\n",
+	return fmt.Sprintf("These fields of %s will still conflict: %s. Under conflictPolicy %s %s. See:\n  %s\n",
 		change.Child.Reference(), strings.Join(contested, ", "), words.Policy(app), effect, command)
 }
 

@@ -12,14 +12,11 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/table"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
 // NewResolveCommand returns "kubectl application resolve".
@@ -27,10 +24,10 @@ func NewResolveCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f, answered: true}
 	cmd := &cobra.Command{
 		Use:   "resolve NAME",
-		Short: "Decide for each contested field whether to keep or to take it",
-		Long: `Ask for each contested field of an Application whether to keep the live value or to restore the Application's value. Fields to restore are
-then taken as by "kubectl application take", in one patch per object, and live values are kept as by "kubectl application keep", in one
-patch of the Application. Nothing is changed before the last answer.`,
+		Short: "Decide for each conflict whether to keep the live value or to take the field",
+		Long: `Ask for each conflict of an Application whether to keep the live value or to restore the Application's value. Fields to restore are
+then taken as by "kubectl application take", in one patch per object, and live values are kept as by "kubectl application keep". Nothing
+is changed before the last answer.`,
 		Example: `  # Decide field by field
   kubectl application resolve web
 
@@ -67,13 +64,12 @@ func (d *decisions) plan(ctx context.Context, c *cli.Client, s *state.State) ([]
 			return nil, err
 		}
 	}
-	// First what is taken: as long as the rest is contested, the operator applies nothing in between.
+	// The takes come first: while the other fields conflict, the operator applies nothing in between.
 	changes, err := takeAll(s, d.take)
 	if err != nil || len(d.keep.Fields) == 0 {
 		return changes, err
 	}
-	kept, err := Keep(s, d.keep, spec.How{Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
-	return append(changes, kept), err
+	return keepAll(ctx, c, s, d.keep, false, changes...)
 }
 
 func (d *decisions) ask(ctx context.Context, s *state.State) error {
@@ -108,7 +104,7 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 // wanted returns the field of the Application that a conflict is about.
 func wanted(c *conflicts.Conflict) string { return cmp.Or(c.Excludes, c.Field) }
 
-// together returns the conflicts by wanted field: what excludes the same one can only go, or stay, together.
+// together groups conflicts by desired field: live fields that exclude the same one can only be taken or kept together.
 func together(contested []conflicts.Conflict) [][]conflicts.Conflict {
 	var all [][]conflicts.Conflict
 	for i := range contested {
@@ -134,8 +130,10 @@ func (d *decisions) answer(ctx context.Context, asked []conflicts.Conflict, whic
 	if err := table.Write(out, terminal, conflicts.Rows(asked, time.Now(), conflicts.FromObject)...); err != nil {
 		return "", err
 	}
-	if slices.ContainsFunc(asked[0].Owners, func(o conflicts.Owner) bool { return o.Identity() == managedfields.Autoscaler }) {
-		fmt.Fprintln(out, words.Rescales)
+	for _, owner := range asked[0].Owners {
+		if advice := owner.Advice(); advice != "" {
+			fmt.Fprintln(out, advice)
+		}
 	}
 	for {
 		fmt.Fprint(out, "[k]eep the live value, [t]ake the field, or [s]kip? A capital letter applies to all that remain. ")

@@ -23,7 +23,7 @@ import (
 // fieldManager names the plugin to the API server. It owns nothing in the end.
 const fieldManager = "kubectl-application"
 
-// attempts is how often a patch is made anew for an object that changes all the time.
+// attempts bounds the retries of a patch that loses its optimistic lock.
 const attempts = 10
 
 var (
@@ -31,18 +31,19 @@ var (
 	errTooBusy      = errors.New("it changes all the time")
 )
 
-// transfer is one run of a command that settles who owns what.
+// transfer is one run of take, keep, resolve or release for one Application.
 type transfer struct {
 	*options
-	// selection is what it is about: no more need be readable.
+	// selection limits the fields, and so the objects that must be readable.
 	selection *children.Selection
-	// plan returns a change for each object of which something is to change.
+	// plan returns the changes, in the order in which they are sent.
 	plan func(context.Context, *cli.Client, *state.State) ([]*Change, error)
 
-	// application is as it was read last, with the changes.
+	// application and children are the objects of the last plan.
 	application *unstructured.Unstructured
-	// children are those that were read with it.
-	children []*children.Child
+	children    []*children.Child
+	// changes are those that the user is asked to confirm.
+	changes []*Change
 }
 
 func (t *transfer) run(ctx context.Context, name string) error {
@@ -54,51 +55,71 @@ func (t *transfer) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	patches := 0
+	t.changes = changes
 	for _, change := range changes {
 		t.announce(change)
-		patches += min(len(change.Patch), 1)
 	}
-	var held strings.Builder
+	var blocked strings.Builder
 	for _, child := range t.children {
-		held.WriteString(t.heldUp(changes, child))
+		blocked.WriteString(t.heldUp(changes, child))
 	}
-	fmt.Fprint(t.factory.Out, held.String())
+	fmt.Fprint(t.factory.Out, blocked.String())
+	t.warnOfControllers(changes)
 	unsettled := whetherSettled(changes)
+	hasWork := slices.ContainsFunc(changes, func(c *Change) bool { return len(c.Patch) > 0 })
 	switch {
-	case patches == 0:
-		if unsettled == nil {
-			fmt.Fprintln(t.factory.Out, "Nothing needs to be changed.")
-		}
-		for _, change := range changes {
-			t.giveBack(ctx, c, change) // what an interrupted run has left
-			t.next(change)
-		}
+	case hasWork && t.dryRun == dryRunClient:
 		return unsettled
-	case t.dryRun == dryRunClient:
+	case hasWork && (!t.answered || blocked.Len() > 0):
+		err := t.confirm(ctx)
+		if err != nil && slices.ContainsFunc(changes, func(c *Change) bool { return len(c.Patch) > 0 && !c.followsKeep }) {
+			return err
+		} else if err != nil { // the spec has the live values already, so keep succeeds without the claims
+			fmt.Fprintln(t.factory.Out, "\nNothing was changed; --yes skips the question.")
+			return unsettled
+		}
+	}
+	if err := t.sendAll(ctx, c, changes); err != nil {
+		return err
+	}
+	switch {
+	case hasWork && t.dryRun == dryRunServer:
+		fmt.Fprintln(t.factory.Out, "The API server would accept it. Nothing was changed (server dry run).")
 		return unsettled
+	case hasWork:
+		fmt.Fprintln(t.factory.Out, "Done.")
+	case unsettled == nil:
+		fmt.Fprintln(t.factory.Out, "Nothing needs to be changed.")
 	}
-	if !t.answered || held.Len() > 0 {
-		if err := t.confirm(ctx); err != nil {
-			return err
-		}
-	}
-	var done []string
-	for _, change := range changes {
-		if err := t.do(ctx, c, change); err != nil {
-			if len(done) > 0 && t.dryRun == dryRunNone {
-				return fmt.Errorf("%s was changed as agreed, but then: %w", strings.Join(done, " and "), err)
-			}
-			return err
-		}
-		if len(change.Patch) > 0 {
-			done = append(done, change.Child.Reference())
-		}
-	}
+	t.printRemainingSteps(changes)
 	return unsettled
 }
 
-// whetherSettled returns the error for fields that were to be kept and stay contested, which were shown.
+// sendAll sends the confirmed changes in their order.
+func (t *transfer) sendAll(ctx context.Context, c *cli.Client, changes []*Change) error {
+	var done []string
+	for _, change := range changes {
+		var err error
+		switch {
+		case len(change.Patch) == 0:
+			t.giveBack(ctx, c, change) // an interrupted run may have left the plugin as an owner
+			continue
+		case change.followsKeep:
+			err = t.finishKeep(ctx, c, change)
+		default:
+			err = t.do(ctx, c, change)
+		}
+		if err != nil && len(done) > 0 && t.dryRun == dryRunNone {
+			return fmt.Errorf("%s was changed as agreed, but then: %w", strings.Join(done, " and "), err)
+		} else if err != nil {
+			return err
+		}
+		done = append(done, change.Child.Reference())
+	}
+	return nil
+}
+
+// whetherSettled returns the exit code 1 if a field that should be kept still conflicts. The plan has named it.
 func whetherSettled(changes []*Change) error {
 	if slices.ContainsFunc(changes, func(c *Change) bool { return c.Kept != nil && len(c.Kept.Left) > 0 }) {
 		return cli.Found()
@@ -106,26 +127,38 @@ func whetherSettled(changes []*Change) error {
 	return nil
 }
 
-// do sends what was agreed to. Most changes of an object meanwhile are about other things: somebody's status, another field.
+// do sends a confirmed change. If the object has changed since, it plans again, and goes on if the effect is the same.
 func (t *transfer) do(ctx context.Context, c *cli.Client, agreed *Change) error {
 	change := agreed
 	for range attempts {
 		if len(change.Patch) == 0 || ctx.Err() != nil {
 			return ctx.Err()
 		}
-		begun := context.WithoutCancel(ctx) // half of it would leave the plugin as the owner of fields
+		begun := context.WithoutCancel(ctx) // an interruption would leave the plugin as an owner of fields
 		err := t.send(begun, c, change)
 		if err == nil {
-			return t.conclude(begun, c, change)
+			t.conclude(begun, c, change)
+			return nil
 		}
 		if !mayBeStale(err) {
 			return err
+		}
+		if change.move != nil {
+			next, readErr := change.replan(ctx, c, t)
+			if next == nil || readErr != nil {
+				return readErr
+			}
+			if next.Child.Live.GetResourceVersion() == change.Child.Live.GetResourceVersion() {
+				return err
+			}
+			change = next
+			continue
 		}
 		changes, readErr := t.read(ctx, c, agreed.Child.App.Name)
 		if readErr != nil {
 			return readErr
 		}
-		n := slices.IndexFunc(changes, func(other *Change) bool { return other.Child.Object == agreed.Child.Object })
+		n := slices.IndexFunc(changes, func(other *Change) bool { return other.Child.Object == agreed.Child.Object && other.move == nil })
 		switch {
 		case n < 0:
 			return fmt.Errorf("%s has changed meanwhile, and there is nothing left to do", agreed.Child.Reference())
@@ -134,7 +167,7 @@ func (t *transfer) do(ctx context.Context, c *cli.Client, agreed *Change) error 
 		}
 		if change = changes[n]; !change.sameAs(agreed) {
 			t.announce(change)
-			return fmt.Errorf("%[1]s has changed meanwhile, and so has what is to be done, as shown last: %[1]s was not changed; look at it and repeat the command", change.Child.Reference())
+			return fmt.Errorf("%s has changed meanwhile, so it was not patched: check the new plan, and repeat the command", change.Child.Reference())
 		}
 	}
 	return fmt.Errorf("%s was not changed: %w; try again later", agreed.Child.Reference(), errTooBusy)
@@ -146,6 +179,10 @@ func (t *transfer) read(ctx context.Context, c *cli.Client, name string) ([]*Cha
 	if err != nil {
 		return nil, err
 	}
+	return t.planFor(ctx, c, s)
+}
+
+func (t *transfer) planFor(ctx context.Context, c *cli.Client, s *state.State) ([]*Change, error) {
 	t.application, t.children = s.Application, s.Children
 	for object, err := range s.Unreadable {
 		if t.selection.Includes(object) {
@@ -156,7 +193,7 @@ func (t *transfer) read(ctx context.Context, c *cli.Client, name string) ([]*Cha
 	case s.Invalid != nil:
 		return nil, s.Invalid
 	case !s.App.DeletionTimestamp.IsZero():
-		return nil, refuse("Application %s is being deleted: the operator applies nothing any more", name)
+		return nil, refuse("Application %s is being deleted: the operator applies nothing any more", s.App.Name)
 	}
 	return t.plan(ctx, c, s)
 }
@@ -235,7 +272,7 @@ func mayBeStale(err error) bool {
 	return code == http.StatusConflict || code == http.StatusUnprocessableEntity
 }
 
-// verify looks whether the claims are as planned: admission may have had its way.
+// verify checks that admission has not changed the patched managedFields.
 func verify(change *Change, answer *unstructured.Unstructured) error {
 	managed, err := managedfields.Parse(answer.GetManagedFields())
 	if err != nil {
@@ -255,19 +292,15 @@ func verify(change *Change, answer *unstructured.Unstructured) error {
 	return nil
 }
 
-// conclude tells what was done, here and by an Event.
-func (t *transfer) conclude(ctx context.Context, c *cli.Client, change *Change) error {
-	if t.dryRun == dryRunServer {
-		fmt.Fprintln(t.factory.Out, "The API server would accept it. Nothing was changed (server dry run).")
-		return nil
+// conclude follows a successful patch.
+func (t *transfer) conclude(ctx context.Context, c *cli.Client, change *Change) {
+	if t.dryRun != dryRunNone {
+		return
 	}
 	t.giveBack(ctx, c, change)
-	fmt.Fprintln(t.factory.Out, "Done.")
-	t.next(change)
 	if err := t.leaveEvent(ctx, c, change); err != nil {
 		fmt.Fprintf(t.factory.ErrOut, "Warning: the change was made, but the Event about it could not be created: %v\n", err)
 	}
-	return nil
 }
 
 // giveBack leaves the plugin without a field of the Application.

@@ -14,15 +14,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
-// maxRounds bounds how often what is left of a conflict is looked for. To take a list item takes a few.
+// maxRounds bounds the replanning. Taking a list item needs a few rounds.
 const maxRounds = 10
 
-// Take plans how other managers lose their claims on what stands between the operator and the wish of the Application: fields
-// that are contested, with what excludes a wanted one, and of the named fields also what others own with the same value. Then
-// the operator's next apply does not conflict there. From a former manager everything in the spec is taken, also what the Application
-// does not want. The change has no patch if there is nothing to take.
-//
-// The error is a *RefusalError if that cannot be or would make no sense.
+// Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers lose their claims on
+// conflicting fields, and on named fields that they share. A former manager loses all its claims in the child's spec. The change has no
+// patch if there is nothing to take. A request that cannot be met returns a *RefusalError.
 func Take(child *children.Child, selection *children.Selection) (*Change, error) {
 	rewrite, err := begin(child)
 	if err != nil {
@@ -57,7 +54,7 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 	return end(takeVerb, child, rewrite, t.changes)
 }
 
-// taking is a Take at work.
+// taking is the state of one Take.
 type taking struct {
 	child   *children.Child
 	rewrite *ownership.Rewrite
@@ -67,7 +64,7 @@ type taking struct {
 	dropped *fieldpath.Set
 }
 
-// settle takes the selected fields that are contested, and what comes to be contested by that.
+// settle takes the selected conflicting fields, and those that conflict as a result.
 func (t *taking) settle(selection *children.Selection) error {
 	selected := *selection
 	selected.Fields = maps.Clone(selection.Fields)
@@ -104,7 +101,7 @@ func (t *taking) after() (*children.Child, error) {
 
 func (t *taking) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
 
-// shared takes what the Application wants at a path or in it, whatever its value.
+// shared takes the desired fields at or below a path, whatever their values.
 func (t *taking) shared(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
 		if children.Within(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
@@ -117,8 +114,8 @@ func (t *taking) isSelected(m managedfields.Manager) bool {
 	return isOther(m) && (t.manager == "" || m.Name == t.manager)
 }
 
-// rest takes what else of the spec the selected manager owns. Whoever writes an object owns its defaults, and the keys of its list
-// items, as well: with these, a container or a probe would stay in parts when it leaves the Application.
+// rest takes the manager's other fields in the child's spec. A manager that updates an object also owns its defaults and list keys, which
+// would keep a part of a container or probe alive after it has left the Application.
 func (t *taking) rest() {
 	former := record(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
 	owned := former.AllFields()
@@ -172,8 +169,8 @@ func (t *taking) take(field ownership.FieldConflict) {
 	}
 }
 
-// give gives the operator what it is to remove: an apply removes only what its manager owns. A list item goes as a whole where the
-// others would have nothing left of it but its key.
+// give makes the operator the owner of a field to remove, because an apply removes only its manager's fields. It gives a whole list item
+// if the other managers would keep only its keys.
 func (t *taking) give(path fieldpath.Path, from func(managedfields.Manager) bool) {
 	owned := record(t.child).Filter(func(e managedfields.Entry) bool { return from(e.Manager) }).AllFields()
 	part := path
@@ -212,7 +209,7 @@ func (t *taking) note(path fieldpath.Path, from []managedfields.Manager) {
 	}
 }
 
-// unwanted refuses a field that the Application wants nothing of, and that does not stand in its way either.
+// unwanted rejects a field that is neither in the spec nor in conflict with it.
 func (t *taking) unwanted(text string) error {
 	path, err := field(t.child, text)
 	if err != nil {
@@ -221,7 +218,7 @@ func (t *taking) unwanted(text string) error {
 	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return children.Within(c.Path, path) }) {
 		return nil
 	}
-	return refuse("the Application wants nothing at %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), wantFirst(t.child, path),
+	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), wantFirst(t.child, path),
 		cli.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
 }
 
@@ -231,5 +228,5 @@ func wantFirst(child *children.Child, path fieldpath.Path) string {
 	if !exists {
 		return "no field of the Application's spec is about it, and it stays with those who own it"
 	}
-	return fmt.Sprintf("set %s of the Application first", words.Path(source.Path))
+	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
 }

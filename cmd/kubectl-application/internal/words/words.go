@@ -49,6 +49,14 @@ func Owners(field ownership.FieldConflict) string {
 	return Managers(managers)
 }
 
+// Count returns a number with its noun.
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
 // Path renders the path of a field on one line. Keys of maps may hold anything.
 func Path(path fieldpath.Path) string { return printable.Text(path.String()) }
 

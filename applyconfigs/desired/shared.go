@@ -1,0 +1,40 @@
+package desired
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+)
+
+// Shared returns the conflicts that the next change of the spec can cause: the fields of a child that the operator owns together with
+// another manager. Fields that cannot change, or that give way, are omitted. It needs only the managedFields of the child.
+func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
+	if !slices.ContainsFunc(live.GetManagedFields(), mayShare) {
+		return nil
+	}
+	managed := managedfields.Recorded(live)
+	own := managed.Fields(record.Operator).Leaves()
+	var shared []ownership.Conflict
+	for _, entry := range managed {
+		if entry.Manager == record.Operator || entry.Manager == record.Handover {
+			continue
+		}
+		entry.Fields.Intersection(own).Iterate(func(path fieldpath.Path) {
+			if source, exists := s.Of(kind, path); exists && source.Held && !s.isReserved(kind, path) {
+				shared = append(shared, ownership.NewConflict(path, entry))
+			}
+		})
+	}
+	return ownership.SortConflicts(shared)
+}
+
+// mayShare avoids decoding managedFields for most children, which only the operator and a controller's status updates have written.
+func mayShare(entry metav1.ManagedFieldsEntry) bool {
+	manager := managedfields.ManagerOf(&entry)
+	return manager != record.Operator && manager != record.Handover && manager.Subresource != record.Status.Subresource
+}

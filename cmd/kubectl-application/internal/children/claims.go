@@ -1,0 +1,94 @@
+package children
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+)
+
+// IsManaged reports whether the child exists, the spec asks for it, and the operator may apply to it.
+func (c *Child) IsManaged() bool { return c.Intent != nil && c.Live != nil && c.Hindrance() == "" }
+
+// Target returns the intent without the fields that conflict, and without those that would be yielded along with them.
+func (c *Child) Target() (*ownership.Intent, error) {
+	plan, err := (&ssa.Applier{Types: cli.TypesOf(c.Object), FieldManager: record.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Target, nil
+}
+
+// Leftovers returns the parts of the pods and ports that the spec does not have and that no controller looks after: those that a kubectl
+// command added, such as a variable that "rollout undo" brought back, and list items without an owner.
+func (c *Child) Leftovers() []fieldpath.Path {
+	if !c.IsManaged() {
+		return nil
+	}
+	// Neither call fails for an object that could be planned.
+	foreign, _ := c.Intent.Foreign(c.Live, nil)
+	unowned, _ := c.Intent.Unowned(c.Live, nil)
+	isOneTime := func(e managedfields.Entry) bool { return e.IsOneTime() }
+	candidates := foreign.Filter(isOneTime).AllFields()
+	if unowned != nil {
+		candidates = candidates.Union(unowned)
+	}
+	return c.PartsOf(candidates, slices.DeleteFunc(foreign, isOneTime).AllFields())
+}
+
+// PartsOf groups fields of the pods and ports into the largest parts that the spec has nothing in. It omits the API server's defaults, and
+// parts that contain one of the fields in use.
+func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
+	found := fieldpath.NewSet()
+	fields.Leaves().Iterate(func(path fieldpath.Path) {
+		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && Within(path, root) })
+		if root < 0 || c.Wants(path) || c.IsDefault(path) || desired.Rewriter(path) != "" {
+			return
+		}
+		n := len(leftoverRoots[root]) + 1
+		for n < len(path) && (c.Wants(path[:n]) || path[n].Key != nil) { // a list is named by its items
+			n++
+		}
+		if !managedfields.Holds(inUse, path[:n]) {
+			found.Insert(path[:n].Copy())
+		}
+	})
+	found.Iterate(func(path fieldpath.Path) { parts = append(parts, path.Copy()) })
+	return parts
+}
+
+var leftoverRoots = []fieldpath.Path{
+	fieldpath.MakePathOrDie("spec", "template", "spec"),
+	fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations"),
+	fieldpath.MakePathOrDie("spec", "template", "metadata", "labels"),
+	fieldpath.MakePathOrDie("spec", "ports"),
+}
+
+// IsDefault reports whether a field of the live object is empty, or has a value that the API server gives a pod template or a port. A
+// manager that updates an object owns these defaults, although it has not sent them.
+func (c *Child) IsDefault(path fieldpath.Path) bool {
+	name, live := path[len(path)-1].FieldName, ownership.ValueAt(c.Live.Object, path)
+	if name == nil || ownership.IsKey(path) {
+		return false
+	}
+	if content, isMap := live.(map[string]any); isMap {
+		return len(content) == 0
+	}
+	value, hasDefault := serverDefaults[*name]
+	return hasDefault && (value == nil || value == live)
+}
+
+// serverDefaults has the defaults by the name of their field. Nil stands for a value that the API server derives from another field.
+var serverDefaults = map[string]any{
+	"apiVersion": "v1", "defaultMode": int64(0o644), "divisor": "0", "dnsPolicy": "ClusterFirst", "failureThreshold": int64(3),
+	"imagePullPolicy": nil, "nodePort": nil, "path": "/", "periodSeconds": int64(10), "restartPolicy": "Always",
+	"schedulerName": "default-scheduler", "scheme": "HTTP", "serviceAccount": nil, "successThreshold": int64(1), "targetPort": nil,
+	"terminationGracePeriodSeconds": int64(30), "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
+	"timeoutSeconds": int64(1),
+}

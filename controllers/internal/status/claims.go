@@ -1,0 +1,91 @@
+package status
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// sharedMessage warns about the fields of synced children whose next change would conflict.
+func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results []*outcome.Result) string {
+	var warnings []string
+	var autoscaler string
+	var managers []managedfields.Manager
+	effect := "would conflict"
+	if app.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+		effect = "would be yielded"
+	}
+	for _, result := range results {
+		if result.Live == nil || !result.InSync() {
+			continue
+		}
+		owners := map[string][]string{}
+		for _, c := range sources.Shared(result.Kind, result.Live) {
+			if c.Owner() == managedfields.Autoscaler {
+				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec", result.Describe(), effect)
+				continue
+			}
+			owners[shown(c.Field)] = append(owners[shown(c.Field)], fmt.Sprintf("%q", c.Manager))
+			managers = append(managers, c.Owner())
+		}
+		if len(owners) > 0 {
+			warnings = append(warnings, fmt.Sprintf("The next change of these shared fields of %s %s: %s", result.Describe(), effect, listOwned(owners)))
+		}
+	}
+	return sentences(append(warnings, sharedRemedy(app, managers), autoscaler)...)
+}
+
+// sharedRemedy returns the advice for fields that are shared with some managers.
+func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) string {
+	command := fmt.Sprintf("run kubectl application take %s --shared", app.Name)
+	switch {
+	case len(managers) == 0:
+		return ""
+	case slices.Contains(managers, record.Kept):
+		return "Once the kept values are in Git, " + command
+	case !slices.ContainsFunc(managers, record.MayKeepWriting):
+		return "Before that, " + command
+	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:
+		return "If their managers have stopped writing them, " + command
+	default:
+		return "If their managers have stopped writing them, " + command + "; if not, set spec.conflictPolicy to Yield"
+	}
+}
+
+// yieldedImage says that the pods do not get spec.image, although the Deployment is in sync.
+func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
+	for _, result := range results {
+		if result.Kind != desired.DeploymentKind.Kind || !result.Yielded() {
+			continue
+		}
+		owners := slices.DeleteFunc(slices.Clone(result.Conflicts), func(c ownership.Conflict) bool { return !c.Path.Equals(desired.ImagePath(app)) })
+		if len(owners) > 0 {
+			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To release spec.image, %s", ownedBy(owners), takeField)
+		}
+	}
+	return ""
+}
+
+// Dropped names the fields that the operator has taken from one-time managers.
+func Dropped(result *outcome.Result) (fields []string, message string) {
+	if len(result.Dropped) == 0 {
+		return nil, ""
+	}
+	owners := map[string][]string{}
+	for _, entry := range result.Dropped {
+		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
+			owners[shown(path.String())] = append(owners[shown(path.String())], fmt.Sprintf("%q", entry.Name))
+		})
+	}
+	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec has the live values of these fields of %s, so the operator dropped the claims of "+
+		"their one-time field managers: %s", result.Describe(), listOwned(owners))
+}
