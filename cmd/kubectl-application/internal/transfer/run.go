@@ -16,12 +16,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/giveback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
 // fieldManager names the plugin to the API server. It owns nothing in the end.
-const fieldManager = "kubectl-application"
+const fieldManager = giveback.FieldManager
 
 // attempts is how often a patch is made anew for an object that changes all the time.
 const attempts = 10
@@ -275,7 +276,7 @@ func (t *transfer) giveBack(ctx context.Context, c *cli.Client, change *Change) 
 	if change.Kept == nil || t.dryRun != dryRunNone {
 		return
 	}
-	if err := giveBack(ctx, c, change.Child.Live); err != nil {
+	if err := giveback.Fields(ctx, c, change.Child.Live, giveback.NearestAppliers); err != nil {
 		fmt.Fprintf(t.factory.ErrOut, "Warning: fields of the spec may still belong to %q, and a later apply may conflict with that: %v\n", fieldManager, err)
 	}
 }

@@ -1,4 +1,4 @@
-package transfer
+package giveback
 
 import (
 	"testing"
@@ -35,10 +35,10 @@ func TestGivenBack(t *testing.T) {
 			apply(old)
 			before, err := server.Live()
 			must(err)
-			must(server.Update(fieldManager, keepSome))
+			must(server.Update(FieldManager, keepSome))
 			live, err := server.Live()
 			must(err)
-			rewrite, err := givenBack(before, live)
+			rewrite, err := givenBack(before, live, NearestAppliers)
 			must(err)
 			entries, err := rewrite.Entries()
 			must(err)
