@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/ui"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/uninstall"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/wait"
 )
 
 // newRootCommand puts the plugin together. Each command has a package of its own.
@@ -53,6 +54,7 @@ record with your own rights.`,
 		conflicts.NewCommand(f),
 		diff.NewCommand(f),
 		render.NewCommand(f),
+		wait.NewCommand(f),
 		importer.NewCommand(f),
 		exporter.NewCommand(f),
 		transfer.NewResolveCommand(f),
