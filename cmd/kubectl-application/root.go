@@ -13,6 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/importer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/render"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/tree"
@@ -55,6 +56,7 @@ record with your own rights.`,
 		diff.NewCommand(f),
 		render.NewCommand(f),
 		wait.NewCommand(f),
+		rollback.NewCommand(f),
 		importer.NewCommand(f),
 		exporter.NewCommand(f),
 		transfer.NewResolveCommand(f),

@@ -5,6 +5,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 
 	"mycompany.io/application-operator/test/cluster"
 )
@@ -35,6 +36,10 @@ var _ = AfterEach(func() {
 		case "selfsubjectreviews":
 		case "applications":
 			if patch := (struct{ Metadata, Spec map[string]any }{}); json.Unmarshal([]byte(e.RequestBody()), &patch) == nil {
+				if annotations, exists := patch.Metadata["annotations"]; exists { // a rollback updates the record of client-side apply
+					Expect(annotations).To(And(HaveLen(1), HaveKey(corev1.LastAppliedConfigAnnotation)), e.String())
+					delete(patch.Metadata, "annotations")
+				}
 				Expect(patch.Metadata).To(And(HaveLen(1), HaveKey("resourceVersion")), e.String())
 				continue
 			}
