@@ -13,11 +13,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/importer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/render"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/ui"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/uninstall"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/wait"
 )
 
 // newRootCommand puts the plugin together. Each command has a package of its own.
@@ -53,6 +55,8 @@ record with your own rights.`,
 		conflicts.NewCommand(f),
 		diff.NewCommand(f),
 		render.NewCommand(f),
+		wait.NewCommand(f),
+		rollback.NewCommand(f),
 		importer.NewCommand(f),
 		exporter.NewCommand(f),
 		transfer.NewResolveCommand(f),
