@@ -50,9 +50,9 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 	if err := q.leaveOut(ctx, all); err != nil {
 		return nil, err
 	}
-	// An object has no defaults while all of it is left out (a probe). Now that it is there, its fields are tried by their names.
+	// Some defaults depend on fields that were left out as well. Now that those are back, the candidates are retried by name.
 	byName := map[string][]fieldpath.Path{}
-	for _, f := range q.whole {
+	for _, f := range q.conditional {
 		byName[nameOf(f)] = append(byName[nameOf(f)], f)
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
@@ -71,8 +71,8 @@ type query struct {
 	create Create
 	// leftOut are defaults. Kept is never asked about.
 	leftOut, kept []fieldpath.Path
-	// whole are fields of objects of which nothing came back.
-	whole []fieldpath.Path
+	// conditional are fields that may be defaults once other fields are set.
+	conditional []fieldpath.Path
 	// requests is how often the API server was asked.
 	requests int
 	// isAccepted: the object itself complies with all policies.
@@ -97,7 +97,7 @@ func (q *query) leaveOut(ctx context.Context, fields []fieldpath.Path) error {
 			missed = filter(fields, func(f fieldpath.Path) bool {
 				return !reflect.DeepEqual(ownership.ValueAt(q.object.Object, f), ownership.ValueAt(answer.Object, f))
 			})
-			q.whole = append(q.whole, filter(missed, func(f fieldpath.Path) bool { return ownership.ValueAt(answer.Object, f[:len(f)-1]) == nil })...)
+			q.conditional = append(q.conditional, filter(missed, func(f fieldpath.Path) bool { return mayBeConditional(f, answer) })...)
 			if len(missed) == 0 {
 				q.leftOut = append(q.leftOut, fields...)
 				return nil
@@ -105,11 +105,17 @@ func (q *query) leaveOut(ctx context.Context, fields []fieldpath.Path) error {
 		case len(missed) == 0:
 			return q.halve(ctx, fields, err)
 		case len(missed) > 1:
-			q.whole = append(q.whole, missed...)
+			q.conditional = append(q.conditional, missed...)
 		}
 		fields = filter(fields, func(f fieldpath.Path) bool { return !slices.ContainsFunc(missed, f.Equals) })
 	}
 	return errors.New("the API server went on asking for more fields")
+}
+
+// mayBeConditional reports whether a field may be missing from a response only because another field was left out. That is either its
+// parent, such as a probe, or a sibling in the spec, such as the type of a Service for externalTrafficPolicy.
+func mayBeConditional(f fieldpath.Path, response *unstructured.Unstructured) bool {
+	return ownership.ValueAt(response.Object, f[:len(f)-1]) == nil || len(f) == 2 && ownership.ValueAt(response.Object, f) == nil
 }
 
 // halve leaves out one half of the fields at a time, since a policy's denial does not name those that it demands. They stay.
