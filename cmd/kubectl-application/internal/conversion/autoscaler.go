@@ -14,7 +14,8 @@ import (
 // The record tells only of a count that had an owner before it was scaled, so the autoscalers are asked as well.
 func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) (*unstructured.Unstructured, bool) {
 	managed, _ := managedfields.Parse(deployment.GetManagedFields()) // of a broken record nothing is known
-	isScaled := managed.Fields(managedfields.Autoscaler).Has(fieldpath.MakePathOrDie("spec", "replicas")) ||
+	owners := managed.Owners(fieldpath.MakePathOrDie("spec", "replicas"))
+	isScaled := slices.ContainsFunc(owners, func(owner managedfields.Entry) bool { return IsAutoscaler(owner.Manager) }) ||
 		slices.ContainsFunc(autoscalers, func(autoscaler *unstructured.Unstructured) bool { return scales(autoscaler, deployment) })
 	if !isScaled {
 		return deployment, false
@@ -22,6 +23,11 @@ func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstruct
 	rest := deployment.DeepCopy()
 	unstructured.RemoveNestedField(rest.Object, "spec", "replicas")
 	return rest, true
+}
+
+// IsAutoscaler reports whether a manager writes through the scale subresource and is not one of the tools that people use.
+func IsAutoscaler(m managedfields.Manager) bool {
+	return m.Subresource == managedfields.Autoscaler.Subresource && !actsForPeople(m.Name)
 }
 
 func scales(autoscaler, deployment *unstructured.Unstructured) bool {

@@ -77,10 +77,10 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 				failure = err // the last one says least in short, and so the most of what is wrong
 				continue
 			}
-			return app, nil
+			return app, errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service))
 		}
 	}
-	return nil, fmt.Errorf("an Application cannot say what Deployment %s is: %w", c.deployment.GetName(), failure)
+	return nil, fmt.Errorf("no Application can reproduce Deployment %s: %w", c.deployment.GetName(), failure)
 }
 
 // complete puts what the short fields do not say into the partial objects, and checks what the operator makes of that.

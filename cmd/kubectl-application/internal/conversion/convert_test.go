@@ -76,7 +76,7 @@ func TestManifests(t *testing.T) {
 
 // byDefault are the fields that the operator may add to a manifest, since the API server would.
 var byDefault = map[string]any{
-	"type": "ClusterIP", "apiVersion": "v1", "divisor": "0", "expirationSeconds": int64(3600),
+	"protocol": "TCP", "type": "ClusterIP", "apiVersion": "v1", "divisor": "0", "expirationSeconds": int64(3600),
 }
 
 // compare reports where two objects differ, but for what is as good as nothing, and for defaults.

@@ -92,8 +92,8 @@ func TestAllocated(t *testing.T) {
 ---
 {apiVersion: v1, kind: Service, metadata: {name: dns, uid: u-1}, spec: {type: LoadBalancer, clusterIP: 10.96.0.10, clusterIPs: [10.96.0.10], selector: {app: dns}, ports: [{port: 53, nodePort: 30053, protocol: UDP}, {port: 54, nodePort: 30054}]}}`)
 	for fields, want := range map[string]string{
-		`{"f:spec":{"f:type":{}}}`: `{"ports":[{"port":53,"protocol":"UDP","targetPort":53},{"port":54,"targetPort":54}]}`,
-		`{"f:spec":{"f:clusterIP":{},"f:ports":{"k:{\"port\":54,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`: `{"clusterIP":"10.96.0.10","ports":[{"port":53,"protocol":"UDP","targetPort":53},{"nodePort":30054,"port":54,"targetPort":54}]}`,
+		`{"f:spec":{"f:type":{}}}`: `{"ports":[{"port":53,"protocol":"UDP","targetPort":53},{"port":54,"protocol":"TCP","targetPort":54}]}`,
+		`{"f:spec":{"f:clusterIP":{},"f:ports":{"k:{\"port\":54,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`: `{"clusterIP":"10.96.0.10","ports":[{"port":53,"protocol":"UDP","targetPort":53},{"nodePort":30054,"port":54,"protocol":"TCP","targetPort":54}]}`,
 	} {
 		service.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: "Update", APIVersion: "v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}})
 		result, err := FromChildren(types, deployment, service)

@@ -7,8 +7,10 @@ import (
 	"reflect"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	utiljson "k8s.io/apimachinery/pkg/util/json"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 
@@ -53,6 +55,32 @@ func (c *converter) rest(target *unstructured.Unstructured, generated any, order
 	}
 	encoded, err := json.Marshal(content)
 	return &runtime.RawExtension{Raw: encoded}, err
+}
+
+// addProtocols writes the default protocol into the ports of a partial object. Otherwise the API server adds it to the Application, which
+// Terraform and Argo CD report as a difference from the file.
+func addProtocols(object *runtime.RawExtension) error {
+	if object == nil {
+		return nil
+	}
+	content := &unstructured.Unstructured{}
+	if err := utiljson.Unmarshal(object.Raw, &content.Object); err != nil {
+		return err
+	}
+	ports := itemsAt(content, "spec", "ports")
+	for _, list := range []string{"initContainers", "containers"} {
+		for _, container := range itemsAt(content, "spec", "template", "spec", list) {
+			ports = append(ports, items(container["ports"])...)
+		}
+	}
+	for _, port := range ports {
+		if isTCP(port) {
+			port["protocol"] = string(corev1.ProtocolTCP)
+		}
+	}
+	var err error
+	object.Raw, err = json.Marshal(content.Object)
+	return err
 }
 
 // isIdentity reports whether a field says which object it is.

@@ -61,11 +61,15 @@ func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
 
 // isAuthor reports whether a manager has written more of an object than annotations and its status, or is known to write for people.
 func isAuthor(managed managedfields.Entries, name string) bool {
-	return slices.ContainsFunc(authors, func(author string) bool { return strings.Contains(strings.ToLower(name), author) }) ||
+	return actsForPeople(name) ||
 		slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
 			return entry.Name == name && slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")),
 				func(path fieldpath.Path) bool { return !managedfields.IsWithin(path, annotationsOfPods) })
 		})
+}
+
+func actsForPeople(manager string) bool {
+	return slices.ContainsFunc(authors, func(author string) bool { return strings.Contains(strings.ToLower(manager), author) })
 }
 
 // leaveVariables does for a container what leaveRewritten does for annotations.

@@ -21,8 +21,8 @@ import (
 // choices.
 func (c *converter) base() (*v1alpha1.Application, error) {
 	if name := c.deployment.GetName(); len(validation.IsDNS1035Label(name)) > 0 {
-		return nil, fmt.Errorf("name %s cannot be that of an Application, which may have a Service of its name: at most 63 lower case letters, digits or '-', "+
-			"beginning with a letter. So this Deployment cannot be adopted: give it another name, and replace the one that runs", name)
+		return nil, fmt.Errorf("%s is not a valid Application name: it must have at most 63 lower case letters, digits or '-', and begin with a letter. "+
+			"To adopt the Deployment, re-create it under another name", name)
 	}
 	main, err := c.mainContainer()
 	if err != nil {

@@ -83,8 +83,8 @@ func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string
 	for key, value := range all {
 		switch {
 		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
-			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. It must be %[2]s=%[4]s, by which the operator finds its objects: change it before the %[1]s is adopted.",
-				kind.Kind, key, value, v1alpha1.LabelOwnerValue)
+			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
+				kind.Kind, key, value)
 		case !tracker.IsMark(key, value):
 			rest[key] = value
 		}

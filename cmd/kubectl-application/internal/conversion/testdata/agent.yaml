@@ -53,6 +53,7 @@ spec:
             ports:
             - containerPort: 9963
               hostPort: 9963
+              protocol: TCP
             terminationMessagePolicy: FallbackToLogsOnError
             volumeMounts:
             - mountPath: /tmp/cilium/config-map

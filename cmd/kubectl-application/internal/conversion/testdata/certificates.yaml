@@ -57,6 +57,7 @@ spec:
             ports:
             - containerPort: 9403
               name: http-healthz
+              protocol: TCP
             securityContext:
               allowPrivilegeEscalation: false
               capabilities:

@@ -102,3 +102,4 @@ spec:
       ports:
       - name: service
         port: 80
+        protocol: TCP

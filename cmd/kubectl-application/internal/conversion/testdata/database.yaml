@@ -60,6 +60,7 @@ spec:
             ports:
             - containerPort: 9187
               name: metrics
+              protocol: TCP
           shareProcessNamespace: false
           terminationGracePeriodSeconds: 120
           volumes:
@@ -76,5 +77,6 @@ spec:
       ports:
       - name: metrics
         port: 9187
+        protocol: TCP
         targetPort: metrics
       publishNotReadyAddresses: true

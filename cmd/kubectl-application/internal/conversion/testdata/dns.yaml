@@ -66,8 +66,10 @@ spec:
               name: dns
               protocol: UDP
             - containerPort: 53
+              protocol: TCP
             - containerPort: 9153
               name: metrics
+              protocol: TCP
             securityContext:
               allowPrivilegeEscalation: false
               capabilities:
@@ -109,7 +111,9 @@ spec:
         protocol: UDP
         targetPort: 53
       - port: 53
+        protocol: TCP
         targetPort: 53
       - name: metrics
         port: 9153
+        protocol: TCP
         targetPort: 9153

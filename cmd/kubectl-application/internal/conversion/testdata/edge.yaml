@@ -36,9 +36,11 @@ spec:
             ports:
             - containerPort: 8080
               hostPort: 80
+              protocol: TCP
             - containerPort: 8443
               hostPort: 443
               name: https
+              protocol: TCP
             - containerPort: 8443
               hostPort: 443
               name: quic
@@ -51,9 +53,11 @@ spec:
       - 10.0.0.0/8
       ports:
       - port: 80
+        protocol: TCP
         targetPort: 8080
       - name: https
         port: 443
+        protocol: TCP
         targetPort: https
       - name: quic
         port: 443

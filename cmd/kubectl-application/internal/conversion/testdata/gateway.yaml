@@ -37,6 +37,7 @@ spec:
               protocol: UDP
             - containerPort: 9901
               name: admin
+              protocol: TCP
           dnsConfig:
             options:
             - name: ndots

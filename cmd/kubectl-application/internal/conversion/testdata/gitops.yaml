@@ -45,6 +45,7 @@ spec:
           - name: argocd-server
             ports:
             - containerPort: 8083
+              protocol: TCP
             volumeMounts:
             - mountPath: /app/config/ssh
               name: ssh-known-hosts
@@ -67,6 +68,8 @@ spec:
       ports:
       - name: http
         port: 80
+        protocol: TCP
       - name: https
         port: 443
+        protocol: TCP
         targetPort: 8080

@@ -69,9 +69,12 @@ spec:
             ports:
             - containerPort: 9000
               name: management
+              protocol: TCP
             - containerPort: 8080
+              protocol: TCP
             - containerPort: 7800
               name: jgroups
+              protocol: TCP
           hostAliases:
           - hostnames:
             - ldap.example.com

@@ -46,11 +46,14 @@ spec:
             ports:
             - containerPort: 80
               hostPort: 80
+              protocol: TCP
             - containerPort: 443
               hostPort: 443
               name: https
+              protocol: TCP
             - containerPort: 8443
               name: webhook
+              protocol: TCP
             securityContext:
               capabilities:
                 add:
@@ -93,8 +96,10 @@ spec:
       - appProtocol: http
         nodePort: 30080
         port: 80
+        protocol: TCP
       - appProtocol: https
         name: https
         nodePort: 30443
         port: 443
+        protocol: TCP
         targetPort: https

@@ -24,7 +24,9 @@ spec:
       ports:
       - name: smtp
         port: 25
+        protocol: TCP
         targetPort: 2525
       - name: submission
         port: 587
+        protocol: TCP
         targetPort: 2587

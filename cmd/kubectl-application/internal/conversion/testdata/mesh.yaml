@@ -58,6 +58,7 @@ spec:
             ports:
             - containerPort: 15090
               name: http-envoy-prom
+              protocol: TCP
             restartPolicy: Always
             startupProbe:
               failureThreshold: 600
@@ -78,5 +79,6 @@ spec:
       ports:
       - name: http
         port: 9080
+        protocol: TCP
       selector:
         app: reviews

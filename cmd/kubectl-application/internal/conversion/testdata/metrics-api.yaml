@@ -73,3 +73,4 @@ spec:
       ports:
       - appProtocol: https
         port: 443
+        protocol: TCP

@@ -61,6 +61,7 @@ spec:
             ports:
             - containerPort: 8080
               name: reloader
+              protocol: TCP
             volumeMounts:
             - mountPath: /etc/config
               name: config
@@ -91,4 +92,5 @@ spec:
       ports:
       - name: http
         port: 80
+        protocol: TCP
       sessionAffinity: None

@@ -28,6 +28,7 @@ spec:
             ports:
             - containerPort: 9001
               name: web
+              protocol: TCP
           dnsPolicy: ClusterFirstWithHostNet
           hostNetwork: true
           nodeSelector:

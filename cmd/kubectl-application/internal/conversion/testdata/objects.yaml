@@ -29,7 +29,9 @@ spec:
             ports:
             - containerPort: 9000
               name: s3
+              protocol: TCP
             - containerPort: 9001
+              protocol: TCP
             volumeMounts:
             - mountPath: /data
               name: data
@@ -48,6 +50,8 @@ spec:
     spec:
       ports:
       - port: 80
+        protocol: TCP
       - name: s3
         port: 9000
+        protocol: TCP
         targetPort: s3

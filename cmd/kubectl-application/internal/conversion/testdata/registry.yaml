@@ -27,12 +27,14 @@ spec:
             name: registryctl
             ports:
             - containerPort: 8080
+              protocol: TCP
             volumeMounts:
             - mountPath: /storage
               name: registry-data
           - name: registry
             ports:
             - containerPort: 5001
+              protocol: TCP
             volumeMounts:
             - mountPath: /storage
               name: registry-data
@@ -50,6 +52,8 @@ spec:
       ports:
       - name: http-registry
         port: 5000
+        protocol: TCP
       - name: http-controller
         port: 8080
+        protocol: TCP
         targetPort: 8080

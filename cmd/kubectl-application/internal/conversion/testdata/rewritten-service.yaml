@@ -22,3 +22,4 @@ spec:
       ports:
       - name: http
         port: 80
+        protocol: TCP

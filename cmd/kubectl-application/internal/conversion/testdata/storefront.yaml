@@ -56,4 +56,5 @@ spec:
       ports:
       - appProtocol: kubernetes.io/h2c
         port: 8080
+        protocol: TCP
       trafficDistribution: PreferSameZone

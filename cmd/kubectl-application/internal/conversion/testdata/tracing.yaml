@@ -45,9 +45,12 @@ spec:
               name: jaeger-compact
               protocol: UDP
             - containerPort: 4317
+              protocol: TCP
             - containerPort: 4318
               name: otlp-http
+              protocol: TCP
             - containerPort: 55679
+              protocol: TCP
             volumeMounts:
             - mountPath: /conf
               name: config
@@ -77,9 +80,11 @@ spec:
       ports:
       - name: otlp-grpc
         port: 4317
+        protocol: TCP
         targetPort: 4317
       - name: otlp-http
         port: 4318
+        protocol: TCP
         targetPort: 4318
       - name: jaeger
         port: 6831

@@ -27,6 +27,8 @@ spec:
       ports:
       - name: a
         port: 81
+        protocol: TCP
       - name: b
         port: 82
+        protocol: TCP
         targetPort: 82
