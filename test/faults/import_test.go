@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os/exec"
 	"slices"
-	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -17,7 +16,7 @@ import (
 )
 
 var _ = Describe("kubectl application import --adopt", func() {
-	It("comes to the same end when it is repeated after it died amid its writes", func(ctx SpecContext) {
+	It("finishes the adoption when it is repeated after an interruption at any write", func(ctx SpecContext) {
 		plugin := must(harness.BuildPlugin(ctx))
 		network := must(faultproxy.Start(env.Config()))
 		DeferCleanup(network.Close)
@@ -33,7 +32,8 @@ var _ = Describe("kubectl application import --adopt", func() {
 		Expect(adopt(ctx, lives).Run()).To(Succeed())
 		Eventually(ctx, unsettled).Should(BeEmpty())
 
-		for writes := range 3 {
+		// Two consents, the Application, and then a takeover and a removal of the consent for each child.
+		for writes := range 7 {
 			name := fmt.Sprintf("app-dies-%d", writes)
 			byHand(ctx, name, "{}")
 			next := network.Add(faultproxy.Match{Verbs: []string{"apply", "patch"}, Stored: true},
@@ -49,17 +49,14 @@ var _ = Describe("kubectl application import --adopt", func() {
 			expectAlike(ctx, name, lives)
 		}
 
-		By("losing the answer to the last write: the repeated command does not touch the Application that is there")
+		By("losing the response to the creation of the Application")
 		const done = "app-done"
 		byHand(ctx, done, "{}")
 		network.Add(faultproxy.Match{Verbs: []string{"apply"}, Stored: true}, faultproxy.CutAfter())
 		Expect(adopt(ctx, done).Run()).NotTo(Succeed())
 		network.Clear()
 		Eventually(ctx, unsettled).Should(BeEmpty())
-		repeated, said := adopt(ctx, done), &strings.Builder{}
-		repeated.Stderr = said
-		Expect(repeated.Run()).NotTo(Succeed())
-		Expect(said.String()).To(ContainSubstring("there is an Application %s already", done))
+		Expect(adopt(ctx, done).Run()).To(Succeed())
 		expectAlike(ctx, done, lives)
 	})
 })

@@ -87,27 +87,51 @@ func replicaSets(ctx context.Context) []apitypes.UID {
 	return uids
 }
 
+func mustKubectl(ctx context.Context, args ...string) {
+	GinkgoHelper()
+	r := kubectl(ctx, "", append(args, "--namespace="+namespace)...)
+	Expect(r.code).To(BeZero(), r.stderr)
+}
+
+func createDeployment(ctx context.Context, name string) {
+	GinkgoHelper()
+	mustKubectl(ctx, "create", "deployment", name, "--image=registry.example/web:1")
+}
+
+// expectRelease gives an Application a new image, and waits until the operator has applied it.
+func expectRelease(ctx context.Context, name string) {
+	GinkgoHelper()
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
+	Eventually(ctx, func(g Gomega, ctx context.Context) {
+		g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(app), app)).To(Succeed())
+		g.Expect(app.Status.Conditions).To(ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced),
+			HaveField("Reason", v1alpha1.ReasonSynced), HaveField("ObservedGeneration", app.Generation))))
+	}).Should(Succeed())
+}
+
 var _ = Describe("import", func() {
-	DescribeTable("takes over what runs, whoever has made it, and changes nothing", withControllers, func(ctx SpecContext, args ...string) {
+	DescribeTable("adopts live objects without a change, and the next release and field removals roll out", withControllers, func(ctx SpecContext, args ...string) {
 		args = append(args, "--filename=-", "--namespace="+namespace)
 		Expect(kubectl(ctx, shop, args...).code).To(BeZero())
 		isSettled(ctx)
 		deployment, service, before := theDeployment(ctx).Spec, theService(ctx).Spec, replicaSets(ctx)
 
-		By("looking at it")
+		By("previewing the import")
 		shown := plugin(ctx, "import", "deployment/web")
 		Expect(shown.code).To(BeZero(), shown.stderr)
 		Expect(shown.stderr).To(And(
-			ContainSubstring("Adopting deployment/web changes nothing: every value of its spec stays, and so do its pods."),
-			ContainSubstring("Adopting service/web changes nothing: every value of its spec stays.")))
+			ContainSubstring("Adopting deployment/web changes nothing in its spec. No pods will restart."),
+			ContainSubstring("deployment/web gets the labels app=web,app.kubernetes.io/instance=web,owner=application-operator."),
+			ContainSubstring("Adopting service/web changes nothing in its spec.")))
 		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"), ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
-			ContainSubstring("Helm keeps track of Deployment web")))
-		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "protocol", "last-applied", "revision"} {
+			ContainSubstring("protocol: TCP"), ContainSubstring("Helm keeps track of Deployment web")))
+		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "last-applied", "revision"} {
 			Expect(shown.stdout).NotTo(ContainSubstring(absent))
 		}
 		Expect(apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "web"}, &v1alpha1.Application{}))).To(BeTrue())
 
-		By("handing it over")
+		By("adopting the objects")
 		adopted := plugin(ctx, "import", "deployment/web", "service/web", "--adopt", "--yes")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
@@ -123,17 +147,11 @@ var _ = Describe("import", func() {
 		again := kubectl(ctx, shown.stdout, "apply", "--server-side", "--filename=-")
 		Expect(again.code).To(BeZero(), again.stderr)
 		Expect(theApplication(ctx).Generation).To(Equal(app.Generation))
+		Expect(theDeployment(ctx).Annotations).To(And(Not(HaveKey(v1alpha1.AnnotationAdopt)), HaveKey("meta.helm.sh/release-name")))
+		Expect(theService(ctx).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
+		Expect(adopted.stderr).To(MatchRegexp(`(?s)Take the imported fields from .*deployment/web: adopted.*helm.sh/resource-policy: keep`))
 
-		By("ending the claims of whoever has made it, by the commands printed")
-		for line := range strings.Lines(adopted.stderr) {
-			if command, is := strings.CutPrefix(line, "  kubectl "); is {
-				ended := paste(ctx, "kubectl "+command)
-				Expect(ended.code).To(BeZero(), ended.stderr)
-			}
-		}
-		Expect(theDeployment(ctx).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
-
-		By("having the Application alone decide from now on")
+		By("releasing a new image, and removing containers, variables, volumes and a probe")
 		Expect(env.MergeYAML(ctx, "kubectl", app, `{spec: {image: "registry.example/shop:2", env: null, readinessProbe: null,
 			deployment: {spec: {template: {spec: null}}}}}`)).To(Succeed())
 		Eventually(ctx, func(ctx context.Context) corev1.PodSpec { return theDeployment(ctx).Spec.Template.Spec }).Should(And(
@@ -155,6 +173,7 @@ var _ = Describe("import", func() {
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(succeeds(ctx, "export", "web")).NotTo(ContainSubstring("replicas:"))
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Subresource", "scale")))
 
 		scale(ctx, "kube-controller-manager", 6)
 		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), `{spec: {deployment: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
@@ -167,7 +186,7 @@ var _ = Describe("import", func() {
 		Entry("that is not in the imported file", "  replicas: 2\n", "--filename=-"),
 	)
 
-	It("leaves to controllers what they go on writing", func(ctx SpecContext) {
+	It("leaves controllers' annotations and variables with their owners", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		Expect(kubectl(ctx, "", "set", "env", "deployment/web", "--containers=server", "LEVEL=debug", "--namespace="+namespace).code).To(BeZero())
 		restart := func(when string) {
@@ -187,6 +206,9 @@ var _ = Describe("import", func() {
 			ContainSubstring("kubectl-set"), Not(ContainSubstring("Reloader")), Not(ContainSubstring("vault"))))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theDeployment(ctx).Spec).To(Equal(before))
+
+		Expect(theDeployment(ctx).ManagedFields).To(And(Not(ContainElement(HaveField("Manager", "kubectl-set"))),
+			ContainElements(HaveField("Manager", "rancher"), HaveField("Manager", "vault-secrets-operator"), HaveField("Manager", "Reloader"))))
 
 		restart("friday")
 		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), `{spec: {deployment: {metadata: {annotations: {is: new}}}, service: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
@@ -234,14 +256,142 @@ var _ = Describe("import", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
-	It("says what would change, and does not do it unasked", func(ctx SpecContext) {
-		Expect(kubectl(ctx, strings.Replace(shop, "labels: {app.kubernetes.io/name: shop,", "labels: {owner: team-a, app.kubernetes.io/name: shop,", 1),
-			"apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
-		r := plugin(ctx, "import", "deployment/web", "--adopt", "--yes")
+	It("prints the remaining step if a policy denies the takeover, for a user who may not read Applications", func(ctx SpecContext) {
+		allow(ctx, "creator",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"create", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{"", "apps", "autoscaling"}, Resources: []string{"*"}, Verbs: []string{rbacv1.VerbAll}},
+		)
+		createDeployment(ctx, "web")
+		policy := fmt.Sprintf(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: %[1]s}, spec: {
+			matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments]}]},
+			validations: [{message: denied by the test, expression: "request.userInfo.username != 'creator' || request.namespace != '%[1]s' ||
+			!has(oldObject.metadata.ownerReferences) && !has(object.spec.paused)"}]}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: %[1]s}, spec: {policyName: %[1]s, validationActions: [Deny]}}`, namespace)
+		policy = "---\n" + strings.ReplaceAll(policy, "\t", " ")
+		Expect(kubectl(ctx, policy, "create", "--filename=-").code).To(BeZero())
+		DeferCleanup(func(ctx SpecContext) { Expect(kubectl(ctx, policy, "delete", "--filename=-").code).To(BeZero()) })
+		Eventually(func() string { // policies and rights take effect after a delay
+			return kubectl(ctx, "", "patch", "deployment/web", `--patch={"spec":{"paused":true}}`, "--dry-run=server", "--as=creator", "--namespace="+namespace).stderr
+		}).Should(ContainSubstring("denied by the test"))
+
+		r := plugin(ctx, "import", "web", "--adopt", "--yes", "--as=creator")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(MatchRegexp(`deployment/web: pending: .*denied by the test`))
+		Expect(commandsIn(r.stderr)).To(ConsistOf(HavePrefix("kubectl application import deployment/web --adopt")))
+		succeeds(ctx, "import", "web", "--adopt", "--yes")
+		expectRelease(ctx, "web")
+	})
+
+	It("shows a change of a value, and does not make it with --yes", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		r := pluginWithInput(ctx, strings.Replace(shop, "replicas: 2", "replicas: 3", 1), "import", "--filename=-", "--adopt", "--yes")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(And(ContainSubstring(`deployment/web: .metadata.labels.owner has another value, and is owned by "kubectl-client-side-apply" (Update)`),
+		Expect(r.stderr).To(And(ContainSubstring(`deployment/web: .spec.replicas has another value, and is owned by "kubectl-client-side-apply" (Update)`),
 			ContainSubstring("nothing was changed, because the adoption would change values")))
+		Expect(realWrites(begin)).To(BeEmpty())
+	})
+
+	It("adopts the objects of kubectl create and expose, with their own owner label, and can remove the load balancer", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		mustKubectl(ctx, "label", "deployment/web", "owner=payments")
+		mustKubectl(ctx, "expose", "deployment/web", "--port=80", "--type=LoadBalancer")
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).To(And(ContainSubstring("\n  replicas: 1\n"),
+			Not(ContainSubstring("externalTrafficPolicy")), Not(ContainSubstring("allocateLoadBalancerNodePorts"))))
+
+		Expect(env.MergeYAML(ctx, "kubectl", theApplication(ctx), "{spec: {expose: ClusterIP, replicas: 2}}")).To(Succeed())
+		expectRelease(ctx, "web")
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
+		Expect(theDeployment(ctx).Labels).To(HaveKeyWithValue("owner", "payments"))
+	})
+
+	It("leaves the replica count to any controller that scales the Deployment", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		scale(ctx, "keda", 4)
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring("replicas:"))
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
+	})
+
+	DescribeTable("lets the next apply of the file remove a field", func(ctx SpecContext, modes ...string) {
+		createDeployment(ctx, "web")
+		mustKubectl(ctx, "set", "env", "deployment/web", "OLD=1")
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		removals := []string{"  env:\n  - name: OLD\n    value: \"1\"\n", "  replicas: 1\n"}
+		for n, mode := range modes {
+			Expect(file).To(ContainSubstring(removals[n]))
+			file = strings.Replace(file, removals[n], "", 1)
+			r := kubectl(ctx, strings.Replace(file, "/web:1", fmt.Sprintf("/web:%d", n+2), 1), "apply", mode, "--filename=-")
+			Expect(r.code).To(BeZero(), r.stderr)
+			Expect(r.stderr).To(BeEmpty())
+		}
+		Expect(theApplication(ctx).Spec.Replicas == nil).To(Equal(len(modes) > 1))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Env", BeEmpty())))
+	},
+		Entry("client-side, and then server-side", "--server-side=false", "--server-side"),
+		Entry("server-side", "--server-side"),
+	)
+
+	It("adopts a namespace after one confirmation, and names the Deployments that it cannot import", func(ctx SpecContext) {
+		given(ctx, "{image: 'registry.example/web:1'}")
+		for _, name := range []string{"2048-game", "a", "b"} {
+			createDeployment(ctx, name)
+		}
+		preview := plugin(ctx, "import", "--all")
+		Expect(preview.code).To(Equal(1))
+		Expect(strings.Count(preview.stdout, "\nkind: Application\n")).To(Equal(2))
+		Expect(pluginWithInput(ctx, "n\n", "import", "--all", "--adopt").code).To(Equal(1))
+		Expect(realWrites(begin)).To(BeEmpty())
+
+		r := pluginWithInput(ctx, "y\n", "import", "--all", "--adopt")
+		Expect(r.code).To(Equal(1))
+		Expect(strings.Count(r.stderr, "Proceed?")).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("[1/4] deployment/2048-game: failed: 2048-game is not a valid Application name"),
+			ContainSubstring("[4/4] deployment/web: already adopted\n"), ContainSubstring("[2/2] deployment/b: adopted\n"),
+			HaveSuffix("Total: 4 (2 adopted, 0 pending, 1 already adopted, 1 failed)\n")))
+		expectRelease(ctx, "b")
+	})
+
+	It("prints the remaining step if no operator runs, and that step keeps the spec", func(ctx SpecContext) {
+		createDeployment(ctx, "a")
+		createDeployment(ctx, "web")
+		Expect(env.StopOperator()).To(Succeed())
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=300ms")
+		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), "{spec: {conflictPolicy: Yield}}")).To(Succeed())
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(And(ContainSubstring("deployment/web: pending: timed out"), ContainSubstring("0 adopted, 2 pending")))
+
+		Expect(commandsIn(r.stderr)).To(HaveLen(1))
+		finished := paste(ctx, commandsIn(r.stderr)[0])
+		Expect(finished.code).To(BeZero(), finished.stderr)
+		Expect(finished.stdout).To(ContainSubstring("conflictPolicy: Yield"))
+		Expect(theApplication(ctx).Spec.ConflictPolicy).To(Equal(v1alpha1.ConflictYield))
 		Expect(theDeployment(ctx).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
+		expectRelease(ctx, "a")
+	})
+
+	It("takes the fields again that a tool has reclaimed, and no others", func(ctx SpecContext) {
+		apply := func() {
+			Expect(kubectl(ctx, shop, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		}
+		apply()
+		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		apply()
+		mustKubectl(ctx, "set", "env", "deployment/web", "--containers=server", "HOTFIX=1")
+		Expect(commandsIn(r.stderr)).To(HaveLen(1))
+		Expect(paste(ctx, commandsIn(r.stderr)[0]).code).To(BeZero())
+		expectRelease(ctx, "web")
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "kubectl-set")))
+	})
+
+	It("does not let an unrelated Application of the same name adopt the Deployment", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		write(ctx, "{image: 'registry.example/other:1'}")
+		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("there is an Application web already"))
+		Expect(realWrites(begin)).To(BeEmpty())
 	})
 
 	It("does not offer an adoption that the operator would refuse", func(ctx SpecContext) {
@@ -252,12 +402,11 @@ var _ = Describe("import", func() {
 			fmt.Sprintf("{metadata: {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s, controller: true}]}}", owner.UID))).To(Succeed())
 		r := pluginWithInput(ctx, "y\n", "import", "deployment/web", "--adopt")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(And(ContainSubstring("it is already controlled by ConfigMap owner"),
-			ContainSubstring("nothing was changed, because deployment/web cannot be adopted, as shown above"), Not(ContainSubstring("Proceed?"))))
+		Expect(r.stderr).To(And(ContainSubstring("deployment/web cannot be adopted: it is already controlled by ConfigMap owner"), Not(ContainSubstring("Proceed?"))))
 		Expect(realWrites(begin)).To(BeEmpty())
 	})
 
-	It("can be taken back: what ran before goes on running", func(ctx SpecContext) {
+	It("keeps the objects when the adoption is reverted", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		before := []client.Object{theDeployment(ctx), theService(ctx)}
 		Expect(plugin(ctx, "import", "deployment/web", "--adopt", "--yes").code).To(BeZero())
@@ -278,7 +427,7 @@ var _ = Describe("import", func() {
 		}
 	})
 
-	It("goes on with a file of which a part has been adopted", func(ctx SpecContext) {
+	It("continues with a file whose Deployments are partly adopted", func(ctx SpecContext) {
 		manifests, file := "", filepath.Join(GinkgoT().TempDir(), "all.yaml")
 		for _, name := range []string{"a", "b", "c"} {
 			manifests += strings.ReplaceAll(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: %}, spec: {selector: {matchLabels: {app: %}},
@@ -289,16 +438,15 @@ var _ = Describe("import", func() {
 		Expect(plugin(ctx, "import", "deployment/a", "--adopt", "--yes").code).To(BeZero())
 		Expect(kubectl(ctx, "", "label", "deployment/c", "kustomize.toolkit.fluxcd.io/name=shop", "--namespace="+namespace).code).To(BeZero())
 
-		r := pluginWithInput(ctx, "n\ny\n", "import", "--filename="+file, "--adopt")
-		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(And(ContainSubstring("deployment/a: there is an Application a already"), ContainSubstring("deployment/b: cancelled"),
-			ContainSubstring("Flux keeps track of Deployment c")), "which the file does not say")
+		r := pluginWithInput(ctx, "y\n", "import", "--filename="+file, "--adopt")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(And(ContainSubstring("deployment/a: already adopted"), ContainSubstring("Flux keeps track of deployment/c")))
 		applications := &v1alpha1.ApplicationList{}
 		Expect(env.Client.List(ctx, applications, client.InNamespace(namespace))).To(Succeed())
-		Expect(applications.Items).To(ConsistOf(HaveField("Name", "a"), HaveField("Name", "c")))
+		Expect(applications.Items).To(ConsistOf(HaveField("Name", "a"), HaveField("Name", "b"), HaveField("Name", "c")))
 	})
 
-	It("does what the front page shows", func(ctx SpecContext) {
+	It("prints the output that the front page shows", func(ctx SpecContext) {
 		readme, err := os.ReadFile("../../README.md")
 		Expect(err).NotTo(HaveOccurred())
 		_, section, found := strings.Cut(string(readme), "\n## Adopt an existing Deployment\n")
@@ -356,7 +504,7 @@ var _ = Describe("export", func() {
 // toolManager is who applies Applications that kubectl does not apply.
 const toolManager = "helm"
 
-// isImport reports whether a write is one of the two that an import consists of.
+// isImport reports whether a write creates an imported Application, or sets or removes the consent.
 func isImport(e cluster.Event) bool {
 	if e.ObjectRef.Resource == "applications" {
 		return e.Verb == "patch" && (e.FieldManager() == "kubectl" || e.FieldManager() == toolManager) && e.Code() == http.StatusCreated
@@ -366,5 +514,6 @@ func isImport(e cluster.Event) bool {
 		return false
 	}
 	annotations, _ := consent.Metadata["annotations"].(map[string]any)
-	return len(annotations) == 1 && annotations[v1alpha1.AnnotationAdopt] == e.ObjectRef.Name
+	name, exists := annotations[v1alpha1.AnnotationAdopt]
+	return len(annotations) == 1 && exists && (name == nil || name == e.ObjectRef.Name)
 }

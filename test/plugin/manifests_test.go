@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"context"
-	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -65,7 +64,7 @@ func applies(mark cluster.Mark) map[string]int {
 	return counts
 }
 
-var _ = Describe("import of what people run", withControllers, func() {
+var _ = Describe("import of typical manifests", withControllers, func() {
 	It("adopts each program as it is, by one apply, and rolls out once when it gets another image", func(ctx SpecContext) {
 		// The unit tests of import have all manifests. These differ most in how they run.
 		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}
@@ -91,12 +90,9 @@ var _ = Describe("import of what people run", withControllers, func() {
 		mark, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
 
-		commands := map[string]string{}
-		for name := range before {
-			r := plugin(ctx, "import", "deployment/"+name, "--adopt", "--yes")
-			Expect(r.code).To(BeZero(), r.stderr)
-			commands[name] = regexp.MustCompile("(?m)^  (kubectl application take .*)$").FindStringSubmatch(r.stderr)[1]
-		}
+		r = plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(ContainSubstring("(8 adopted, 0 pending"))
 		eachIsSynced(ctx, len(before))
 		Expect(programs(ctx)).To(Equal(before), "no value has changed")
 		Expect(replicaSets(ctx)).To(ConsistOf(sets))
@@ -105,9 +101,8 @@ var _ = Describe("import of what people run", withControllers, func() {
 			Expect(applies(mark)).To(HaveKeyWithValue(name, 1))
 		}
 
-		By("ending the claims of kubectl apply by the command printed, and changing the image")
-		for name, command := range commands {
-			Expect(paste(ctx, command).code).To(BeZero())
+		By("changing the image")
+		for name := range before {
 			app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 			Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
 		}

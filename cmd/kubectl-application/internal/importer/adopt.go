@@ -3,95 +3,200 @@ package importer
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
-// handOver creates the Application, with the consent of the running objects.
-func (o *options) handOver(ctx context.Context, p *proof) error {
-	if len(p.refused) > 0 {
-		return fmt.Errorf("nothing was changed, because %s cannot be adopted, as shown above", strings.Join(p.refused, " and "))
+// manager returns the field manager that creates Applications. It has to be the one that applies their files later: any other would
+// stay an owner of their fields.
+func (o *options) manager() string { return cmp.Or(o.fieldManager, cli.KubectlManager) }
+
+// adoptAll asks once and carries out the plans. It creates all Applications before it waits, so that they share the timeout. The
+// failure of a single plan is recorded in that plan.
+func (b *batch) adoptAll(ctx context.Context) error {
+	plans := b.matching(func(p *plan) bool { return p.err == nil && !p.complete })
+	if len(plans) == 0 {
+		return nil
 	}
-	author := cmp.Or(o.fieldManager, cli.KubectlManager)
-	if err := p.write(ctx, client.NewDryRunClient(p.client), author); err != nil {
-		return err // before anything was written: no consent is left behind
-	}
-	for _, live := range p.running {
-		p.say("%s %s will get the annotation %s=%s.", live.GetKind(), live.GetName(), v1alpha1.AnnotationAdopt, p.app.Name)
-	}
-	if o.fieldManager == "" {
-		p.say("Application %s will be created in namespace %s with the field manager kubectl. If another tool will apply its file, name that with --%s.",
-			p.app.Name, p.client.Namespace, fieldManagerFlag)
-	} else {
-		p.say("Application %s will be created in namespace %s with the field manager %q.", p.app.Name, p.client.Namespace, o.fieldManager)
-	}
-	switch {
-	case o.yes && p.changes:
-		return errors.New("nothing was changed, because the adoption would change values, as shown above: to agree to that, run the command without --yes")
-	case !o.yes && !o.factory.Agrees(ctx):
+	b.saySteps(plans)
+	if !b.yes && !b.factory.Agrees(ctx) {
 		return errors.New("cancelled, nothing was changed; --yes skips the question")
 	}
-	target, annotate := o.factory.Target(p.client.Namespace), []string{"annotate"}
-	for _, live := range p.running {
-		annotate = append(annotate, strings.ToLower(live.GetKind())+"/"+live.GetName())
-	}
-	withdraw := target.Kubectl(append(annotate, v1alpha1.AnnotationAdopt+"-")...)
-	if err := p.write(ctx, p.client, author); err != nil {
-		if len(p.running) > 0 {
-			p.say("The annotation may be there already. This takes the consent back:")
-			p.say("  %s", withdraw)
+	for _, p := range plans {
+		if !p.exists {
+			p.err = b.start(ctx, p)
 		}
-		return err
 	}
-	wait := target.Kubectl("wait", cli.ApplicationResource.String()+"/"+p.app.Name, "--for=condition=Synced")
-	p.say("Done. The first command ends once the operator has taken over; the second takes back the consent, which is not needed any more.")
-	p.say("  %s", wait)
-	p.say("  %s", withdraw)
+	if slices.ContainsFunc(plans, func(p *plan) bool { return p.exists }) {
+		b.say("Waiting for the operator...")
+	}
+	deadline := time.Now().Add(b.timeout)
+	for n, p := range plans {
+		result := b.finish(ctx, p, deadline)
+		switch {
+		case b.brief:
+			b.progress(p, n, len(plans), result)
+		case p.err == nil:
+			b.say(p.reference() + ": " + result)
+		}
+	}
+	b.sayToolSteps()
+	if unfinished := b.matching(func(p *plan) bool { return p.unfinished }); len(unfinished) > 0 {
+		b.say("Until the adoption is finished, a release can conflict with the former owners. To finish it, run:")
+		b.sayCommands(unfinished)
+	}
 	return nil
 }
 
-// write annotates the running objects, and then creates the Application, if they still are what was examined. The author is whoever
-// applies the reviewed file later: any other would stay an owner of its fields.
-func (p *proof) write(ctx context.Context, c client.Client, author string) error {
-	for _, live := range p.running {
-		patch, err := json.Marshal(map[string]any{"metadata": map[string]any{
-			"uid": live.GetUID(), "annotations": map[string]any{v1alpha1.AnnotationAdopt: p.app.Name},
-		}})
-		if err != nil {
-			return err
-		}
-		answer := live.DeepCopy()
-		if err := c.Patch(ctx, answer, client.RawPatch(types.MergePatchType, patch), client.FieldOwner("kubectl-application")); err != nil {
-			return err
-		}
-		// Not the generation: that of a Deployment counts changes of annotations as well.
-		if !reflect.DeepEqual(p.examined(live), p.examined(answer)) {
-			return fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created: repeat the command",
-				live.GetKind(), printable.Text(live.GetName()))
-		}
+// saySteps prints the steps that the user confirms.
+func (b *batch) saySteps(plans []*plan) {
+	first := plans[0]
+	objects, owners := strings.Join(references(first.needConsent), " and "), words.Managers(first.formerOwners)
+	applications := "Application " + first.name + " in namespace " + first.client.Namespace
+	if len(plans) > 1 {
+		objects, owners = "the Deployments and their Services", "their former owners"
+		applications = "an Application for each Deployment that has none,"
 	}
-	object := p.application.DeepCopy()
-	return c.Apply(ctx, wire.NewConfiguration(object, object), client.FieldOwner(author))
+	b.say("Plan:")
+	if objects != "" {
+		b.say("- Annotate " + objects + " with " + v1alpha1.AnnotationAdopt + ".")
+	}
+	if slices.ContainsFunc(plans, func(p *plan) bool { return !p.exists }) {
+		step := fmt.Sprintf("- Create %s with the field manager %q.", applications, b.manager())
+		if b.fieldManager == "" {
+			step += " If another tool will apply the file, name it with --" + fieldManagerFlag + "."
+		}
+		b.say(step)
+	}
+	b.say("- Wait up to " + b.timeout.String() + " for the operator to adopt the objects.")
+	if owners != "" {
+		b.say("- Take the imported fields from " + owners + ".")
+	}
+	b.say("- Remove the annotation " + v1alpha1.AnnotationAdopt + ".")
 }
 
-// examined returns the spec of a running object without what may change until it is adopted: the count that an autoscaler decides.
-func (p *proof) examined(object *unstructured.Unstructured) any {
-	if p.app.Spec.Replicas != nil {
-		return object.Object["spec"]
+// start gives consent and creates the Application.
+func (b *batch) start(ctx context.Context, p *plan) error {
+	if ctx.Err() != nil {
+		return ctx.Err()
 	}
-	rest := object.DeepCopy()
-	unstructured.RemoveNestedField(rest.Object, "spec", "replicas")
-	return rest.Object["spec"]
+	created, err := p.create(ctx, p.client, b.manager())
+	if err == nil {
+		p.application, p.exists, p.needConsent = created, true, nil
+	} else if len(p.needConsent) > 0 {
+		args := slices.Concat([]string{"annotate"}, references(p.needConsent), []string{v1alpha1.AnnotationAdopt + "-"})
+		b.say("The import of " + p.reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
+		b.say("  " + b.factory.Target(p.client.Namespace).Kubectl(args...))
+	}
+	return err
+}
+
+// finish runs the steps that follow the creation, and returns the result as one line. A pending adoption is not a failure.
+func (b *batch) finish(ctx context.Context, p *plan, deadline time.Time) string {
+	if p.err == nil {
+		p.err = adopt.Run(ctx, p.client, p.application, p.needConsent, deadline)
+		p.unfinished = p.err != nil
+	}
+	if pending, is := errors.AsType[*adopt.PendingError](p.err); is {
+		p.err = nil
+		return "pending: " + pending.Error()
+	}
+	if p.err != nil {
+		return "failed: " + p.err.Error()
+	}
+	return "adopted"
+}
+
+// sayToolSteps prints how to remove the objects from the source of each tool that tracks them.
+func (b *batch) sayToolSteps() {
+	for _, tool := range tracker.All() {
+		var tracked []string
+		var plans []*plan
+		for _, p := range b.plans {
+			objects := slices.DeleteFunc(slices.Clone(p.live), func(live *unstructured.Unstructured) bool { return !tool.Tracks(live) })
+			if p.exists && !p.complete && len(objects) > 0 {
+				tracked, plans = append(tracked, references(objects)...), append(plans, p)
+			}
+		}
+		if len(plans) == 0 {
+			continue
+		}
+		b.say(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely:")
+		b.say(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
+		b.say("2. Replace them with the Application, and deploy again.")
+		b.say("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")
+		b.sayCommands(plans)
+	}
+}
+
+// references names objects as TYPE/NAME.
+func references(objects []*unstructured.Unstructured) []string {
+	names := make([]string, 0, len(objects))
+	for _, object := range objects {
+		names = append(names, strings.ToLower(object.GetKind())+"/"+object.GetName())
+	}
+	return names
+}
+
+// create annotates the live objects and, unless their specs have changed since the plan, creates the Application.
+func (p *plan) create(ctx context.Context, c client.Client, manager string) (*unstructured.Unstructured, error) {
+	for _, live := range p.needConsent {
+		annotated, err := adopt.Consent(ctx, c, live, p.name)
+		if err != nil {
+			return nil, err
+		}
+		if !p.sameSpec(live, annotated) {
+			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), p.name)
+		}
+	}
+	created := p.application.DeepCopy()
+	return created, c.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
+}
+
+// sameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
+// substitute: an annotation increments that of a Deployment.
+func (p *plan) sameSpec(a, b *unstructured.Unstructured) bool {
+	if _, sets, _ := unstructured.NestedFieldNoCopy(p.application.Object, "spec", "replicas"); !sets {
+		a, b = a.DeepCopy(), b.DeepCopy()
+		unstructured.RemoveNestedField(a.Object, "spec", "replicas")
+		unstructured.RemoveNestedField(b.Object, "spec", "replicas")
+	}
+	return reflect.DeepEqual(a.Object["spec"], b.Object["spec"])
+}
+
+// manifestOf returns the Application to apply. It has the annotation from which a client-side apply computes the fields to remove,
+// unless it is too large for one.
+func manifestOf(app *v1alpha1.Application, namespace string) (*unstructured.Unstructured, error) {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
+	if err != nil {
+		return nil, err
+	}
+	conversion.DropNulls(content)
+	unstructured.RemoveNestedField(content, "status")
+	unstructured.RemoveNestedField(content, "metadata", "creationTimestamp")
+	application := &unstructured.Unstructured{Object: content}
+	application.SetNamespace(namespace)
+	applied, err := application.MarshalJSON()
+	if annotations := map[string]string{corev1.LastAppliedConfigAnnotation: string(applied)}; validation.ValidateAnnotationsSize(annotations) == nil {
+		application.SetAnnotations(annotations)
+	}
+	return application, err
 }

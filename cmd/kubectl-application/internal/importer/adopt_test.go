@@ -18,60 +18,48 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-// TestNoApplication: consent is not given to an Application that cannot be created, and else the user is told how to take it back.
-func TestNoApplication(t *testing.T) {
-	refusal := errors.New("refused")
+// TestFailedCreation: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
+func TestFailedCreation(t *testing.T) {
+	dropped := errors.New("connection lost")
 	for name, tc := range map[string]struct {
-		inDryRun  bool
-		edited    string
-		replicas  *int32
-		annotated int
-		want      string
+		edited string
+		spec   map[string]any
+		want   string
 	}{
-		"the user may not apply it":     {inDryRun: true, want: "refused"},
-		"the connection drops":          {annotated: 1, want: "refused"},
-		"somebody edits the Deployment": {edited: "paused", annotated: 1, want: "the spec of Deployment web has changed since it was examined"},
-		"an autoscaler scales it":       {edited: "replicas", annotated: 1, want: "refused"},
-		"somebody scales it":            {edited: "replicas", replicas: new(int32(3)), annotated: 1, want: "has changed since it was examined"},
+		"the connection drops":          {want: "connection lost"},
+		"somebody edits the Deployment": {edited: "paused", want: "the spec of Deployment web has changed since it was examined"},
+		"an autoscaler scales it":       {edited: "replicas", want: "connection lost"},
+		"somebody scales it":            {edited: "replicas", spec: map[string]any{"replicas": int64(3)}, want: "has changed since it was examined"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			annotated := 0
 			cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(cli.Scheme()).Build(), interceptor.Funcs{
-				Patch: func(_ context.Context, _ client.WithWatch, answer client.Object, _ client.Patch, opts ...client.PatchOption) error {
-					answer.SetGeneration(answer.GetGeneration() + 1) // as of each change of a Deployment's annotations
-					if len((&client.PatchOptions{}).ApplyOptions(opts).DryRun) == 0 {
-						annotated++
-						if tc.edited != "" {
-							answer.(*unstructured.Unstructured).Object["spec"].(map[string]any)[tc.edited] = int64(5)
-						}
+				Patch: func(_ context.Context, _ client.WithWatch, response client.Object, _ client.Patch, _ ...client.PatchOption) error {
+					response.SetGeneration(response.GetGeneration() + 1) // as for any annotation of a Deployment
+					if tc.edited == "" {
+						return nil
 					}
-					return nil
+					return unstructured.SetNestedField(response.(*unstructured.Unstructured).Object, int64(5), "spec", tc.edited)
 				},
-				Apply: func(_ context.Context, _ client.WithWatch, _ runtime.ApplyConfiguration, opts ...client.ApplyOption) error {
-					if tc.inDryRun || len((&client.ApplyOptions{}).ApplyOptions(opts).DryRun) == 0 {
-						return refusal
-					}
-					return nil
+				Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+					return dropped
 				},
 			})
 			var out bytes.Buffer
-			f := cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})
 			live := &unstructured.Unstructured{}
 			live.SetGroupVersionKind(cli.DeploymentObject.GroupVersionKind())
 			live.SetName("web")
 			live.Object["spec"] = map[string]any{"replicas": int64(3)}
-			p := &proof{
-				factory: f, client: &cli.Client{WithWatch: cluster, Namespace: "shop"},
-				app: &v1alpha1.Application{Spec: v1alpha1.ApplicationSpec{Replicas: tc.replicas}}, application: &unstructured.Unstructured{}, running: []*unstructured.Unstructured{live},
+			p := &plan{
+				source: &source{name: "web"}, client: &cli.Client{WithWatch: cluster, Namespace: "shop"},
+				application: &unstructured.Unstructured{Object: map[string]any{"spec": tc.spec}}, needConsent: []*unstructured.Unstructured{live},
 			}
+			b := &batch{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})}}
 
-			err := (&options{factory: f, yes: true}).handOver(t.Context(), p)
-			if err == nil || !strings.Contains(err.Error(), tc.want) || annotated != tc.annotated {
-				t.Errorf("got %v, and %d annotations", err, annotated)
+			if err := b.start(t.Context(), p); err == nil || !strings.Contains(err.Error(), tc.want) {
+				t.Errorf("got %v, want %s", err, tc.want)
 			}
-			command := "\n  kubectl annotate deployment/web " + v1alpha1.AnnotationAdopt + "- --namespace=shop\n"
-			if strings.Contains(out.String(), command) != (tc.annotated > 0) {
-				t.Errorf("it says %s", out.String())
+			if command := "\n  kubectl annotate deployment/web " + v1alpha1.AnnotationAdopt + "- --namespace=shop\n"; !strings.Contains(out.String(), command) {
+				t.Errorf("output: %s", out.String())
 			}
 		})
 	}

@@ -1,3 +1,3 @@
-// Package importer makes Applications of Deployments and Services that exist, proves that nothing changes by it, and hands
-// them over.
+// Package importer implements "kubectl application import". It converts Deployments and Services to Applications, shows the effect of
+// their adoption, and carries it out.
 package importer

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -28,7 +29,7 @@ func run(t *testing.T, input string, args ...string) (stdout, stderr string, err
 	return out.String(), errOut.String(), err
 }
 
-// TestSeveral: whatever a chart consists of, each of its Deployments finds its Services.
+// TestSeveral: each Deployment of a chart is matched with its Services.
 func TestSeveral(t *testing.T) {
 	all := manifests.All()
 	input := strings.Join([]string{
@@ -45,7 +46,7 @@ func TestSeveral(t *testing.T) {
 	golden.Check(t, "several.yaml", stdout)
 }
 
-// TestNamespace: a file that names no namespace is about the one of the flag, as for kubectl apply.
+// TestNamespace: the flag sets the namespace of a manifest that has none, as in kubectl apply.
 func TestNamespace(t *testing.T) {
 	for namespace, args := range map[string][]string{"shop": {"--namespace=shop"}, "": nil} {
 		stdout, _, err := run(t, manifests.All()["web"], append(args, "--filename=-")...)
@@ -55,8 +56,8 @@ func TestNamespace(t *testing.T) {
 	}
 }
 
-// TestNamespaceOfAnother: with --adopt, what the flag forbids would be written to.
-func TestNamespaceOfAnother(t *testing.T) {
+// TestNamespaceMismatch: a Deployment outside the flag's namespace is rejected, because --adopt would write to it.
+func TestNamespaceMismatch(t *testing.T) {
 	const service = "\n---\napiVersion: v1\nkind: Service\nmetadata: {name: dns, namespace: kube-system}\nspec: {selector: {k8s-app: dns}}\n"
 	web := manifests.All()["web"] + service
 	if _, _, err := run(t, web, "--namespace=shop", "--filename=-"); err != nil {
@@ -68,22 +69,26 @@ func TestNamespaceOfAnother(t *testing.T) {
 	}
 }
 
-func TestRefused(t *testing.T) {
+func TestInvalidInput(t *testing.T) {
+	stopped := httptest.NewServer(nil)
+	stopped.Close()
 	deployment := "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: '%s'}\nspec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [%s]}}}\n"
 	for message, tc := range map[string]struct {
 		name, containers string
 		args             []string
 	}{
 		"name either a Deployment, as deployment/NAME, or a file": {},
+		"--all cannot be combined with a name":                    {args: []string{"--all", "web"}},
+		"--timeout=-1s: must not be negative":                     {args: []string{"web", "--adopt", "--timeout=-1s"}},
 		"--dry-run=client: must be server or none":                {args: []string{"-f-", "--dry-run=client"}},
 		"--adopt and --dry-run exclude each other":                {args: []string{"-f-", "--dry-run=server", "--adopt"}},
 		"write the manifests to a file":                           {args: []string{"-f-", "--adopt"}},
 		"container app of Deployment web has no image":            {args: []string{"-f-"}, containers: "{name: app}"},
-		"name 2048 cannot be that of an Application":              {args: []string{"-f-"}, name: "2048", containers: "{name: app, image: a}"},
+		"2048 is not a valid Application name":                    {args: []string{"-f-"}, name: "2048", containers: "{name: app, image: a}"},
 		"the Deployment has no container":                         {args: []string{"-f-"}},
 		"there is no such field; did you mean image?":             {args: []string{"-f-"}, containers: "{name: app, imag: a}"},
 		"tell their entries apart by name":                        {args: []string{"-f-"}, containers: "{name: app, image: a, env: [{name: A}, {name: A}]}"},
-		"the API server at localhost:8080 does not answer":        {args: []string{"-f-", "--dry-run=server"}, containers: "{name: app, image: a}"},
+		"does not answer":                                         {args: []string{"-f-", "--dry-run=server", "--server=" + stopped.URL}, containers: "{name: app, image: a}"},
 	} {
 		_, _, err := run(t, fmt.Sprintf(deployment, cmp.Or(tc.name, "web"), tc.containers), tc.args...)
 		if err == nil || !strings.Contains(err.Error(), message) {
@@ -92,7 +97,7 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-// TestServices: each Service of a file becomes part of an Application, or is said to be left out.
+// TestServices: each Service of a file becomes part of an Application, or is reported as skipped.
 func TestServices(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1
@@ -119,7 +124,7 @@ kind: Service
 	}
 }
 
-// TestOwnerLabel: what has to be done before the adoption is said, also where the Application needs no spec.deployment.
+// TestOwnerLabel: a comment names the object's own owner label, even if the Application has no spec.deployment.
 func TestOwnerLabel(t *testing.T) {
 	stdout, _, err := run(t, `
 apiVersion: apps/v1
@@ -132,7 +137,7 @@ spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, s
 	}
 }
 
-// TestScaled: a count in the spec would be contested as soon as the autoscaler changes it.
+// TestScaled: a count in the spec would conflict as soon as the autoscaler changes it.
 func TestScaled(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1

@@ -54,7 +54,8 @@ func (t *Tool) isMark(key, value string) bool {
 		slices.ContainsFunc(t.marks, func(mark string) bool { return strings.HasPrefix(key, mark) })
 }
 
-func (t *Tool) tracks(object metav1.Object) bool {
+// Tracks reports whether the tool tracks an object.
+func (t *Tool) Tracks(object metav1.Object) bool {
 	for _, marks := range []map[string]string{object.GetLabels(), object.GetAnnotations()} {
 		for key, value := range marks {
 			if t.isMark(key, value) {
@@ -65,18 +66,21 @@ func (t *Tool) tracks(object metav1.Object) bool {
 	return t.manager != "" && slices.ContainsFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == t.manager })
 }
 
+// All returns the known tools.
+func All() []*Tool { return slices.Clone(tools) }
+
 // Of returns the tools that track an object.
 func Of(object metav1.Object) []*Tool {
-	return slices.DeleteFunc(slices.Clone(tools), func(t *Tool) bool { return !t.tracks(object) })
+	return slices.DeleteFunc(All(), func(t *Tool) bool { return !t.Tracks(object) })
 }
 
 // GitOps returns the tool that resets an object to the state in Git by itself, or nil.
 func GitOps(object metav1.Object) *Tool {
 	_, isHelmRelease := object.GetLabels()[fluxHelmRelease]
 	switch {
-	case ArgoCD.tracks(object):
+	case ArgoCD.Tracks(object):
 		return ArgoCD
-	case Flux.tracks(object), isHelmRelease:
+	case Flux.Tracks(object), isHelmRelease:
 		return Flux
 	}
 	return nil

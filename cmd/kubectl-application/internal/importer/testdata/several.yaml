@@ -1,8 +1,11 @@
 # Argo CD keeps track of Deployment argocd-server, and deletes it once it leaves its source: give it the
 # annotation "argocd.argoproj.io/sync-options: Prune=false" there first.
-# If Deployment argocd-server runs already, do not replace its manifest by this: Flux, Argo CD or Helm would
-# delete it, and the operator would create a new one. First adopt it, and follow the comments in what this
-# prints:
+# The Deployment gets the labels
+# app.kubernetes.io/instance=argocd-server,app.kubernetes.io/managed-by=application-operator,app=argocd-server,owner=application-operator.
+# The Service gets the labels
+# app.kubernetes.io/instance=argocd-server,app.kubernetes.io/managed-by=application-operator,app=argocd-server,owner=application-operator.
+# If Deployment argocd-server is already running, do not replace its manifest with this one: Flux, Argo CD or
+# Helm would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/argocd-server --adopt
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -39,8 +42,9 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: argocd-server
-  # What runs is kept if this Application is deleted, for instance because its commit is reverted. Argo CD
-  # must prune in the background for that. Remove this line once you need no way back.
+  # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
+  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
+  # back.
   deletionPolicy: Orphan
   deployment:
     metadata:
@@ -54,6 +58,7 @@ spec:
           - name: argocd-server
             ports:
             - containerPort: 8083
+              protocol: TCP
             volumeMounts:
             - mountPath: /app/config/ssh
               name: ssh-known-hosts
@@ -76,13 +81,19 @@ spec:
       ports:
       - name: http
         port: 80
+        protocol: TCP
       - name: https
         port: 443
+        protocol: TCP
         targetPort: 8080
 ---
-# Service nginx-internal leads to the same pods. It is not the Application's: keep it, and its manifest.
-# If Deployment nginx runs already, do not replace its manifest by this: Flux, Argo CD or Helm would delete
-# it, and the operator would create a new one. First adopt it, and follow the comments in what this prints:
+# Service nginx-internal leads to the same pods but is not part of the Application. Keep it and its manifest.
+# The Deployment gets the labels
+# app.kubernetes.io/instance=nginx,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=nginx,owner=application-operator.
+# The Service gets the labels
+# app.kubernetes.io/instance=nginx,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=nginx,app=nginx,owner=application-operator.
+# If Deployment nginx is already running, do not replace its manifest with this one: Flux, Argo CD or Helm
+# would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/nginx --adopt
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -99,14 +110,17 @@ spec:
   selector:
     matchLabels:
       app: nginx
-  # What runs is kept if this Application is deleted, for instance because its commit is reverted. Argo CD
-  # must prune in the background for that. Remove this line once you need no way back.
+  # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
+  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
+  # back.
   deletionPolicy: Orphan
 ---
-# Service wordpress-frontend leads to the same pods. It is not the Application's: keep it, and its manifest.
-# If Deployment wordpress runs already, do not replace its manifest by this: Flux, Argo CD or Helm would
-# delete it, and the operator would create a new one. First adopt it, and follow the comments in what this
-# prints:
+# Service wordpress-frontend leads to the same pods but is not part of the Application. Keep it and its
+# manifest.
+# The Deployment gets the labels
+# app.kubernetes.io/instance=wordpress,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=wordpress,app=wordpress,owner=application-operator.
+# If Deployment wordpress is already running, do not replace its manifest with this one: Flux, Argo CD or Helm
+# would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/wordpress --adopt
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -130,8 +144,9 @@ spec:
     matchLabels:
       app: wordpress
       tier: frontend
-  # What runs is kept if this Application is deleted, for instance because its commit is reverted. Argo CD
-  # must prune in the background for that. Remove this line once you need no way back.
+  # The Deployment and the Service are kept if this Application is deleted, for example when its commit is
+  # reverted. Argo CD must prune in the background for that. Remove this line once you no longer need to go
+  # back.
   deletionPolicy: Orphan
   deployment:
     spec:

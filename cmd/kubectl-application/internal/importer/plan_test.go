@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"bytes"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -10,10 +9,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
@@ -24,8 +24,7 @@ import (
 	"mycompany.io/application-operator/test/manifests"
 )
 
-// adopted returns what becomes of a manifest's Deployment, which somebody has created, once an Application has it that was
-// made of it.
+// adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
 func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.Outcome {
 	t.Helper()
 	objects, err := manifest.Objects(manifest.Stdin, strings.NewReader(text))
@@ -47,7 +46,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	if err != nil {
 		t.Fatal(err)
 	}
-	child, err := children.New(result.App, cli.DeploymentObject, consenting(before, result.App))
+	child, err := children.New(result.App, cli.DeploymentObject, withConsent(before, result.App))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,14 +61,22 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	return outcome
 }
 
-// stored returns the content of a Deployment as the API server stores it: quantities, and what is owned as a whole, in the
-// form that it gives them.
+// stored returns the content of a Deployment as the API server stores it: with normalized quantities, default protocols, and the
+// defaults inside atomic fields.
 func stored(t *testing.T, object *unstructured.Unstructured) map[string]any {
 	t.Helper()
 	content, err := object.MarshalJSON()
 	deployment := &appsv1.Deployment{}
 	if err == nil {
 		err = json.Unmarshal(content, deployment)
+	}
+	pod := &deployment.Spec.Template.Spec
+	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {
+		for n, port := range container.Ports {
+			if port.Protocol == "" {
+				container.Ports[n].Protocol = corev1.ProtocolTCP
+			}
+		}
 	}
 	if err == nil {
 		content, err = json.Marshal(deployment)
@@ -95,48 +102,31 @@ func encoded(t *testing.T, child *children.Child) []byte {
 	return content
 }
 
-func told(t *testing.T, outcome *diff.Outcome) (string, *proof) {
+func described(t *testing.T, outcome *diff.Outcome) (string, *plan) {
 	t.Helper()
-	var out bytes.Buffer
-	f := cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})
-	p := &proof{factory: f, client: &cli.Client{Namespace: "shop"}, app: outcome.Child.App}
-	if err := p.tell(outcome); err != nil {
+	p := &plan{}
+	if err := p.describe(outcome); err != nil {
 		t.Fatal(err)
 	}
-	p.tellClaims()
-	return out.String(), p
+	return p.details.String(), p
 }
 
-// TestNothingChanges: to apply the Application's Deployment over that of the manifest changes no value, nor any order. Whoever
-// has made it is named, and the fields in the command are such that it can be done.
-func TestNothingChanges(t *testing.T) {
+// TestAdoptionChangesNothing: the adoption changes no value and no order, and the takeover includes kubectl's claims.
+func TestAdoptionChangesNothing(t *testing.T) {
 	for name, text := range manifests.All() {
 		t.Run(name, func(t *testing.T) {
 			outcome := adopted(t, text, func(*v1alpha1.Application) {})
 			if diff := cmp.Diff(outcome.Before.Object["spec"], outcome.After.Object["spec"]); diff != "" {
 				t.Errorf("the spec changes (-before +after):\n%s", diff)
 			}
-			out, p := told(t, outcome)
-			first, rest, _ := strings.Cut(out, "\n")
-			if want := "Adopting deployment/" + outcome.Child.App.Name + " changes nothing: every value of its spec stays, and so do its pods."; first != want || p.changes {
-				t.Errorf("it says %s", first)
+			out, p := described(t, outcome)
+			reference := outcome.Child.Reference()
+			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.changes {
+				t.Errorf("output: %s", out)
 			}
-			if !strings.HasPrefix(rest, `"kubectl-client-side-apply" (Update) owns `) || !strings.Contains(rest, "\n  kubectl application take "+outcome.Child.App.Name+" --all --manager=kubectl-client-side-apply --namespace=shop\n") {
-				t.Errorf("it says %s", rest)
-			}
-			claims, err := claimsOf(outcome.Child)
-			if err != nil || len(claims) != 1 {
-				t.Fatalf("claims %v, %v", claims, err)
-			}
-			outcome.Child.Live = outcome.After
-			outcome.Child.Live.SetAnnotations(map[string]string{v1alpha1.AnnotationAdopt: outcome.Child.App.Name})
-			change, err := transfer.Take(outcome.Child, &children.Selection{Manager: claims[0].manager.Name, Former: true})
-			if err != nil {
-				t.Fatal(err)
-			}
-			left, err := claimsOf(change.After)
-			if err != nil || slices.ContainsFunc(left, func(c claim) bool { return c.manager == claims[0].manager }) {
-				t.Errorf("claims that are left: %v, %v", left, err)
+			takeover := transfer.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
+			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(takeover.From, want) {
+				t.Errorf("former owners: %v", takeover.From)
 			}
 		})
 	}
@@ -151,21 +141,21 @@ spec:
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, env: [{name: A, value: a}, {name: B, value: b}]}]}}
 `
 
-func TestChangesAreTold(t *testing.T) {
+func TestChangesAreDescribed(t *testing.T) {
 	outcome := adopted(t, manifests.All()["web"], func(app *v1alpha1.Application) {
 		app.Spec.Image, app.Spec.Replicas = "other", nil
 	})
-	out, p := told(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods are replaced.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.changes {
-		t.Errorf("it says %s", out)
+	out, p := described(t, outcome)
+	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.changes {
+		t.Errorf("output: %s", out)
 	}
 	outcome = adopted(t, twoVariables, func(app *v1alpha1.Application) { slices.Reverse(app.Spec.Env) })
-	out, p = told(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods are replaced.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.changes {
-		t.Errorf("it says %s", out)
+	out, p = described(t, outcome)
+	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.changes {
+		t.Errorf("output: %s", out)
 	}
 	outcome.Before = nil
-	if out, p = told(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.changes {
-		t.Errorf("it says %s", out)
+	if out, p = described(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.changes {
+		t.Errorf("output: %s", out)
 	}
 }
