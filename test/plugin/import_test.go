@@ -122,7 +122,7 @@ var _ = Describe("import", func() {
 		Expect(shown.code).To(BeZero(), shown.stderr)
 		Expect(shown.stderr).To(And(
 			ContainSubstring("Adopting deployment/web changes nothing in its spec. No pods will restart."),
-			ContainSubstring("deployment/web gets the labels app=web,app.kubernetes.io/instance=web,owner=application-operator."),
+			ContainSubstring("deployment/web gets the labels app.kubernetes.io/instance=web, app=web, owner=application-operator."),
 			ContainSubstring("Adopting service/web changes nothing in its spec.")))
 		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"), ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
 			ContainSubstring("protocol: TCP"), ContainSubstring("Helm keeps track of Deployment web")))
@@ -373,7 +373,8 @@ var _ = Describe("import", func() {
 
 	It("takes the fields again that a tool has reclaimed, and no others", func(ctx SpecContext) {
 		apply := func() {
-			Expect(kubectl(ctx, shop, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+			chart := strings.Replace(shop, "fieldRef: {", "fieldRef: {apiVersion: v1, ", 1) // an atomic field conflicts without its default
+			Expect(kubectl(ctx, chart, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		}
 		apply()
 		r := plugin(ctx, "import", "web", "--adopt", "--yes")

@@ -139,7 +139,7 @@ func (b *batch) sayToolSteps() {
 		if len(plans) == 0 {
 			continue
 		}
-		b.say(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely:")
+		b.say(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
 		b.say(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
 		b.say("2. Replace them with the Application, and deploy again.")
 		b.say("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")

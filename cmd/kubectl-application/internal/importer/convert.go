@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
@@ -82,7 +83,7 @@ func (s *source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 			continue
 		}
 		if added := addedLabels(object, intent.Object()); len(added) > 0 {
-			notes = append(notes, conversion.Note{Text: fmt.Sprintf("The %s gets the labels %s.", object.GetKind(), added)})
+			notes = append(notes, conversion.Note{Text: fmt.Sprintf("The %s gets the labels %s.", object.GetKind(), formatLabels(added))})
 		}
 	}
 	return notes
@@ -94,6 +95,9 @@ func addedLabels(before, after *unstructured.Unstructured) labels.Set {
 	maps.DeleteFunc(added, func(key, _ string) bool { return existing.Has(key) })
 	return added
 }
+
+// formatLabels separates labels by spaces as well, so that a comment can wrap between them.
+func formatLabels(set labels.Set) string { return strings.ReplaceAll(set.String(), ",", ", ") }
 
 // fileNotes warn against replacing the manifest of a live Deployment. A file does not show which tool applies it.
 func (s *source) fileNotes() []conversion.Note {

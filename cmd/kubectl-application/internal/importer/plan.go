@@ -262,7 +262,7 @@ func (p *plan) describe(outcome *diff.Outcome) error {
 	}
 	if added := addedLabels(outcome.Before, outcome.After); len(added) > 0 {
 		p.newLabels = slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(p.newLabels, maps.Keys(added)))))
-		p.detail(name + " gets the labels " + added.String() + ".")
+		p.detail(name + " gets the labels " + formatLabels(added) + ".")
 	}
 	return nil
 }

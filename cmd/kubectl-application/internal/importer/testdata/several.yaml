@@ -1,9 +1,9 @@
 # Argo CD keeps track of Deployment argocd-server, and deletes it once it leaves its source: give it the
 # annotation "argocd.argoproj.io/sync-options: Prune=false" there first.
-# The Deployment gets the labels
-# app.kubernetes.io/instance=argocd-server,app.kubernetes.io/managed-by=application-operator,app=argocd-server,owner=application-operator.
-# The Service gets the labels
-# app.kubernetes.io/instance=argocd-server,app.kubernetes.io/managed-by=application-operator,app=argocd-server,owner=application-operator.
+# The Deployment gets the labels app.kubernetes.io/instance=argocd-server,
+# app.kubernetes.io/managed-by=application-operator, app=argocd-server, owner=application-operator.
+# The Service gets the labels app.kubernetes.io/instance=argocd-server,
+# app.kubernetes.io/managed-by=application-operator, app=argocd-server, owner=application-operator.
 # If Deployment argocd-server is already running, do not replace its manifest with this one: Flux, Argo CD or
 # Helm would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/argocd-server --adopt
@@ -88,10 +88,11 @@ spec:
         targetPort: 8080
 ---
 # Service nginx-internal leads to the same pods but is not part of the Application. Keep it and its manifest.
-# The Deployment gets the labels
-# app.kubernetes.io/instance=nginx,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=nginx,owner=application-operator.
-# The Service gets the labels
-# app.kubernetes.io/instance=nginx,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=nginx,app=nginx,owner=application-operator.
+# The Deployment gets the labels app.kubernetes.io/instance=nginx,
+# app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=nginx, owner=application-operator.
+# The Service gets the labels app.kubernetes.io/instance=nginx,
+# app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=nginx, app=nginx,
+# owner=application-operator.
 # If Deployment nginx is already running, do not replace its manifest with this one: Flux, Argo CD or Helm
 # would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/nginx --adopt
@@ -117,8 +118,9 @@ spec:
 ---
 # Service wordpress-frontend leads to the same pods but is not part of the Application. Keep it and its
 # manifest.
-# The Deployment gets the labels
-# app.kubernetes.io/instance=wordpress,app.kubernetes.io/managed-by=application-operator,app.kubernetes.io/name=wordpress,app=wordpress,owner=application-operator.
+# The Deployment gets the labels app.kubernetes.io/instance=wordpress,
+# app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=wordpress, app=wordpress,
+# owner=application-operator.
 # If Deployment wordpress is already running, do not replace its manifest with this one: Flux, Argo CD or Helm
 # would delete it, and the operator would create a new one. Adopt it first, and follow the printed steps:
 # kubectl application import deployment/wordpress --adopt
