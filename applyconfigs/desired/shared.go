@@ -1,8 +1,6 @@
 package desired
 
 import (
-	"slices"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -14,7 +12,7 @@ import (
 // Shared returns the conflicts that the next change of the spec can cause: the fields of a child that the operator owns together with
 // another manager. Fields that cannot change, or that give way, are omitted. It needs only the managedFields of the child.
 func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
-	if !slices.ContainsFunc(live.GetManagedFields(), mayShare) {
+	if !record.HasOtherWriters(live) {
 		return nil
 	}
 	managed := managedfields.Recorded(live)
@@ -31,10 +29,4 @@ func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
 		})
 	}
 	return ownership.SortConflicts(shared)
-}
-
-// mayShare avoids decoding managedFields for most children, which only the operator and a controller's status updates have written.
-func mayShare(entry metav1.ManagedFieldsEntry) bool {
-	manager := managedfields.ManagerOf(&entry)
-	return manager != record.Operator && manager != record.Handover && manager.Subresource != record.Status.Subresource
 }

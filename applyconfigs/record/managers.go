@@ -37,6 +37,14 @@ func MayKeepWriting(m managedfields.Manager) bool {
 	return !m.IsOneTime() && m != Kept && m != managedfields.ScaledToZero && m != managedfields.Autoscaler && m.Name != managedfields.BeforeFirstApply
 }
 
+// HasOtherWriters reports whether another manager has written more of a child than its status. It decodes no fields.
+func HasOtherWriters(live metav1.Object) bool {
+	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
+		manager := managedfields.ManagerOf(&entry)
+		return manager != Operator && manager != Handover && manager.Subresource != Status.Subresource
+	})
+}
+
 // Of returns what can be read of the managedFields of an object, or nil for no object: an entry that cannot be read names
 // nobody.
 func Of(live metav1.Object) managedfields.Entries {

@@ -176,7 +176,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			By("following the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-				"For each field, leave only the entry of the spec in the live list, which is then shared, or ")))
+				"For each field, leave only the entry of the spec in the live list, or ")))
 			if end != nil {
 				end(ctx)
 			} else {

@@ -29,9 +29,9 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		Eventually(ctx, application).Should(And(
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-				ContainSubstring(proxyImage+` is owned by "kubectl-edit" (Update). For each field, set it in spec.deployment to the live value, which is then shared, `+
+				ContainSubstring(proxyImage+` is owned by "kubectl-edit" (Update). For each field, set it in spec.deployment to the live value (kubectl application keep), `+
 					`or remove it from spec.deployment but keep its list entry, or take the field (kubectl application take)`),
-				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update). For each field, set it in spec.service to the live value, which is then shared, `+
+				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update). For each field, set it in spec.service to the live value (kubectl application keep), `+
 					`or remove it from spec.service, or take the field (kubectl application take)`))))
 		before := the(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))

@@ -146,7 +146,7 @@ var _ = Describe("conflicts", func() {
 
 	It("helps under Yield as well, where all else has been applied", func(ctx SpecContext) {
 		scaled.begun(ctx, strings.Replace(ourSpec, "replicas", "conflictPolicy: Yield, replicas", 1))
-		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring("deployment/web: 1 field is left to others, and all else is applied (conflictPolicy Yield)"))
+		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring("deployment/web: the operator yields 1 field, and applies the rest (conflictPolicy Yield)"))
 		Expect(paste(ctx, theWay(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), ".spec.replicas") }).Should(ConsistOf("application-operator Apply"))

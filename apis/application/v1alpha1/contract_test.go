@@ -27,6 +27,7 @@ var contract = map[string]struct{ got, want string }{
 	"FieldManager":          {v1alpha1.FieldManager, "application-operator"},
 	"FieldManagerStatus":    {v1alpha1.FieldManagerStatus, "application-operator-status"},
 	"FieldManagerHandover":  {v1alpha1.FieldManagerHandover, "application-operator-handover"},
+	"FieldManagerKept":      {v1alpha1.FieldManagerKept, "application-kept"},
 	"FieldManagerFinalizer": {v1alpha1.FieldManagerFinalizer, "application-operator-finalizer"},
 
 	// Two releases that disagree on it would both write.
@@ -83,6 +84,7 @@ var contract = map[string]struct{ got, want string }{
 	"ReasonOrderContested":           {v1alpha1.ReasonOrderContested, "OrderContested"},
 	"ReasonChildrenLost":             {v1alpha1.ReasonChildrenLost, "ChildrenLost"},
 	"ReasonRestored":                 {v1alpha1.ReasonRestored, "Restored"},
+	"ReasonClaimDropped":             {v1alpha1.ReasonClaimDropped, "ClaimDropped"},
 	"ReasonFieldsRetained":           {v1alpha1.ReasonFieldsRetained, "FieldsRetained"},
 	"ReasonDefinitionOutdated":       {v1alpha1.ReasonDefinitionOutdated, "DefinitionOutdated"},
 	"ReasonVersionDropped":           {v1alpha1.ReasonVersionDropped, "VersionDropped"},

@@ -48,7 +48,7 @@ func remedies(sources *desired.Sources, c *outcome.Result, valueAt liveValue, fi
 			return remove + " or, if no HorizontalPodAutoscaler scales it any more, " + takeField
 		}
 		set := wayToSet(source, c, valueAt, conflict)
-		if set != "" && !isScaledToZero {
+		if set != "" && !isScaledToZero && !conflict.IsRepeated() {
 			set += " (kubectl application keep)"
 		}
 		ways = append(ways, set, remove)

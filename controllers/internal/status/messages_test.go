@@ -138,20 +138,19 @@ func contestedObjects(t *testing.T) map[string]ownership.Object {
 // TestAdvice: a message offers just the ways out that there are.
 func TestAdvice(t *testing.T) {
 	const (
-		container = `.spec.template.spec.containers[name="app"].`
-		set       = "set the spec to the live value, which is then shared"
-		remove    = ", or remove it from the spec"
-		keepEntry = " but keep its list entry"
-		none      = "have its manager apply the desired value"
-		apply     = ", or " + none
-		release   = ", or have its manager release it"
-		both      = set + remove + apply
-		onlySet   = set + apply
+		container   = `.spec.template.spec.containers[name="app"].`
+		set         = "set the spec to the live value (kubectl application keep)"
+		remove      = ", or remove it from the spec"
+		keepEntry   = " but keep its list entry"
+		takeOrYield = "take the field (kubectl application take) if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"
+		apply       = ", or " + takeOrYield
+		both        = set + remove + apply
+		onlySet     = set + apply
 	)
 	inPartial := func(field string) string {
-		return "set it in " + field + " to the live value, which is then shared, or remove it from " + field
+		return "set it in " + field + " to the live value (kubectl application keep), or remove it from " + field
 	}
-	const inDefault = "set it in spec.service to the live value, which is then shared"
+	const inDefault = "set it in spec.service to the live value (kubectl application keep)"
 	fields := func(fields ...string) (conflicts []ownership.Conflict) {
 		for _, field := range fields {
 			field, isRefused := strings.CutPrefix(field, "refused: ")
@@ -170,61 +169,61 @@ func TestAdvice(t *testing.T) {
 		{"the value of a variable, which goes with its entry", []string{container + `env[name="A"].value`}, "For each field, " + set + remove + keepEntry + apply},
 		{
 			"a variable that is there twice", []string{container + `env[name="A"]`},
-			"For each field, leave only the entry of the spec in the live list, which is then shared" + remove + apply,
+			"For each field, leave only the entry of the spec in the live list" + remove + apply,
 		},
 		{
 			"one of spec.deployment that is there twice", []string{container + `env[name="B"]`},
-			"For each field, leave only the entry of the spec in the live list, which is then shared, or remove it from spec.deployment" + apply,
+			"For each field, leave only the entry of the spec in the live list, or remove it from spec.deployment" + apply,
 		},
 		{"one that must be there", []string{container + "image"}, "For each field, " + onlySet},
 		{"one whose name begins like it", []string{container + "imagePullPolicy"}, "For each field, " + both},
-		{"a label", []string{".metadata.labels.app"}, "For each field, " + none},
+		{"a label", []string{".metadata.labels.app"}, "For each field, " + takeOrYield},
 		{"the name of a port", []string{container + `ports[containerPort=8080,protocol="TCP"].name`}, "For each field, " + onlySet},
 		{
 			"a port in place of another, which the Service needs",
 			[]string{container + `ports[containerPort=9090,protocol="TCP"].name against ` + container + `ports[containerPort=8080,protocol="TCP"]`},
-			"For each field, set spec.port to the number of the live port, which is then shared" + release,
+			"For each field, set spec.port to the number of the live port (kubectl application keep)" + apply,
 		},
 		{
 			"a port of a Service in place of another", []string{`.spec.ports[port=9090,protocol="TCP"].name against .spec.ports[port=8080,protocol="TCP"]`},
-			"For each field, set spec.servicePort to the number of the live port, which is then shared" + release,
+			"For each field, set spec.servicePort to the number of the live port (kubectl application keep)" + apply,
 		},
 		{
 			"a port of another protocol, which spec.port cannot have",
 			[]string{`.spec.ports[port=8080,protocol="UDP"].name against .spec.ports[port=8080,protocol="TCP"]`},
-			"For each field, have its manager release it",
+			"For each field, " + takeOrYield,
 		},
 		{
 			"a source in place of a value", []string{container + `env[name="A"].valueFrom.fieldRef against ` + container + `env[name="A"].value`},
-			"For each field, " + set + remove + keepEntry + release,
+			"For each field, " + set + remove + keepEntry + apply,
 		},
 		{
 			"a limit below the request, which would be no better in the spec",
 			[]string{"refused: " + container + "resources.limits.memory against " + container + "resources.requests.memory"},
-			"For each field, remove it from the spec" + release,
+			"For each field, remove it from the spec" + apply,
 		},
 		{
 			"a neighbour that is too large for it", []string{"refused: .spec.minReadySeconds against .spec.strategy.type"},
-			"For each field, remove it from spec.deployment" + release,
+			"For each field, remove it from spec.deployment" + apply,
 		},
 		{"a value that the API server has dropped, but not its owner", []string{container + "args", container + "command"}, "For " + container + "args, " + both + ". For " + container + "command, remove it from the spec" + apply},
-		{"a rest of what the spec wants no more", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, "For each field, " + set + release},
-		{"another container", []string{`.spec.template.spec.containers[name="sidecar"].image`}, "For each field, " + none},
-		{"a field that no schema knows", []string{".spec.template.spec.nonsense"}, "For each field, " + none},
+		{"a rest of what the spec wants no more", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, "For each field, " + set + apply},
+		{"another container", []string{`.spec.template.spec.containers[name="sidecar"].image`}, "For each field, " + takeOrYield},
+		{"a field that no schema knows", []string{".spec.template.spec.nonsense"}, "For each field, " + takeOrYield},
 		{"the port of a probe", []string{container + "readinessProbe.httpGet.port"}, "For each field, " + onlySet},
 		{"a field of spec.deployment", []string{`.spec.template.spec.containers[name="proxy"].image`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
 		{"one inside the main container", []string{container + `env[name="B"].value`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
 		{"a field of spec.service", []string{".spec.sessionAffinity"}, "For each field, " + inPartial("spec.service") + apply},
 		{"a selector that follows from the spec", []string{".spec.selector"}, "For each field, " + inDefault + apply},
 		{"where a port leads by default", []string{`.spec.ports[port=8080,protocol="TCP"].targetPort`}, "For each field, " + inDefault + apply},
-		{"a rest that stands against spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, "For each field, " + inPartial("spec.deployment") + release},
+		{"a rest that stands against spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, "For each field, " + inPartial("spec.deployment") + apply},
 		{
 			"one of each", []string{".spec.replicas", ".spec.strategy.type"},
 			"For .spec.replicas, " + both + ". For .spec.strategy.type, " + inPartial("spec.deployment") + apply,
 		},
 		{
 			"different ones", []string{".metadata.labels.app", ".spec.replicas", container + "args", container + "image"},
-			"For .metadata.labels.app, " + none + ". For .spec.replicas and " + container + "args, " + both + ". For " + container + "image, " + onlySet,
+			"For .metadata.labels.app, " + takeOrYield + ". For .spec.replicas and " + container + "args, " + both + ". For " + container + "image, " + onlySet,
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

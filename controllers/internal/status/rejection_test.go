@@ -119,7 +119,7 @@ func TestNoAdviceToSetWhatIsNotInTheSpec(t *testing.T) {
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
 	got := remedies(desired.SourcesOf(app), contestedChild(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
-	if got != takeField {
+	if got != takeOrYield {
 		t.Errorf("got %q", got)
 	}
 }

@@ -132,7 +132,7 @@ func TestFieldsOfNobody(t *testing.T) {
 		says, lacks string
 	}{
 		{"Abort, a wiped record", outcome.Conflict, []ownership.Conflict{lostImage, lostCount}, v1alpha1.ReasonOwnershipLost, true, lost, "For .spec.replicas"},
-		{"Abort, applied by another since", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "have its manager apply the desired value", lost},
+		{"Abort, applied by another since", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "if its manager has stopped writing it", lost},
 		{"Yield, a wiped record", outcome.Unchanged, []ownership.Conflict{lostImage}, v1alpha1.ReasonOwnershipLost, true, lost, takeBack},
 		{"Yield, applied by another since", outcome.Unchanged, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldsYielded, false, takeBack, "For "},
 		{"Yield, one of each", outcome.Unchanged, []ownership.Conflict{lostImage, applied, lostCount}, v1alpha1.ReasonFieldsYielded, true, others, lost},

@@ -45,6 +45,9 @@ spec:
         {{- if .Values.applicationSelector }}
         - {{ printf "--application-selector=%s" .Values.applicationSelector | quote }}
         {{- end }}
+        {{- if .Values.oneTimeFieldManagers }}
+        - {{ printf "--one-time-field-managers=%s" (join "," .Values.oneTimeFieldManagers) | quote }}
+        {{- end }}
         {{- with .Values.extraArgs }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

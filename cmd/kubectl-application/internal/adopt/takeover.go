@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
@@ -23,11 +24,8 @@ import (
 // maxAttempts bounds the patches of a child that keeps changing, for example during a rollout.
 const maxAttempts = 10
 
-// keptManager holds a hotfix until its value is in Git.
-const keptManager = "application-kept"
-
 func isSpared(m managedfields.Manager) bool {
-	return conversion.IsAutoscaler(m) || m.Name == keptManager
+	return conversion.IsAutoscaler(m) || m.Name == v1alpha1.FieldManagerKept
 }
 
 // FormerOwners returns the managers from which Run takes fields of an existing child.

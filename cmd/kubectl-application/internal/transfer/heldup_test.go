@@ -18,7 +18,7 @@ import (
 func TestHeldUp(t *testing.T) {
 	const (
 		edited = "image: new, replicas: 3, port: 80, env: [{name: B, value: secret}], args: [ours]}"
-		all    = `The operator then also applies these changes of deployment/web, which the conflict has held up:
+		all    = `The operator then also applies these changes of deployment/web, which the conflict has blocked:
   .spec.template.spec.containers[name="app"].image: "ours" -> "new"
   .spec.template.spec.containers[name="app"].env[name="A"].value: "ours" -> <none>
   .spec.template.spec.containers[name="app"].env[name="B"].value: <none> -> "secret"
