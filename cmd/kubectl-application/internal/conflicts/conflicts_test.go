@@ -88,7 +88,7 @@ var scenarios = map[string]scenario{
 		forced(t, s, "git\nops", app+`image: "nginx:1.31", livenessProbe: {httpGet: {path: /healthz, port: 9090}, periodSeconds: 7}`+end)
 	}},
 	"identity": {spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
-		forced(t, s, "labeller", "metadata: {labels: {owner: me}}")
+		forced(t, s, "labeller", "spec: {template: {metadata: {labels: {owner: me}}}}")
 	}},
 	"service-type": {object: cli.ServiceObject, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "NodePort" })
@@ -179,7 +179,7 @@ func TestNamespaces(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, namespace := range []string{"shop", "den"} {
-		if want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: while 1 field is contested"; !strings.Contains(b.String(), want) {
+		if want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: updates are blocked by 1 conflict"; !strings.Contains(b.String(), want) {
 			t.Errorf("it says %s", b.String())
 		}
 	}
@@ -210,7 +210,7 @@ func TestWaysToEndAConflict(t *testing.T) {
 		"image":            {"keep", "take"},
 		"env":              {"keep", "keep --unset", "take"},
 		"empty-value":      {"keep", "keep --unset", "take"},
-		"identity":         {"take", ""},
+		"identity":         {"take", "yield", ""},
 		"service-type":     {"keep", "take"},
 		"service-external": {"take"},
 		"source-for-value": {"keep", "keep --unset", "take"},
@@ -230,6 +230,9 @@ func TestWaysToEndAConflict(t *testing.T) {
 				way := ""
 				for _, command := range r.Commands {
 					way = strings.Fields(command)[2]
+					if strings.Contains(command, "Yield") {
+						way = "yield"
+					}
 					if strings.Contains(command, " --unset ") {
 						way += " --unset"
 					}

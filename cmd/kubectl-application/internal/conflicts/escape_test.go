@@ -92,7 +92,8 @@ func TestP1NothingOfAKeyIsRun(t *testing.T) {
 		for _, r := range found.Conflicts[0].Resolutions {
 			commands += strings.Join(r.Commands, "\n") + "\n"
 		}
-		calls := paste(t, commands)
+		const yield = `--patch={"spec":{"conflictPolicy":"Yield"}}`
+		calls := slices.DeleteFunc(paste(t, commands), func(call []string) bool { return call[0] == "patch" && call[3] == yield })
 		for _, call := range calls {
 			if call[0] != "application" || !slices.Contains([]string{"keep", "take"}, call[1]) || call[2] != "web" ||
 				!slices.Contains(call, "--all") && !slices.Contains(call, "--field="+printable.Text(found.Conflicts[0].Field)) {

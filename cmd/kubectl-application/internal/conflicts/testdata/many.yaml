@@ -30,8 +30,13 @@ items:
     description: 'Take the field from "helm": the operator applies its value and owns
       it alone'
     outcome: GetWanted
-  - description: '"helm" contests the field again when it applies next, unless it
-      applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "helm" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "helm" has stopped writing the field, take it. If not, its next
+      write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted:
   - --quiet
@@ -65,11 +70,16 @@ items:
     description: 'Take the field from "git\nops" and "helm": the operator applies
       its value and owns it alone'
     outcome: GetWanted
-  - description: '"git\nops" contests the field again when it applies next, unless
-      it applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "git\nops" and "helm" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "git\nops" has stopped writing the field, take it. If not, its
+      next write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
-  - description: '"helm" contests the field again when it applies next, unless it
-      applies without the field'
+  - description: 'If "helm" has stopped writing the field, take it. If not, its next
+      write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted: nginx:1.29
 - application: web
@@ -103,8 +113,13 @@ items:
     description: 'Take the field from "git\nops": the operator applies its value and
       owns it alone'
     outcome: GetWanted
-  - description: '"git\nops" contests the field again when it applies next, unless
-      it applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "git\nops" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "git\nops" has stopped writing the field, take it. If not, its
+      next write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted: /
 - application: web
@@ -133,8 +148,13 @@ items:
     description: 'Take the field from "git\nops": the operator applies its value and
       owns it alone'
     outcome: GetWanted
-  - description: '"git\nops" contests the field again when it applies next, unless
-      it applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "git\nops" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "git\nops" has stopped writing the field, take it. If not, its
+      next write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted: 8080
 - application: web
@@ -168,8 +188,13 @@ items:
     description: 'Take the field from "git\nops": the operator applies its value and
       owns it alone'
     outcome: GetWanted
-  - description: '"git\nops" contests the field again when it applies next, unless
-      it applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "git\nops" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "git\nops" has stopped writing the field, take it. If not, its
+      next write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted: 5
 - application: web
@@ -201,7 +226,12 @@ items:
     description: 'Take the field from "helm": the operator applies its value and owns
       it alone'
     outcome: GetWanted
-  - description: '"helm" contests the field again when it applies next, unless it
-      applies without the field'
+  - commands:
+    - kubectl patch applications.application.mycompany.io/web --type=merge --patch='{"spec":{"conflictPolicy":"Yield"}}'
+      --namespace=shop
+    description: If "helm" keeps writing the field, yield it
+    outcome: KeepLive
+  - description: 'If "helm" has stopped writing the field, take it. If not, its next
+      write conflicts again: leave the field to it with conflictPolicy Yield'
     outcome: GetWanted
   wanted: "1"
