@@ -10,24 +10,37 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Pick chooses the fields that a manager gives up. Matches is set if the intent has the field with its live value.
-type Pick func(owner managedfields.Manager, field fieldpath.Path, matches bool) bool
-
-// Claims returns the entries of other managers, reduced to the picked fields. A claim on a map or list item is included if the manager
-// keeps nothing inside it: otherwise that claim would keep an empty item alive after it has left the spec.
-func Claims(intent *ownership.Intent, live ownership.Object, pick Pick) (managedfields.Entries, error) {
+// Claims returns the entries of the selected managers, reduced to those of some fields that the intent has with their live values.
+//
+// The claims on the defaults and list keys beside these fields are included, and so are those on a map or list item in which the manager
+// then keeps nothing. Otherwise a part of a probe or variable would stay when it leaves the spec.
+func Claims(intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool, fields *fieldpath.Set) (managedfields.Entries, error) {
 	difference, err := intent.Compare(live)
 	if err != nil {
 		return nil, err
 	}
+	valueAt, err := intent.LiveValues(live)
+	if err != nil {
+		return nil, err
+	}
+	matches := func(path fieldpath.Path) bool {
+		return intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)
+	}
 	var claims managedfields.Entries
 	for _, entry := range managedfields.Recorded(live) {
-		if entry.Manager == Operator || entry.Manager == Handover || entry.Subresource == Status.Subresource {
+		if entry.Manager == Operator || entry.Manager == Handover || entry.Subresource == Status.Subresource || !selected(entry.Manager) {
 			continue
 		}
-		kept, released := fieldpath.NewSet(), fieldpath.NewSet()
-		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			if !pick(entry.Manager, path, intent.Fields().Has(path) && !managedfields.Holds(difference.Changed, path)) {
+		matching, kept, released := fieldpath.NewSet(), fieldpath.NewSet(), fieldpath.NewSet()
+		entry.Fields.Leaves().Intersection(fields).Iterate(func(path fieldpath.Path) {
+			if matches(path) {
+				matching.Insert(path.Copy())
+			}
+		})
+		entry.Fields.Leaves().Difference(matching).Iterate(func(path fieldpath.Path) {
+			value, _ := valueAt(path)
+			isBeside := ownership.IsKey(path) && matches(path) || !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value)
+			if !isBeside || !managedfields.Holds(matching, path[:len(path)-1]) {
 				kept.Insert(path.Copy())
 			}
 		})

@@ -163,17 +163,18 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--one-time-field-managers=kubectl,kubectl-set,gitops")...)).To(Succeed())
 		kubectl(ctx, "set", "image", "deployment/web", "app=a:2")
 		kubectl(ctx, "set", "env", "deployment/web", "FIX=1")
+		edit(ctx, "kubectl-set", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {port: 80}}}]}}}}")
 		scale(ctx, "kubectl", 4)
 		applyDeployment(ctx, "gitops", "spec: {template: {spec: {containers: [{name: app, args: [one]}]}}}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(2)))
 		Expect(recordPatches("deployments", begin)).To(BeEmpty())
 
-		given(ctx, `{image: a:2, replicas: 4, args: [one], env: [{name: FIX, value: "1"}]}`)
+		given(ctx, `{image: a:2, replicas: 4, args: [one], env: [{name: FIX, value: "1"}], livenessProbe: {httpGet: {port: 80}}}`)
 		Expect(the(ctx, deployment).ManagedFields).To(ConsistOf(HaveField("Manager", v1alpha1.FieldManager), HaveField("Manager", "gitops")))
 		Eventually(ctx, reasons).Should(ContainElement(ContainSubstring(v1alpha1.ReasonClaimDropped)))
 
 		given(ctx, "{image: a:3, replicas: 5, args: [one]}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty())))
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
 	It("become ours again after the older one came back, if the flag has the operator's own name", func(ctx SpecContext) {

@@ -204,7 +204,7 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 }
 
 // withoutDroppedClaims removes the claims that a one-time manager may lose: those on a field whose live value a spec has and that the
-// operator owns afterwards, and those on the maps and lists around such fields.
+// operator owns afterwards, and those on the maps and lists around such fields, and on the API server's defaults.
 func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fields) ownership {
 	rest := maps.Clone(before)
 	for by, paths := range before {
@@ -214,13 +214,22 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 		rest[by] = maps.Clone(paths)
 		maps.DeleteFunc(rest[by], func(path string, _ bool) bool {
 			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)), func(other string) bool { return other != path && isInside(other, path) })
-			return !after[by][path] && (isParent || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {
+			return !after[by][path] && (isParent || isDefault(path, was) || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {
 				value, wanted := wantedFields(app, kind)[path]
 				return wanted && was.holds(path, value)
 			}))
 		})
 	}
 	return rest
+}
+
+// isDefault reports whether a field has one of the defaults that programs can meet.
+func isDefault(path string, live fields) bool {
+	return slices.Contains([]string{
+		"failureThreshold=3", "periodSeconds=10", "successThreshold=1", "timeoutSeconds=1", `scheme="HTTP"`, "defaultMode=420", "resources={}",
+		`terminationMessagePath="/dev/termination-log"`, `terminationMessagePolicy="File"`, "terminationGracePeriodSeconds=30",
+	}, path[strings.LastIndex(path, ".")+1:]+"="+asJSON(live[path])) ||
+		slices.ContainsFunc([]string{".imagePullPolicy", ".serviceAccount", ".targetPort", ".nodePort"}, func(name string) bool { return strings.HasSuffix(path, name) })
 }
 
 func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAfter ownership) *failure {

@@ -54,8 +54,8 @@ var interventions = []struct {
 }{
 	{"a hotfix", []string{"set", "image", "deployment/web", "server=a:hotfix"}},
 	{"a scale", []string{"scale", "deployment/web", "--replicas=5"}},
-	{"an edit", []string{"patch", "deployment/web", "--field-manager=kubectl-edit", "--patch", `{spec: {template: {spec: {containers: [
- {name: server, env: [{name: MODE, value: wild}], readinessProbe: {httpGet: {port: 9090}}}]}}}}`}},
+	{"an edit", []string{"patch", "deployment/web", "--field-manager=kubectl-edit", "--patch", `{"spec": {"template": {"spec": {"containers": [
+ {"name": "server", "env": [{"name": "MODE", "value": "wild"}], "readinessProbe": {"httpGet": {"port": 9090}}}]}}}}`}},
 	{"an undo", []string{"rollout", "undo", "deployment/web"}},
 	{"a restart", []string{"rollout", "restart", "deployment/web"}},
 }

@@ -2,6 +2,7 @@ package plugin
 
 import (
 	"context"
+	"net/http"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -52,10 +53,10 @@ func podUIDs(ctx context.Context) []apitypes.UID {
 	return uids
 }
 
-// applies counts how often the operator has applied to each Deployment.
+// applies counts how often the operator has applied to each Deployment. A lost race does not count.
 func applies(mark cluster.Mark) map[string]int {
 	GinkgoHelper()
-	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun))
+	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
 	Expect(err).NotTo(HaveOccurred())
 	counts := map[string]int{}
 	for _, write := range writes {

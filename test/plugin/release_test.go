@@ -103,10 +103,14 @@ var _ = Describe("The release after a hotfix", func() {
 	})
 
 	DescribeTable("waits for Git if the Application is tracked by", func(ctx SpecContext, mark string) {
+		Expect(env.RestartOperator(ctx, "--one-time-field-managers=kubectl-set")).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
 		Expect(env.MergeYAML(ctx, "gitops", theApplication(ctx), mark)).To(Succeed())
 		hotfix(ctx)
 		printed := succeeds(ctx, "keep", "web", "--all", "--yes")
 		Expect(managersOf(theDeployment(ctx))).To(And(ContainElement(v1alpha1.FieldManagerKept), Not(ContainElement("kubectl-set"))))
+
+		Expect(succeeds(ctx, "take", "web", "--shared", "--yes")).To(Equal("Nothing needs to be changed.\n"))
 
 		By("resetting the spec")
 		write(ctx, `{image: "a:1"}`)

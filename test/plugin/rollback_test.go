@@ -65,6 +65,20 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		Entry("client-side after server-side", serverSide, clientSide),
 	)
 
+	It("returns to a hotfix that has blocked the release, and the next release goes out", func(ctx SpecContext) {
+		releaseRevision(ctx, "{image: 'a:1'}")
+		hotfix(ctx)
+		write(ctx, "{image: 'a:broken'}")
+		contested(ctx)
+		inNamespace(ctx, "", "rollout", "status", "deployment/web")
+		for _, command := range commandsIn(succeeds(ctx, "rollback", "web", "--yes")) {
+			Expect(paste(ctx, command).code).To(BeZero(), command)
+		}
+		Expect(theApplication(ctx).Spec.Image).To(Equal("a:2"))
+		Expect(replicaSets(ctx)).To(HaveLen(2))
+		released(ctx, "")
+	})
+
 	It("previews the revision that still has pods, and writes only after confirmation", func(ctx SpecContext) {
 		write(ctx, "{image: 'a:1', env: [{name: TOKEN, value: secret}]}")
 		awaitRollout(ctx)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -85,6 +86,7 @@ var _ = Describe("Each command that is printed", func() {
 				}
 				contested(ctx)
 				printed := commandsIn(plugin(ctx, "conflicts", "web").stdout)
+				printed = slices.DeleteFunc(printed, func(command string) bool { return strings.Contains(command, "Yield") })
 				Expect(printed).To(HaveLen(map[bool]int{false: 2, true: 1}[kind.onlyTake]))
 				if kind.onlyTake && verb == "keep" {
 					kept := plugin(ctx, "keep", "web", "--all", "--yes")
@@ -147,7 +149,7 @@ var _ = Describe("P9: seven contested fields", func() {
 	It("are settled by one command either way, or by manager, or not at all", func(ctx SpecContext) {
 		shown := plugin(ctx, "conflicts", "web").stdout
 		Expect(strings.Count(shown, "\n")).To(BeNumerically("<", 30))
-		Expect(commandsIn(shown)).To(HaveLen(3))
+		Expect(commandsIn(shown)).To(HaveLen(4))
 
 		By("looking what would happen")
 		for _, args := range [][]string{{"take", "--all"}, {"keep", "--all"}} {

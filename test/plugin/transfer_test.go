@@ -161,7 +161,7 @@ var _ = Describe("take", func() {
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(
 			ContainSubstring("deployment/web was changed as agreed, but then: service/web has changed meanwhile"),
-			ContainSubstring("service/web was not changed")))
+			ContainSubstring("service/web has changed meanwhile, so it was not patched")))
 		Eventually(ctx, liveValue).WithArguments(imageField).Should(Equal("registry.example/web:ours"))
 		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("LoadBalancer"))
 	})

@@ -85,7 +85,7 @@ var _ = Describe("kubectl application ui", func() {
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
 		Eventually(pages).Should(Receive(And(Not(ContainSubstring("Not all of this is up to date")), ContainSubstring("the Application wants 2"))))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
-		Eventually(pages).Should(Receive(ContainSubstring("Nothing is contested.")))
+		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("the Application wants 2")))))
 	})
 
 	It("has no more rights than its user", func(ctx SpecContext) {

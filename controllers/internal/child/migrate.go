@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -59,8 +58,9 @@ func (s *Set) foldLegacy(ctx context.Context, c *child) error {
 }
 
 func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
+	isOneTime := func(m managedfields.Manager) bool { return record.IsOneTime(m, s.OneTimeManagers) }
 	isListed := func(e metav1.ManagedFieldsEntry) bool {
-		return record.IsOneTime(managedfields.ManagerOf(&e), s.OneTimeManagers)
+		return isOneTime(managedfields.ManagerOf(&e))
 	}
 	if !slices.ContainsFunc(c.live.GetManagedFields(), isListed) || !adoption.Of(c.live, s.app).MayTouch() {
 		return nil
@@ -75,9 +75,7 @@ func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
-	claims, err := record.Claims(plan.Target, c.live, func(owner managedfields.Manager, _ fieldpath.Path, matches bool) bool {
-		return matches && record.IsOneTime(owner, s.OneTimeManagers)
-	})
+	claims, err := record.Claims(plan.Target, c.live, isOneTime, plan.Target.Fields())
 	if err != nil || len(claims) == 0 {
 		return err
 	}
@@ -90,7 +88,7 @@ func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
 		return err
 	}
 	// With a stale Application, the claim on a hotfix that a later spec does not have would be lost.
-	if err := s.confirm(ctx, c); err != nil {
+	if err := s.checkCurrent(ctx, s.APIReader); err != nil {
 		return err
 	}
 	patched, err := s.patchOwnership(ctx, c, patch)

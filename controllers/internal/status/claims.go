@@ -46,12 +46,12 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 
 // sharedRemedy returns the advice for fields that are shared with some managers.
 func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) string {
-	command := fmt.Sprintf("run kubectl application take %s --shared", app.Name)
+	command := fmt.Sprintf("run kubectl application take %s --shared --namespace=%s", app.Name, app.Namespace)
 	switch {
 	case len(managers) == 0:
 		return ""
 	case slices.Contains(managers, record.Kept):
-		return "Once the kept values are in Git, " + command
+		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
 		return "Before that, " + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:

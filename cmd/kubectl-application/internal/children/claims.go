@@ -48,7 +48,7 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && Within(path, root) })
-		if root < 0 || c.Wants(path) || c.IsDefault(path) || desired.Rewriter(path) != "" {
+		if root < 0 || c.Wants(path) || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path)) || desired.Rewriter(path) != "" {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1
@@ -68,27 +68,4 @@ var leftoverRoots = []fieldpath.Path{
 	fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations"),
 	fieldpath.MakePathOrDie("spec", "template", "metadata", "labels"),
 	fieldpath.MakePathOrDie("spec", "ports"),
-}
-
-// IsDefault reports whether a field of the live object is empty, or has a value that the API server gives a pod template or a port. A
-// manager that updates an object owns these defaults, although it has not sent them.
-func (c *Child) IsDefault(path fieldpath.Path) bool {
-	name, live := path[len(path)-1].FieldName, ownership.ValueAt(c.Live.Object, path)
-	if name == nil || ownership.IsKey(path) {
-		return false
-	}
-	if content, isMap := live.(map[string]any); isMap {
-		return len(content) == 0
-	}
-	value, hasDefault := serverDefaults[*name]
-	return hasDefault && (value == nil || value == live)
-}
-
-// serverDefaults has the defaults by the name of their field. Nil stands for a value that the API server derives from another field.
-var serverDefaults = map[string]any{
-	"apiVersion": "v1", "defaultMode": int64(0o644), "divisor": "0", "dnsPolicy": "ClusterFirst", "failureThreshold": int64(3),
-	"imagePullPolicy": nil, "nodePort": nil, "path": "/", "periodSeconds": int64(10), "restartPolicy": "Always",
-	"schedulerName": "default-scheduler", "scheme": "HTTP", "serviceAccount": nil, "successThreshold": int64(1), "targetPort": nil,
-	"terminationGracePeriodSeconds": int64(30), "terminationMessagePath": "/dev/termination-log", "terminationMessagePolicy": "File",
-	"timeoutSeconds": int64(1),
 }

@@ -2,6 +2,7 @@ package rollback
 
 import (
 	"fmt"
+	"slices"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
@@ -42,6 +43,9 @@ func (o *options) preview(p *plan, conflicts []ownership.FieldConflict) {
 	if tool := tracker.GitOps(app); tool != nil && len(p.Steps) > 0 {
 		o.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
 	}
+	if slices.Contains(tracker.Of(app), tracker.Helm) && len(p.Steps) > 0 {
+		o.warn("Helm tracks Application %s, and an upgrade by Helm 3 sends only the fields that the chart changes: prefer helm rollback", app.Name)
+	}
 	if app.Spec.Paused || p.state.Deployment.Spec.Paused {
 		o.warn("no pods are replaced while Application %s or its Deployment is paused", app.Name)
 	}
@@ -72,6 +76,9 @@ func (o *options) printNext(p *plan, conflicts []ownership.FieldConflict) {
 		step, command = "take the conflicting fields"+repeat, o.target.Kubectl(take...)
 	}
 	fmt.Fprintf(o.factory.Out, "Next, %s:\n  %s\n", step, command)
+	if p.keepsHotfix {
+		fmt.Fprintf(o.factory.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n", o.target.Kubectl("application", "take", name, "--shared"))
+	}
 }
 
 func (o *options) history(name string) string {

@@ -47,6 +47,10 @@ type restoration struct {
 	spec.Edit
 	replicaSet  *appsv1.ReplicaSet
 	differences []difference
+	// skipsDesired is set if the revision differs from the spec in a skipped field.
+	skipsDesired bool
+	// keepsHotfix is set if the spec gets a live value that only other managers own.
+	keepsHotfix bool
 
 	state *state.State
 	child *children.Child
@@ -126,7 +130,11 @@ func (r *restoration) restore(field fieldpath.Path) {
 	isUnmanaged := desired == nil && !managedfields.Holds(r.owned, path)
 	switch owners := r.foreignOwners(path); {
 	case same(field, desired, old) && same(field, live, old):
+	case len(owners) > 0 && desired != nil && same(field, live, old): // a hotfix that has blocked the release
+		r.keepsHotfix = true
+		r.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
 	case len(owners) > 0:
+		r.skipsDesired = r.skipsDesired || desired != nil && !same(field, desired, old)
 		r.differences = append(r.differences, difference{spec.Step{Path: path, Before: live, After: old}, "skipped: owned by " + words.Managers(owners)})
 	case same(field, live, old) && (isUnmanaged || isApplied(r.state.App)):
 		// Admission set this value, and will set it again.

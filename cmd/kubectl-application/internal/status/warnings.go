@@ -119,6 +119,7 @@ func shared(target shell.Target, s *state.State) *Warning {
 	switch {
 	case slices.Contains(managers, record.Kept):
 		w.Remedy.Why = "once the kept values are in Git, " + w.Remedy.Why
+		w.Remedy.Command = target.Kubectl("application", "take", s.App.Name, "--shared", "--manager="+record.Kept.Name)
 	case slices.ContainsFunc(managers, record.MayKeepWriting):
 		w.Remedy.Why = "if the other manager has stopped writing them, " + w.Remedy.Why
 		if !yields {

@@ -81,7 +81,7 @@ func (t *transfer) printRemainingSteps(changes []*Change) {
 		}
 	}
 	if isHeld {
-		fmt.Fprintf(out, "%s:\n  %s\n", when, target.Kubectl("application", "take", app.Name, "--all", "--manager="+v1alpha1.FieldManagerKept))
+		fmt.Fprintf(out, "%s:\n  %s\n", when, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+v1alpha1.FieldManagerKept))
 	}
 	var commands []string
 	for _, manager := range losers(failed...) {

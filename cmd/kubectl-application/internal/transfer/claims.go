@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
@@ -25,8 +24,7 @@ type claimMove struct {
 	fields *fieldpath.Set
 }
 
-// plan returns the change for a child, or nil if there is no such claim. The defaults and list keys beside the fields go with them:
-// otherwise a part of a probe or variable would stay when it leaves the spec.
+// plan returns the change for a child, or nil if there is no such claim.
 func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if !child.IsManaged() || len(record(child)) == 0 {
 		return nil, nil
@@ -35,10 +33,7 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	claims, err := operatorrecord.Claims(target, child.Live, func(owner managedfields.Manager, path fieldpath.Path, matches bool) bool {
-		isBeside := matches && ownership.IsKey(path) || !child.Wants(path) && child.IsDefault(path)
-		return m.from(owner) && (matches && m.fields.Has(path) || isBeside && managedfields.Holds(m.fields, path[:len(path)-1]))
-	})
+	claims, err := operatorrecord.Claims(target, child.Live, m.from, m.fields)
 	if err != nil || len(claims) == 0 {
 		return nil, err
 	}
@@ -86,10 +81,11 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
 }
 
-// takeShared plans "take --shared". An autoscaler keeps its claim, because it would write the field again.
+// takeShared plans "take --shared". An autoscaler keeps its claim, because it would write the field again. A kept hotfix loses its
+// protection only if the command names its manager.
 func takeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
 	from := func(m managedfields.Manager) bool {
-		return m != managedfields.Autoscaler && (selection.Manager == "" || m.Name == selection.Manager)
+		return m != managedfields.Autoscaler && (selection.Manager == "" && m != operatorrecord.Kept || m.Name == selection.Manager)
 	}
 	var changes []*Change
 	for _, child := range s.Children {

@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
 )
 
 // Keep plans the patch that gives the spec the live values of the selected fields.
@@ -37,7 +38,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	return change, err
 }
 
-// keepAll plans a keep, followed by the changes of the claims on the kept fields. Earlier are the changes that precede it.
+// keepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
 func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
 	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
 	if err != nil {
@@ -46,6 +47,10 @@ func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *chil
 	var claims []*Change
 	if !unset {
 		claims, err = afterKeep(s, selection, kept, earlier)
+	}
+	if tracker.GitOps(s.Application) != nil {
+		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be moved.
+		return slices.Concat(earlier, claims, []*Change{kept}), err
 	}
 	return slices.Concat(earlier, []*Change{kept}, claims), err
 }
