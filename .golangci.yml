@@ -249,6 +249,15 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: is no room below this one
+        room-pods:
+          list-mode: lax
+          files: ["**/controllers/internal/pods/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/printable
+            - mycompany.io/application-operator/controllers/internal/outcome
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: is no room below this one
         room-outcome:
           list-mode: lax
           files: ["**/controllers/internal/outcome/**", "!$test"]
@@ -338,6 +347,7 @@ linters:
             - mycompany.io/application-operator/controllers/internal/metrics
             - mycompany.io/application-operator/controllers/internal/outcome
             - mycompany.io/application-operator/controllers/internal/pace
+            - mycompany.io/application-operator/controllers/internal/pods
             - mycompany.io/application-operator/controllers/internal/report
             - mycompany.io/application-operator/controllers/internal/status
           deny:

@@ -167,10 +167,11 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	instruments := metrics.New()
 	pacer := &pace.Pacer{Min: options.MinBackoff, Max: options.MaxBackoff}
 	return &application.Reconciler{
-		Client:  cached,
-		Clock:   clk,
-		Types:   types,
-		Intents: &child.Intents{Types: types},
+		Client:    cached,
+		APIReader: deps.apiReader,
+		Clock:     clk,
+		Types:     types,
+		Intents:   &child.Intents{Types: types},
 		Children: &child.Syncer{
 			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk,
 			Applier:        &ssa.Applier{Client: children, Types: types, FieldManager: v1alpha1.FieldManager},

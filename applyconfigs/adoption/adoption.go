@@ -47,6 +47,15 @@ func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 	return live.GetAnnotations()[v1alpha1.AnnotationAdopt] == app.Name
 }
 
+// LooksRestored reports whether an object is a child that has lost its owner reference, as in a restore from a backup. A child that
+// deletionPolicy Orphan has released lacks these labels. They prove nothing, so they do not replace consent.
+func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
+	labels := live.GetLabels()
+	// An adopted child may have another tool's name in managed-by. The default selector needs the label owner, so Orphan leaves it.
+	return metav1.GetControllerOfNoCopy(live) == nil &&
+		(labels[v1alpha1.LabelManagedBy] == v1alpha1.LabelOwnerValue || app.Spec.Selector != nil && labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue)
+}
+
 // Of returns the verdict on a live object, which may be metadata alone unless nobody controls it. A Deployment is an *appsv1.Deployment.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	owner, going := metav1.GetControllerOf(live), !live.GetDeletionTimestamp().IsZero()
@@ -68,6 +77,10 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case objection != "":
 		return leave("exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. "+
 			"It cannot be adopted: %s", objection)
+	case LooksRestored(live, app):
+		return leave("exists already and does not belong to this Application, so it is not changed. It looks restored from a backup, because it has the "+
+			"operator's labels but no owner: run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
+			app.Name, app.Namespace, v1alpha1.AnnotationAdopt)
 	default:
 		return leave("exists already and does not belong to this Application, so it is not changed: delete it, "+
 			"annotate it with %s=%s to have it adopted, or give the Application another name", v1alpha1.AnnotationAdopt, app.Name)

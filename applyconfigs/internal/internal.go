@@ -1120,6 +1120,9 @@ var schemaYAML = typed.YAMLObject(`types:
       type:
         map:
           fields:
+          - name: address
+            type:
+              scalar: string
           - name: conditions
             type:
               list:

@@ -1148,6 +1148,7 @@ var types = []schema.TypeDef{
 			}}}}},
 		}}}}},
 		{Name: "status", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+			{Name: "address", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "conditions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "lastTransitionTime", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 				{Name: "message", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/diff"
@@ -58,6 +59,7 @@ record with your own rights.`,
 		wait.NewCommand(f),
 		rollback.NewCommand(f),
 		importer.NewCommand(f),
+		adopt.NewCommand(f),
 		exporter.NewCommand(f),
 		transfer.NewResolveCommand(f),
 		transfer.NewKeepCommand(f),

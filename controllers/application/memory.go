@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/pace"
+	"mycompany.io/application-operator/controllers/internal/pods"
 	"mycompany.io/application-operator/controllers/internal/report"
 )
 
@@ -23,6 +24,7 @@ type memory struct {
 	uid      types.UID
 	children child.Memory
 	reported report.Memory
+	pods     pods.Memory
 	// The children, the status and the finalizer have separate budgets, so that none of them can use up another's.
 	finalizerBudget pace.Budget
 	// finalizerRetry is the back-off of the finalizer, and statusRetry that of the status and of the operator's own errors.
@@ -40,7 +42,7 @@ func (m *memory) fill(options pace.WriteBudget, spec [sha256.Size]byte) {
 
 // pickNext sets next to the earliest retry. One that was already due when the reconcile started belongs to a stage that was not reached.
 func (m *memory) pickNext(started, now time.Time) {
-	times := append(m.children.Retries(), m.finalizerRetry.At(), m.statusRetry.At())
+	times := append(m.children.Retries(), m.finalizerRetry.At(), m.statusRetry.At(), m.pods.Next())
 	if _, wait := m.children.Budget.Cause(now); wait > 0 {
 		times = append(times, now.Add(wait))
 	}

@@ -7,7 +7,10 @@ import (
 	"slices"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -26,6 +29,8 @@ import (
 type Reconciler struct {
 	// Client reads from the cache and writes to the API server.
 	Client client.Client
+	// APIReader lists pods, which are not cached.
+	APIReader client.Reader
 	// Clock stamps the transitions of conditions, and times retries.
 	Clock clock.PassiveClock
 	// Types has the schema of Applications.
@@ -98,8 +103,21 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return nil // a transient error is retried before it is reported
 	}
 	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
+	status.AddPodFailure(&derived, r.podFailure(writeCtx, app, mem, results))
 	derived.MutationDigest = children.MutationDigest()
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
+}
+
+// podFailure returns why pods of the Deployment are unavailable, if that is known.
+func (r *Reconciler) podFailure(ctx context.Context, app *v1alpha1.Application, mem *memory, results []*outcome.Result) string {
+	var deployment *appsv1.Deployment
+	for _, result := range results {
+		if live, isDeployment := result.Live.(*appsv1.Deployment); isDeployment && metav1.IsControlledBy(live, app) {
+			deployment = live
+		}
+	}
+	wasFailing := app.Status.ObservedGeneration == app.Generation && !meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady)
+	return mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now())
 }
 
 // reserveTimeToReport returns the context for all writes but the status. It ends early enough to report a webhook that hangs.

@@ -36,6 +36,8 @@ var states = []struct {
 	flux   status.Status
 }{
 	{name: "ready", spec: "{image: a, replicas: 1, deletionPolicy: Orphan}", synced: "Synced", argo: "Healthy", flux: status.CurrentStatus},
+	{name: "pending", spec: "{image: a, port: 80, expose: LoadBalancer}", synced: "Synced", argo: "Progressing", flux: status.CurrentStatus},
+	{name: "unreachable", spec: "{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: other}}}}", synced: "Synced", argo: "Degraded", flux: status.CurrentStatus},
 	{name: "contested", spec: "{image: a, replicas: 1}", synced: "FieldConflict", argo: "Degraded", flux: status.FailedStatus},
 	{name: "invalid", spec: "{image: a, deployment: {spec: {replica: 1}}}", synced: "Invalid", argo: "Degraded", flux: status.FailedStatus},
 	{name: "paused", spec: "{image: a, replicas: 1, paused: true}", synced: "Paused", argo: "Suspended", flux: status.InProgressStatus},
@@ -79,7 +81,7 @@ func TestGitOps(t *testing.T) {
 			g.SetDefaultEventuallyTimeout(harness.Patience)
 			g.Eventually(func() string { return reason(live(ctx, g, env.Client, manifests[s.name]), "Synced") }).Should(Equal(s.synced))
 			g.Eventually(func() string { return health(t, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.argo))
-			g.Expect(fluxStatus(g, live(ctx, g, env.Client, manifests[s.name]))).To(Equal(s.flux))
+			g.Eventually(func() status.Status { return fluxStatus(g, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.flux))
 			switch s.flux {
 			case status.CurrentStatus:
 				g.Expect(waitFor(flux, manifests[s.name])).To(Succeed())

@@ -18,6 +18,7 @@ spec:
   replicas: 2
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:1"}]}}`)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
 		mark := now()
 		expectNoWrites(mark)
 		Expect(the(ctx, application)).To(beSynced())
@@ -51,14 +52,14 @@ spec:
 	It("FR-03: is shared although its quantities are written otherwise", func(ctx SpecContext) {
 		By("writing quantities that the API server would write otherwise")
 		given(ctx, `{image: registry.example/web:1, resources: {limits: {cpu: 1000m, memory: 1024Mi}, requests: {cpu: "0.1"}}}`)
-		mark := now()
 
 		By("applying the same ones in their canonical form, unforced")
 		applyDeployment(ctx, "gitops", `
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:1", resources: {limits: {cpu: "1", memory: 1Gi}}}]}}`)
-		before := the(ctx, deployment)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
+		before, mark := the(ctx, deployment), now()
 
 		By("waking the operator")
 		for _, value := range []string{"1", "2", "3"} {

@@ -20,6 +20,10 @@ func (r *run) checkScene(s scene) []*failure {
 	}
 	var problems []*failure
 	pods, ports := judge(s.app, deployment, s.children[deployment]), judge(s.app, service, s.children[service])
+	if ports.reason == reasonResourceExists && s.children[deployment] == nil && s.children[service].GetLabels()["app.kubernetes.io/managed-by"] == operatorName &&
+		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
+		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so its Deployment may follow
+	}
 	waits := len(ports.conflicts) > 0 && wouldLeave(s, pods.held, ports.held)
 	if waits {
 		pods.held, pods.reason = nil, reasonFieldConflict // for the end of the conflict about the Service
@@ -216,10 +220,10 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 			report("status", "condition Synced names none of %v: %s", paths, message)
 		}
 	}
-	// Stalled looks at all children, not only at the worst. What the API server refuses is tried again.
+	// Stalled looks at all children, not only at the worst. An invalid child needs a new spec.
 	stalled := false
 	for _, verdict := range verdicts {
-		stalled = stalled || verdict.faulty || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists}, verdict.reason)
+		stalled = stalled || verdict.faulty || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
 	}
 	if found := condition(status, "Stalled"); stalled != (found["status"] == string(metav1.ConditionTrue)) {
 		report("status", "condition Stalled is %v, expected %t", found["status"], stalled)

@@ -23,6 +23,8 @@ import (
 // +kubebuilder:printcolumn:name="Conflicts",type=integer,JSONPath=`.status.conflictCount`,description="Number of fields that other managers own with different values; status.conflicts lists them"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.message`,description="The most important problem, or that there is none"
+// +kubebuilder:printcolumn:name="Pods",type=integer,priority=1,JSONPath=`.status.deploymentStatus.readyReplicas`,description="Number of ready pods"
+// +kubebuilder:printcolumn:name="Address",type=string,priority=1,JSONPath=`.status.address`,description="Address of the Service"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) || has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector) || self.spec.selector == oldSelf.spec.selector)",message="spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a Service and the value of a label: use at most 63 lower case letters, digits or '-', beginning with a letter and ending with a letter or digit"
 type Application struct {
@@ -281,6 +283,11 @@ type ApplicationStatus struct {
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
+	// address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
+	// is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	// +optional
+	Address string `json:"address,omitempty"`
+
 	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
 	// status is empty.
 	// +optional
@@ -296,7 +303,7 @@ type ApplicationStatus struct {
 	// +optional
 	ServiceStatus *corev1.ServiceStatus `json:"serviceStatus,omitempty"`
 
-	// conditions are Ready, Synced, Available and, only while it is true, Stalled. Other controllers may add their own.
+	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only while it is true, Stalled. Other controllers may add their own.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

@@ -8,8 +8,11 @@ const (
 	ConditionSynced = "Synced"
 	// ConditionAvailable is about the pods: the Deployment's own Available condition.
 	ConditionAvailable = "Available"
+	// ConditionReachable is about the Service: whether it has an address, and leads to the pods on each port. It is absent without
+	// spec.expose.
+	ConditionReachable = "Reachable"
 	// ConditionStalled is present, with status True, only while a person or another field manager has to act. It is absent
-	// while the operator retries, because kstatus, and tools built on it, treat it as a failure.
+	// while a retry may succeed, because kstatus, and tools built on it, treat it as a failure.
 	ConditionStalled = "Stalled"
 )
 
@@ -75,7 +78,20 @@ const (
 	ReasonDeploymentUnknown = "DeploymentUnknown"
 	// ReasonAvailabilityUnknown: the Deployment has not reported yet whether its pods are available.
 	ReasonAvailabilityUnknown = "AvailabilityUnknown"
+
+	// ReasonReachable: the Service has an address, and leads to the pods on each port.
+	ReasonReachable = "Reachable"
+	// ReasonServiceMissing: the Application has no Service yet.
+	ReasonServiceMissing = "ServiceMissing"
+	// ReasonSelectorMismatch: the Service selects none of the Application's pods.
+	ReasonSelectorMismatch = "SelectorMismatch"
+	// ReasonPortWithoutTarget: a port of the Service targets a name that no container port has.
+	ReasonPortWithoutTarget = "PortWithoutTarget"
+	// ReasonLoadBalancerPending: the load balancer of the Service has no address yet.
+	ReasonLoadBalancerPending = "LoadBalancerPending"
+	// ReasonReachabilityUnknown: the operator cannot read the Service or the Deployment.
+	ReasonReachabilityUnknown = "ReachabilityUnknown"
 )
 
 // OwnConditions are the conditions that the operator sets. All others in an Application's status are of other controllers.
-var OwnConditions = []string{ConditionReady, ConditionSynced, ConditionAvailable, ConditionStalled}
+var OwnConditions = []string{ConditionReady, ConditionSynced, ConditionAvailable, ConditionStalled, ConditionReachable}

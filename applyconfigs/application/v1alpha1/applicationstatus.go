@@ -22,6 +22,9 @@ type ApplicationStatusApplyConfiguration struct {
 	Message *string `json:"message,omitempty"`
 	// selector selects the pods, in the format of the scale subresource, which autoscalers read.
 	Selector *string `json:"selector,omitempty"`
+	// address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
+	// is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	Address *string `json:"address,omitempty"`
 	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
 	// status is empty.
 	DeploymentStatus *v1.DeploymentStatusApplyConfiguration `json:"deploymentStatus,omitempty"`
@@ -31,7 +34,7 @@ type ApplicationStatusApplyConfiguration struct {
 	// serviceStatus is a copy of the Service's status. Absent: this Application has no Service, or the Service's status is
 	// empty, as it is without a load balancer.
 	ServiceStatus *corev1.ServiceStatusApplyConfiguration `json:"serviceStatus,omitempty"`
-	// conditions are Ready, Synced, Available and, only while it is true, Stalled. Other controllers may add their own.
+	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only while it is true, Stalled. Other controllers may add their own.
 	Conditions []metav1.ConditionApplyConfiguration `json:"conditions,omitempty"`
 	// conflictCount is the number of contested fields. A field counts once, however many managers it has. conflicts may list
 	// fewer fields.
@@ -77,6 +80,14 @@ func (b *ApplicationStatusApplyConfiguration) WithMessage(value string) *Applica
 // If called multiple times, the Selector field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithSelector(value string) *ApplicationStatusApplyConfiguration {
 	b.Selector = &value
+	return b
+}
+
+// WithAddress sets the Address field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Address field is set to the value of the last call.
+func (b *ApplicationStatusApplyConfiguration) WithAddress(value string) *ApplicationStatusApplyConfiguration {
+	b.Address = &value
 	return b
 }
 

@@ -72,6 +72,12 @@ var ConditionReasons = []string{
 	v1alpha1.ReasonDeploymentMissing,
 	v1alpha1.ReasonDeploymentUnknown,
 	v1alpha1.ReasonAvailabilityUnknown,
+	v1alpha1.ReasonReachable,
+	v1alpha1.ReasonServiceMissing,
+	v1alpha1.ReasonSelectorMismatch,
+	v1alpha1.ReasonPortWithoutTarget,
+	v1alpha1.ReasonLoadBalancerPending,
+	v1alpha1.ReasonReachabilityUnknown,
 	"MinimumReplicasAvailable",
 	"MinimumReplicasUnavailable",
 }

@@ -103,6 +103,15 @@ func IsLocal(err error) bool {
 	return errors.Is(err, ownership.ErrInvalid) || errors.As(err, new(*partial.InvalidError))
 }
 
+// NeedsNewSpec reports whether a child is invalid in a way that no retry changes. An address or node port that is in use may become free,
+// and a 400 may come from a webhook or proxy.
+func NeedsNewSpec(err error) bool {
+	isOfAllocation := func(c metav1.StatusCause) bool { return allocation.MatchString(c.Message) }
+	return Classify(err) == FailureInvalid && !apierrors.IsBadRequest(err) && !slices.ContainsFunc(RejectedFields(err), isOfAllocation)
+}
+
+var allocation = regexp.MustCompile(`provided (?:port|IP) is already allocated$`)
+
 // IsLostRace reports whether a request failed because its object changed or was deleted after it was read. The event is on its way.
 func IsLostRace(err error) bool {
 	return errors.Is(err, ErrStale) || (apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isOfReplacedObject(err)) && Classify(err) == FailureTransient

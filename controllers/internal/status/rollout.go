@@ -108,6 +108,8 @@ func progress(deployment *appsv1.Deployment) state {
 	}
 
 	switch {
+	case status.UpdatedReplicas > 0 && status.UnavailableReplicas > 0:
+		return waiting("waits for its pods to become available")
 	case status.UpdatedReplicas < replicas:
 		return waiting("has yet to create pods of the new template")
 	case status.Replicas > status.UpdatedReplicas:

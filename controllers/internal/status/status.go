@@ -27,21 +27,24 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		ObservedGeneration: app.Generation,
 		Selector:           desired.FormatSelector(app.Selector()),
 	}
-	work := observeRollout(nil)
+	work, isKnown := observeRollout(nil), true
+	var deployment *appsv1.Deployment
+	var service *corev1.Service
 	for _, child := range children {
 		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
 		switch live := child.Live.(type) {
 		case *appsv1.Deployment:
-			status.DeploymentStatus, work = reportedDeployment(&live.Status), observeRollout(live)
+			status.DeploymentStatus, work, deployment = reportedDeployment(&live.Status), observeRollout(live), live
 		case *corev1.Service:
-			status.ServiceStatus = reportedService(&live.Status)
+			status.ServiceStatus, status.Address, service = reportedService(&live.Status), addressOf(live), live
 		}
+		isKnown = isKnown && !child.ReadFailed
 		// A child that cannot be read keeps its last known status.
 		switch {
 		case child.ReadFailed && child.Kind == desired.DeploymentKind.Kind:
 			status.DeploymentStatus, work = app.Status.DeploymentStatus.DeepCopy(), unknownRollout()
 		case child.ReadFailed && child.Kind == desired.ServiceKind.Kind:
-			status.ServiceStatus = app.Status.ServiceStatus.DeepCopy()
+			status.ServiceStatus, status.Address = app.Status.ServiceStatus.DeepCopy(), app.Status.Address
 		}
 	}
 
@@ -66,6 +69,16 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	}
 	if stalled, ok := stalledState(sync, work); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
+	}
+	if app.Spec.Expose != "" {
+		reachable := state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
+		if isKnown {
+			reachable = reachableState(app.Name, deployment, service)
+		}
+		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
+		if ready.isTrue() && !reachable.isTrue() {
+			status.Message = printable.Line(sentences(reachable.message, ready.message), maxMessage)
+		}
 	}
 	return status
 }
@@ -225,7 +238,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	case outcome.Rejected:
 		s.reason = outcome.Classify(result.Err).Reason()
 		s.message = sentences(rejectionMessage(sources, result), contested, result.Message, keptMessage(result), fixedMessage(result))
-		s.stalled = outcome.IsLocal(result.Err) // all other errors are retried
+		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:
 		s.reason, s.stalled = v1alpha1.ReasonFieldConflict, true

@@ -61,6 +61,16 @@ spec:
       name: Message
       priority: 1
       type: string
+    - description: Number of ready pods
+      jsonPath: .status.deploymentStatus.readyReplicas
+      name: Pods
+      priority: 1
+      type: integer
+    - description: Address of the Service
+      jsonPath: .status.address
+      name: Address
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -1667,9 +1677,14 @@ spec:
             description: status is the observed state. Only the operator writes it. Until it does, observedGeneration
               is -1.
             properties:
+              address:
+                description: |-
+                  address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
+                  is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+                type: string
               conditions:
-                description: conditions are Ready, Synced, Available and, only while it is true, Stalled. Other
-                  controllers may add their own.
+                description: conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only
+                  while it is true, Stalled. Other controllers may add their own.
                 items:
                   description: Condition contains details for one aspect of the current state of this API Resource.
                   properties:

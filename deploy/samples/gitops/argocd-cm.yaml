@@ -16,10 +16,17 @@ data:
       return {status = "Suspended", message = message}
     end
     local is = {}
+    local unreachable = nil
     for _, condition in ipairs(status.conditions or {}) do
       is[condition.type] = condition.status == "True"
+      if condition.type == "Reachable" and condition.status ~= "True" then
+        unreachable = condition.reason
+      end
     end
     if is.Stalled or status.phase == "Failed" then
       return {status = "Degraded", message = message}
+    end
+    if is.Ready and unreachable ~= nil then
+      return {status = unreachable == "LoadBalancerPending" and "Progressing" or "Degraded", message = message}
     end
     return {status = is.Ready and "Healthy" or "Progressing", message = message}

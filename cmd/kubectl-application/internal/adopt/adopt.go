@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"time"
@@ -73,6 +74,19 @@ func run(ctx context.Context, c *cli.Client, application *unstructured.Unstructu
 // Consent allows the named Application to adopt an object, and returns the annotated object. It fails if the object was re-created.
 func Consent(ctx context.Context, c client.Client, live *unstructured.Unstructured, name string) (*unstructured.Unstructured, error) {
 	return annotate(ctx, c, live, &name)
+}
+
+// WithConsent returns a copy of a live object, which may be nil, with the consent annotation.
+func WithConsent(live *unstructured.Unstructured, app *v1alpha1.Application) *unstructured.Unstructured {
+	if live == nil {
+		return nil
+	}
+	annotated := live.DeepCopy()
+	annotations := map[string]string{}
+	maps.Copy(annotations, live.GetAnnotations())
+	annotations[v1alpha1.AnnotationAdopt] = app.Name
+	annotated.SetAnnotations(annotations)
+	return annotated
 }
 
 // annotate sets the consent annotation, or removes it if name is nil.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -34,7 +35,8 @@ var (
 	// Summarized are the kinds that a list of Applications tells of.
 	Summarized = []schema.GroupVersionKind{ApplicationObject.GroupVersionKind(), DeploymentObject.GroupVersionKind(), ServiceObject.GroupVersionKind()}
 	// Detailed are those that a look at one Application tells of.
-	Detailed = append(slices.Clone(Summarized), corev1.SchemeGroupVersion.WithKind("Pod"), corev1.SchemeGroupVersion.WithKind("Event"))
+	Detailed = append(slices.Clone(Summarized), corev1.SchemeGroupVersion.WithKind("Pod"), corev1.SchemeGroupVersion.WithKind("Event"),
+		discoveryv1.SchemeGroupVersion.WithKind("EndpointSlice"))
 )
 
 // Watch calls show, and calls it again after changes of these kinds in the client's namespace, until the user ends it. What it prints

@@ -188,7 +188,7 @@ func (p *plan) preview(ctx context.Context, application *unstructured.Unstructur
 		if live, err = p.client.Object(ctx, application, object); err != nil && !apierrors.IsNotFound(err) {
 			return nil, err
 		}
-		return children.New(app, object, withConsent(live, app))
+		return children.New(app, object, adopt.WithConsent(live, app))
 	})
 	if err != nil || outcome == nil {
 		return err
@@ -206,19 +206,6 @@ func (p *plan) addLive(ctx context.Context, child *children.Child, live *unstruc
 	p.live = append(p.live, live)
 	p.formerOwners = slices.Compact(slices.SortedFunc(slices.Values(append(owners, p.formerOwners...)), managedfields.Compare))
 	return err
-}
-
-// withConsent returns a copy of a live object with the consent annotation.
-func withConsent(live *unstructured.Unstructured, app *v1alpha1.Application) *unstructured.Unstructured {
-	if live == nil {
-		return nil
-	}
-	annotated := live.DeepCopy()
-	annotations := map[string]string{}
-	maps.Copy(annotations, live.GetAnnotations())
-	annotations[v1alpha1.AnnotationAdopt] = app.Name
-	annotated.SetAnnotations(annotations)
-	return annotated
 }
 
 func (p *plan) detail(line string) { p.details.WriteString(printable.Text(line) + "\n") }

@@ -14,6 +14,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
@@ -46,7 +47,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	if err != nil {
 		t.Fatal(err)
 	}
-	child, err := children.New(result.App, cli.DeploymentObject, withConsent(before, result.App))
+	child, err := children.New(result.App, cli.DeploymentObject, adopt.WithConsent(before, result.App))
 	if err != nil {
 		t.Fatal(err)
 	}

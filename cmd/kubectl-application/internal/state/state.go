@@ -42,6 +42,10 @@ type State struct {
 	// ReplicaSets and Pods are those of the Deployment, once they are read.
 	ReplicaSets []appsv1.ReplicaSet
 	Pods        []corev1.Pod
+	// PodEvents has the last warning of a pod that is still being created, by its name, and Endpoints counts those of the Service. Both are
+	// nil until they are read.
+	PodEvents map[string]string
+	Endpoints *Endpoints
 	// Autoscaler is the name of a HorizontalPodAutoscaler that targets the Deployment, once that is read.
 	Autoscaler string
 	// Events are those of the Application and its children, once they are read.
@@ -251,18 +255,6 @@ func ControlledBy[T any, P interface {
 	metav1.Object
 }](owner metav1.Object, all []T) []T {
 	return slices.DeleteFunc(slices.Clone(all), func(object T) bool { return !metav1.IsControlledBy(P(&object), owner) })
-}
-
-// ReadAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only managedFields reveal one,
-// after it has scaled.
-func (s *State) ReadAutoscaler(ctx context.Context, c *cli.Client) {
-	autoscalers, _ := c.All(ctx, cli.AutoscalerKind)
-	for _, autoscaler := range autoscalers {
-		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
-		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name {
-			s.Autoscaler = autoscaler.GetName()
-		}
-	}
 }
 
 // ReadEvents reads the Events of the Application and its children. These have its name, so one request finds all.

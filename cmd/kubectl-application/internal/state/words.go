@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -57,6 +58,9 @@ func OfPod(pod *corev1.Pod) (string, *corev1.ContainerStatus) {
 	if pod.DeletionTimestamp != nil {
 		return Terminating, nil
 	}
+	if Unschedulable(pod) != "" {
+		return corev1.PodReasonUnschedulable, nil
+	}
 	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		switch {
 		case status.State.Waiting != nil && status.State.Waiting.Reason != "":
@@ -66,6 +70,24 @@ func OfPod(pod *corev1.Pod) (string, *corev1.ContainerStatus) {
 		}
 	}
 	return cmp.Or(pod.Status.Reason, string(pod.Status.Phase), "Pending"), nil
+}
+
+// Unschedulable returns the scheduler's explanation if no node can run a pod.
+func Unschedulable(pod *corev1.Pod) string {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
+			return cmp.Or(c.Message, c.Reason)
+		}
+	}
+	return ""
+}
+
+// Reachable returns the condition Reachable, or nil if the operator has not reported it for the current spec.
+func Reachable(app *v1alpha1.Application) *metav1.Condition {
+	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReachable); c != nil && c.ObservedGeneration == app.Generation {
+		return c
+	}
+	return nil
 }
 
 // OfSynced returns what the operator has reported about the objects: the reason of the condition Synced.
@@ -85,10 +107,10 @@ func OfSynced(app *v1alpha1.Application) string {
 // Colour returns the colour of a word: green where all is well, yellow for what passes by itself, and red for all else.
 func Colour(word string) int {
 	switch word {
-	case Available, "Running", "Succeeded", v1alpha1.ReasonSynced:
+	case Available, "Running", "Succeeded", v1alpha1.ReasonSynced, v1alpha1.ReasonReachable:
 		return cli.Green
 	case RollingOut, Paused, Terminating, "Pending", "ContainerCreating", "PodInitializing", notSeen, v1alpha1.ReasonPaused,
-		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated:
+		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated, v1alpha1.ReasonLoadBalancerPending:
 		return cli.Yellow
 	}
 	return cli.Red

@@ -78,9 +78,8 @@ func (o *options) reports(ctx context.Context, c *cli.Client, args []string) ([]
 		return nil, err
 	}
 	if len(args) > 0 {
-		states[0].ReadAutoscaler(ctx, c)
 		// Whether it is in sync can be told without these.
-		if err := errors.Join(states[0].ReadPods(ctx, c), states[0].ReadEvents(ctx, c)); err != nil {
+		if err := states[0].ReadDetails(ctx, c); err != nil {
 			fmt.Fprintf(o.Factory.ErrOut, "Warning: %v\n", err)
 		}
 	}

@@ -5,12 +5,14 @@ import (
 	"maps"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
@@ -57,13 +59,27 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
 		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
+	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
+		return do("see why the load balancer has no address", "describe", "service/"+name)
+	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue && slices.ContainsFunc(r.Conflicts, isOfService):
+		return do("decide which values of the Service stay", "application", "resolve", name)
+	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue:
+		return do("see who has set the selector and the ports of the Service", "application", "owners", name, "--object=service", "--field=.spec")
 	case len(r.Warnings) > 0:
 		return &r.Warnings[0].Remedy
 	case r.Rollout == state.RollingOut:
 		return do("watch the rollout", "rollout", "status", "deployment/"+name)
+	case r.Waiting != "" && unready(s.Pods) != "":
+		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
+	case r.Waiting != "":
+		return do("wait for the pods", "application", "wait", name)
+	case r.hasNoEndpoints(s):
+		return do("see why the Service has no ready endpoint", "describe", "service/"+name)
 	}
 	return nil
 }
+
+func isOfService(c conflicts.Conflict) bool { return c.Object == cli.ServiceObject }
 
 // wantsPaused reports whether it is the Application that pauses its Deployment: the operator would pause it again.
 func wantsPaused(s *state.State) bool {
@@ -91,7 +107,9 @@ func hindered(child *children.Child, do func(string, ...string) *Next) *Next {
 	annotations := map[string]string{v1alpha1.AnnotationAdopt: child.App.Name}
 	maps.Copy(annotations, consenting.GetAnnotations())
 	consenting.SetAnnotations(annotations)
-	if child.Verdict(consenting).MayTouch() {
+	if child.Verdict(consenting).MayTouch() && adoption.LooksRestored(child.Live, child.App) {
+		return do("finish the restore", "application", "adopt", child.App.Name)
+	} else if child.Verdict(consenting).MayTouch() {
 		return do(fmt.Sprintf("let the Application take over %s, which exists already", child.Reference()),
 			"annotate", child.Reference(), v1alpha1.AnnotationAdopt+"="+child.App.Name)
 	}

@@ -21,19 +21,21 @@ type Trouble struct {
 }
 
 // troubles groups the pods that do not run and will not by themselves, by the reason.
-func troubles(pods []corev1.Pod) []Trouble {
+// A pod that is still being created counts if it has a warning among the Events, which are keyed by pod name.
+func troubles(pods []corev1.Pod, events map[string]string) []Trouble {
 	var all []Trouble
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range pods {
 		word, container := state.OfPod(&pods[i])
-		if hasEnded(&pods[i]) || state.Colour(word) != cli.Red {
+		if hasEnded(&pods[i]) || state.Colour(word) != cli.Red && events[pods[i].Name] == "" {
 			continue
 		}
 		at := slices.IndexFunc(all, func(t Trouble) bool { return t.Reason == word })
 		if at < 0 {
 			at = len(all)
-			all = append(all, Trouble{Reason: word, Message: pods[i].Status.Message, Pod: pods[i].Name})
+			all = append(all, Trouble{Reason: word, Message: cmp.Or(state.Unschedulable(&pods[i]), pods[i].Status.Message), Pod: pods[i].Name})
 			all[at].explain(container)
+			all[at].Message = cmp.Or(all[at].Message, events[pods[i].Name])
 		}
 		all[at].Count++
 	}

@@ -1,9 +1,11 @@
 package status
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -38,6 +40,10 @@ type Report struct {
 	Since   *metav1.Time `json:"since,omitempty"`
 	// Waiting says why an Application that is in sync is not Ready.
 	Waiting string `json:"waiting,omitempty"`
+	// Address and Reachable are as the operator reports them. Endpoints is nil unless the EndpointSlices were read.
+	Address   string            `json:"address,omitempty"`
+	Reachable *metav1.Condition `json:"reachable,omitempty"`
+	Endpoints *state.Endpoints  `json:"endpoints,omitempty"`
 
 	Conflicts []conflicts.Conflict `json:"conflicts,omitempty"`
 	Warnings  []Warning            `json:"warnings,omitempty"`
@@ -97,12 +103,44 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 		ready != nil && ready.Status != metav1.ConditionTrue && ready.ObservedGeneration == s.App.Generation {
 		r.Waiting = ready.Message
 	}
-	r.Pods, r.Events = troubles(s.Pods), eventsOf(s)
+	r.Pods, r.Events = troubles(s.Pods, s.PodEvents), eventsOf(s)
+	r.Address, r.Reachable, r.Endpoints = s.App.Status.Address, state.Reachable(s.App), s.Endpoints
 	if r.InSync {
 		r.Warnings = warnings(target, s, contested)
 	}
 	r.Next = next(target, s, r)
 	return r
+}
+
+// Service summarizes the address and the endpoints. It is empty for an Application without a Service.
+func (r *Report) Service() string {
+	if r.Reachable == nil {
+		return ""
+	}
+	parts := []string{cmp.Or(r.Address, "no address")}
+	if r.Endpoints != nil {
+		parts = append(parts, r.Endpoints.String())
+	}
+	if r.Unreachable() != "" {
+		parts = append(parts, r.Reachable.Reason)
+	}
+	return strings.Join(parts, ", ")
+}
+
+// ServiceColour returns the colour of Service.
+func (r *Report) ServiceColour() int { return state.Colour(r.Reachable.Reason) }
+
+// Unreachable returns why the Service does not lead to the pods, if it does not.
+func (r *Report) Unreachable() string {
+	if r.Reachable == nil || r.Reachable.Status == metav1.ConditionTrue {
+		return ""
+	}
+	return r.Reachable.Message
+}
+
+// hasNoEndpoints reports whether pods are ready, but the Service has no ready endpoint.
+func (r *Report) hasNoEndpoints(s *state.State) bool {
+	return r.Endpoints != nil && r.Endpoints.Ready == 0 && s.Deployment != nil && s.Deployment.Status.ReadyReplicas > 0
 }
 
 // Images tells the image that the Deployment has, and that of the spec where it is another.
@@ -143,7 +181,7 @@ func (r *Report) trouble() int {
 		return 4
 	case r.Phase == v1alpha1.PhaseFailed || r.Rollout == state.Stuck:
 		return 3
-	case r.Rollout != state.Available:
+	case r.Rollout != state.Available, r.Waiting != "", r.Unreachable() != "":
 		return 2
 	case len(r.Warnings) > 0:
 		return 1

@@ -34,6 +34,9 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	case r.Rollout == "":
 		facts[2] = table.Row("  Pods", "no Deployment")
 	}
+	if service := r.Service(); service != "" {
+		facts = append(facts, []table.Cell{{Text: "  Service"}, {Text: service, Colour: r.ServiceColour()}})
+	}
 	if err := table.Write(out, terminal, facts...); err != nil {
 		return err
 	}
@@ -43,6 +46,9 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	}
 	if why != "" {
 		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, why))
+	}
+	if unreachable := r.Unreachable(); unreachable != "" && r.InSync {
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, unreachable))
 	}
 	for _, trouble := range r.Pods {
 		pods := "pods"
@@ -115,7 +121,7 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 		if r.Since != nil {
 			cells[5].Text = table.Age(now, r.Since.Time)
 		}
-		rows = append(rows, row(r.Namespace, cells, r.Images(), cmp.Or(r.Waiting, r.Message)))
+		rows = append(rows, row(r.Namespace, cells, r.Images(), r.cause()))
 	}
 	if err := table.Write(out, terminal, rows...); err != nil {
 		return err
@@ -124,6 +130,14 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 		return nil
 	}
 	return writeNext(out, terminal, look)
+}
+
+// cause returns the most important message.
+func (r *Report) cause() string {
+	if !r.InSync {
+		return r.Message
+	}
+	return cmp.Or(r.Waiting, r.Unreachable(), r.Message)
 }
 
 // Colour returns the colour of the word about what is synced.

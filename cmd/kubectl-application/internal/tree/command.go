@@ -43,15 +43,15 @@ func show(ctx context.Context, q *cli.Question, c *cli.Client, args []string) er
 	if err != nil {
 		return err
 	}
+	if q.AllNamespaces {
+		c = c.In("")
+	}
 	if len(args) > 0 {
 		err = all[0].ReadPods(ctx, c)
 	} else {
-		there := c
-		if q.AllNamespaces {
-			there = c.In("")
-		}
-		err = state.ReadAllPods(ctx, there, all)
+		err = state.ReadAllPods(ctx, c, all)
 	}
+	state.ReadEndpoints(ctx, c, all...)
 	roots := make([]Row, 0, len(all))
 	for _, found := range all {
 		contested, contestedErr := conflicts.Of(found)

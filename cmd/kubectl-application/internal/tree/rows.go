@@ -95,12 +95,22 @@ func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 	if service == nil {
 		return absentRow(found, contested, cli.ServiceObject, found.App.Spec.Expose != "")
 	}
-	return []Row{{
+	row := Row{
 		Name:      "Service/" + service.Name,
 		Status:    strange(found.App, service, serviceStatus(service)),
 		Contested: count(contested, "Service"),
 		Created:   service.CreationTimestamp.Time,
-	}}
+	}
+	if found.Endpoints != nil {
+		row.Ready = fmt.Sprintf("%d/%d", found.Endpoints.Ready, found.Endpoints.Total)
+	}
+	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP {
+		row.Status += ", at " + address
+	}
+	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue {
+		row.Status, row.Colour = row.Status+", "+reachable.Reason, state.Colour(reachable.Reason)
+	}
+	return []Row{row}
 }
 
 func serviceStatus(service *corev1.Service) string {

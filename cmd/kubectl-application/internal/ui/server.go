@@ -164,8 +164,7 @@ func (s *server) application(ctx context.Context, c *cli.Client, name string) (p
 	if err != nil {
 		return page.Page{}, err
 	}
-	found.ReadAutoscaler(ctx, c)
-	err = errors.Join(found.ReadPods(ctx, c), found.ReadEvents(ctx, c))
+	err = found.ReadDetails(ctx, c)
 	p, pageErr := owners.PageOf(s.target(c.Namespace), found, s.redact, s.now())
 	p.Up = "All Applications"
 	return p, errors.Join(err, pageErr)

@@ -20,10 +20,11 @@ import (
 const defaultTimeout = 15 * time.Minute
 
 type options struct {
-	factory      *cli.Factory
-	files        []string
-	timeout      time.Duration
-	allowYielded bool
+	factory          *cli.Factory
+	files            []string
+	timeout          time.Duration
+	allowYielded     bool
+	allowUnreachable bool
 }
 
 // NewCommand returns "kubectl application wait".
@@ -32,7 +33,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "wait (NAME... | -f FILE)",
 		Short: "Wait until the current generation has rolled out, or fail with the cause",
-		Long: `Wait until the pods of the current generation of each Application run, and print progress and pod failures meanwhile.
+		Long: `Wait until the pods of the current generation of each Application run and its Service is reachable. Progress and pod failures are
+printed meanwhile.
 
 Exit codes:
   0  All Applications have rolled out.
@@ -55,6 +57,7 @@ the current generation is ignored.`,
 	cmd.Flags().StringArrayVarP(&o.files, "filename", "f", nil, "A file or directory with the Applications, or - for standard input. Other objects are ignored. May be repeated.")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", defaultTimeout, "How long to wait for all Applications. 0 checks once.")
 	cmd.Flags().BoolVar(&o.allowYielded, "allow-yielded", false, "Accept an image that conflictPolicy Yield leaves to another field manager.")
+	cmd.Flags().BoolVar(&o.allowUnreachable, "allow-unreachable", false, "Do not wait for the condition Reachable, for instance for the address of a load balancer.")
 	return cli.AnswersByExitCode(cmd)
 }
 
@@ -112,5 +115,5 @@ func (w *waiter) addFile(c *cli.Client, file string) error {
 // add replaces an earlier target of the same name, because the last of several manifests is the one in effect after kubectl apply.
 func (w *waiter) add(c *cli.Client, name, image string) {
 	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool { return t.name == name && t.client.Namespace == c.Namespace })
-	w.targets = append(w.targets, &target{client: c, name: name, release: release{image: image, allowYielded: w.allowYielded}})
+	w.targets = append(w.targets, &target{client: c, name: name, release: release{image: image, allowYielded: w.allowYielded, allowUnreachable: w.allowUnreachable}})
 }

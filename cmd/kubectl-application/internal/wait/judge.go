@@ -19,13 +19,15 @@ import (
 )
 
 // requiredConditions must all be True for the current generation. An absent condition other than Ready does not apply to the Application.
-var requiredConditions = []string{v1alpha1.ConditionReady}
+var requiredConditions = []string{v1alpha1.ConditionReady, v1alpha1.ConditionReachable}
 
 // release identifies the awaited rollout.
 type release struct {
 	uid          types.UID
 	image        string
 	allowYielded bool
+	// allowUnreachable skips the condition Reachable.
+	allowUnreachable bool
 }
 
 // observation is the state of an Application at one read.
@@ -79,7 +81,7 @@ func judge(r release, o observation) verdict {
 	for _, conditionType := range requiredConditions {
 		c := meta.FindStatusCondition(app.Status.Conditions, conditionType)
 		switch {
-		case c == nil, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
+		case c == nil, conditionType == v1alpha1.ConditionReachable && r.allowUnreachable, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
 		case c.Reason == v1alpha1.ReasonProgressDeadlineExceeded:
 			return verdict{message: "ignoring a progress deadline that expired before this generation" + counts(o.deployment)}
 		default:

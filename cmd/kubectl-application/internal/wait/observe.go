@@ -1,6 +1,7 @@
 package wait
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -98,17 +99,12 @@ func podFailures(s *state.State) (failures []podFailure) {
 }
 
 func failureOf(pod *corev1.Pod) (reason, detail string) {
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable && pod.DeletionTimestamp == nil {
-			return c.Reason, c.Message
-		}
-	}
 	reason, container := state.OfPod(pod)
 	switch {
 	case state.Colour(reason) != cli.Red:
 		return "", ""
 	case container == nil:
-		return reason, pod.Status.Message
+		return reason, cmp.Or(state.Unschedulable(pod), pod.Status.Message)
 	case container.State.Waiting != nil:
 		detail = container.State.Waiting.Message
 	default:

@@ -1,0 +1,109 @@
+package state
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+)
+
+// ReadDetails reads everything that the view of a single Application shows. It keeps the parts that can be read, and reports an error only
+// for pods and Events.
+func (s *State) ReadDetails(ctx context.Context, c *cli.Client) error {
+	err := errors.Join(s.ReadPods(ctx, c), s.ReadEvents(ctx, c))
+	s.readAutoscaler(ctx, c)
+	s.readPodEvents(ctx, c)
+	ReadEndpoints(ctx, c, s)
+	return err
+}
+
+// readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only managedFields reveal one,
+// after it has scaled.
+func (s *State) readAutoscaler(ctx context.Context, c *cli.Client) {
+	autoscalers, _ := c.All(ctx, cli.AutoscalerKind)
+	for _, autoscaler := range autoscalers {
+		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
+		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name {
+			s.Autoscaler = autoscaler.GetName()
+		}
+	}
+}
+
+// readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for example.
+func (s *State) readPodEvents(ctx context.Context, c *cli.Client) {
+	for i := range s.Pods {
+		pod := &s.Pods[i]
+		if word, _ := OfPod(pod); word != "ContainerCreating" && word != "PodInitializing" {
+			continue
+		}
+		events := &corev1.EventList{}
+		_ = c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}) // ReadEvents reports a missing right
+		var last *corev1.Event
+		for n := range events.Items {
+			e := &events.Items[n]
+			if e.Type == corev1.EventTypeWarning && e.Reason != "FailedScheduling" && (last == nil || last.LastTimestamp.Before(&e.LastTimestamp)) {
+				last = e
+			}
+		}
+		if last != nil {
+			s.PodEvents = map[string]string{pod.Name: last.Reason + ": " + last.Message}
+		}
+		return
+	}
+}
+
+// Endpoints counts the endpoints of a Service.
+type Endpoints struct {
+	Ready int `json:"ready"`
+	Total int `json:"total"`
+}
+
+func (e *Endpoints) String() string { return fmt.Sprintf("%d/%d endpoints ready", e.Ready, e.Total) }
+
+// ReadEndpoints counts the endpoints of the Applications' Services in one request. The counts stay nil if EndpointSlices cannot be listed.
+func ReadEndpoints(ctx context.Context, c *cli.Client, all ...*State) {
+	byService := map[client.ObjectKey]*State{}
+	for _, s := range all {
+		if s.Service != nil {
+			byService[client.ObjectKeyFromObject(s.Service)] = s
+		}
+	}
+	if len(byService) == 0 {
+		return
+	}
+	options, list := []client.ListOption{client.InNamespace(c.Namespace)}, &discoveryv1.EndpointSliceList{}
+	if len(all) == 1 {
+		options = append(options, client.MatchingLabels{discoveryv1.LabelServiceName: all[0].Service.Name})
+	}
+	if c.List(ctx, list, options...) != nil {
+		return
+	}
+	for _, s := range byService {
+		s.Endpoints = &Endpoints{}
+	}
+	for i := range list.Items {
+		slice := &list.Items[i]
+		s := byService[client.ObjectKey{Namespace: slice.Namespace, Name: slice.Labels[discoveryv1.LabelServiceName]}]
+		if s != nil && carriesTraffic(slice, s.Service) {
+			s.Endpoints.Total += len(slice.Endpoints)
+			for _, endpoint := range slice.Endpoints {
+				if ptr.Deref(endpoint.Conditions.Ready, true) {
+					s.Endpoints.Ready++
+				}
+			}
+		}
+	}
+}
+
+// carriesTraffic is false for the pods that lack all target ports, and for the second IP family, which lists each pod again.
+func carriesTraffic(slice *discoveryv1.EndpointSlice, service *corev1.Service) bool {
+	families := service.Spec.IPFamilies
+	return (len(slice.Ports) > 0 || len(service.Spec.Ports) == 0) && (len(families) == 0 || string(slice.AddressType) == string(families[0]))
+}

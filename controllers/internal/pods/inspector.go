@@ -1,0 +1,121 @@
+package pods
+
+import (
+	"context"
+	"regexp"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+const (
+	// grace is how long a Deployment may go without progress until its pods are listed. The interval then doubles up to maxInterval.
+	grace       = 15 * time.Second
+	maxInterval = 5 * time.Minute
+	// pageSize and maxPages bound one inspection.
+	pageSize = 50
+	maxPages = 4
+	// listTimeout leaves the reconcile time to report.
+	listTimeout = 5 * time.Second
+)
+
+// Memory is the state of the inspections for one Application. The zero value is empty.
+type Memory struct {
+	// seen is set once this process has observed the Application, and last is the state of its Deployment then.
+	seen bool
+	last progress
+	// next is the time of the next inspection, or zero. interval is the time since the previous one.
+	next     time.Time
+	interval time.Duration
+	cause    string
+}
+
+// Next returns the time of the next inspection, or zero.
+func (m *Memory) Next() time.Time { return m.next }
+
+type progress struct {
+	uid                types.UID
+	generation         int64
+	updated, available int32
+}
+
+func (p progress) advances(from progress) bool {
+	return p.uid != from.uid || p.generation != from.generation || p.updated > from.updated || p.available > from.available
+}
+
+// Cause returns why pods of a Deployment, which may be nil, are unavailable. It is empty while the Deployment makes progress, and if the
+// pods cannot be listed.
+//
+// WasFailing is set if the stored status reports an unfinished rollout of the current spec. A new process then inspects at once, so that it
+// does not remove the cause from the status.
+func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, wasFailing bool, now time.Time) string {
+	if deployment == nil || deployment.Status.UnavailableReplicas == 0 {
+		*m = Memory{seen: true}
+		return ""
+	}
+	current := progress{deployment.UID, deployment.Generation, deployment.Status.UpdatedReplicas, deployment.Status.AvailableReplicas}
+	switch {
+	case !m.seen && wasFailing:
+		*m = Memory{seen: true, next: now, interval: grace}
+	case m.next.IsZero(), current.advances(m.last):
+		*m = Memory{seen: true, next: now.Add(grace), interval: grace}
+	}
+	if m.last = current; now.Before(m.next) {
+		return m.cause
+	}
+	m.interval = min(2*m.interval, maxInterval)
+	m.next = now.Add(m.interval)
+	found, err := inspect(ctx, api, deployment, now)
+	if err != nil {
+		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
+	}
+	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
+		m.cause = found.message
+	}
+	return m.cause
+}
+
+// inspect lists pods until one of them fails.
+func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found failure, err error) {
+	selector, err := selectorOf(deployment)
+	if err != nil {
+		return found, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, listTimeout)
+	defer cancel()
+	options := &client.ListOptions{Namespace: deployment.Namespace, LabelSelector: selector, Limit: pageSize}
+	for range maxPages {
+		page := &corev1.PodList{}
+		if err := api.List(ctx, page, options); err != nil {
+			return found, err
+		}
+		if found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue; found.rank > creating || page.Continue == "" {
+			break
+		}
+	}
+	return found, nil
+}
+
+// newReplicaSet matches the template hash in the name of a ReplicaSet, as the Deployment controller quotes it in the condition Progressing.
+var newReplicaSet = regexp.MustCompile(`[Rr]eplica ?[Ss]et "[a-z0-9.-]+-([a-z0-9]{1,10})"`)
+
+// selectorOf selects the pods of the current template if the Deployment names it, and otherwise all its pods. Old pods would fill the
+// pages, and their failures may be those that the rollout corrects.
+func selectorOf(deployment *appsv1.Deployment) (labels.Selector, error) {
+	selector := deployment.Spec.Selector.DeepCopy()
+	for _, c := range deployment.Status.Conditions {
+		if m := newReplicaSet.FindStringSubmatch(c.Message); m != nil && c.Type == appsv1.DeploymentProgressing {
+			selector = metav1.AddLabelToSelector(selector, appsv1.DefaultDeploymentUniqueLabelKey, m[1])
+		}
+	}
+	return metav1.LabelSelectorAsSelector(selector)
+}

@@ -1,0 +1,136 @@
+package pods
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+)
+
+var start = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
+
+func podWith(t *testing.T, status string) corev1.Pod {
+	t.Helper()
+	var pod corev1.Pod
+	if err := yaml.UnmarshalStrict([]byte("{"+status+"}"), &pod.Status); err != nil {
+		t.Fatal(err)
+	}
+	return pod
+}
+
+func container(rest string) string { return "containerStatuses: [{name: app, " + rest + "}]" }
+
+const (
+	crashed = "restartCount: 3, lastState: {terminated: {exitCode: 3, reason: Error}}, "
+	pulling = "state: {waiting: {reason: ImagePullBackOff}}"
+)
+
+// TestDiagnose: all statuses of one row have the same message.
+func TestDiagnose(t *testing.T) {
+	for want, statuses := range map[string][]string{
+		"container app cannot pull its image (ImagePullBackOff)": {container(pulling), container("state: {waiting: {reason: ErrImagePull, message: at 12:00}}")},
+		"(InvalidImageName)": {container("state: {waiting: {reason: InvalidImageName}}")},
+		"container app keeps exiting with exit code 3 (CrashLoopBackOff)": {
+			container(crashed + "state: {waiting: {reason: CrashLoopBackOff, message: back-off 40s}}"),
+			container(crashed + "state: {terminated: {exitCode: 3}}"),
+			container(crashed + "state: {running: {startedAt: '2026-01-01T11:59:58Z'}}"),
+			"initC" + container("state: {terminated: {exitCode: 3}}")[1:] + ", " + container("state: {waiting: {reason: PodInitializing}}"),
+		},
+		"exit code 0": {
+			container("restartCount: 1, lastState: {terminated: {exitCode: 0}}, state: {waiting: {reason: CrashLoopBackOff}}"),
+			container("restartCount: 1, lastState: {terminated: {exitCode: 0}}, state: {terminated: {exitCode: 0}}"),
+		},
+		"(OOMKilled)": {
+			container("lastState: {terminated: {exitCode: 137, reason: OOMKilled}}, state: {waiting: {reason: CrashLoopBackOff}}"),
+			container("state: {terminated: {exitCode: 137, reason: OOMKilled}}"),
+		},
+		"needs ConfigMap settings":            {container(`state: {waiting: {reason: CreateContainerConfigError, message: 'configmap "settings" not found'}}`)},
+		"the key TOKEN, which Secret api":     {container(`state: {waiting: {reason: CreateContainerConfigError, message: "couldn't find key TOKEN in Secret shop/api"}}`)},
+		"(Unschedulable)":                     {"conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: 0/3 nodes}]"},
+		"(ContainerCreating)":                 {container("state: {waiting: {reason: ContainerCreating}}")},
+		"cannot start (CreateContainerError)": {container("state: {waiting: {reason: CreateContainerError}}")},
+		"readiness":                           {container("state: {running: {}}"), container(crashed + "state: {running: {startedAt: '2026-01-01T10:00:00Z'}}")},
+		"": {
+			"", container("ready: true, " + crashed + "state: {running: {}}"), "phase: Failed, " + container("state: {terminated: {exitCode: 1}}"),
+			"initC" + container("state: {running: {}}")[1:], "initC" + container(crashed + "state: {terminated: {exitCode: 0}}")[1:],
+		},
+	} {
+		first := diagnose([]corev1.Pod{podWith(t, statuses[0])}, start).message
+		for _, status := range statuses {
+			if got := diagnose([]corev1.Pod{podWith(t, status)}, start).message; got != first || !strings.Contains(got, want) || (got == "") != (want == "") {
+				t.Errorf("%s: got %q, want %q", status, got, want)
+			}
+		}
+	}
+}
+
+func TestDiagnoseIgnoresTheOrder(t *testing.T) {
+	pods := []corev1.Pod{podWith(t, container("state: {running: {}}")), podWith(t, container(pulling)), podWith(t, "containerStatuses: [{name: proxy, "+pulling+"}]")}
+	want := diagnose(pods, start)
+	slices.Reverse(pods)
+	if got := diagnose(pods, start); got != want || got.rank != cannotPull {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+// lister answers every list with the same pods or error.
+type lister struct {
+	client.Reader
+
+	pods      []corev1.Pod
+	err       error
+	selectors []string
+}
+
+func (l *lister) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	l.selectors = append(l.selectors, (&client.ListOptions{}).ApplyOptions(options).LabelSelector.String())
+	list.(*corev1.PodList).Items = l.pods
+	return l.err
+}
+
+func TestSchedule(t *testing.T) {
+	api := &lister{pods: []corev1.Pod{podWith(t, container(pulling))}}
+	deployment := &appsv1.Deployment{
+		Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}},
+		Status: appsv1.DeploymentStatus{Conditions: []appsv1.DeploymentCondition{
+			{Type: appsv1.DeploymentProgressing, Message: `ReplicaSet "web-5bfd6f54fd" is progressing.`},
+		}},
+	}
+	var mem Memory
+	expect := func(seconds int, hasCause bool, lists int) {
+		t.Helper()
+		cause := mem.Cause(t.Context(), api, deployment, true, start.Add(time.Duration(seconds)*time.Second))
+		if (cause != "") != hasCause || len(api.selectors) != lists {
+			t.Fatalf("after %d s: cause %q after %d lists", seconds, cause, len(api.selectors))
+		}
+	}
+	expect(0, false, 0)
+	deployment.Status.UnavailableReplicas = 1
+	expect(10, false, 0)
+	deployment.Status.AvailableReplicas = 1
+	expect(20, false, 0)
+	expect(34, false, 0)
+	for n, seconds := range []int{35, 65, 125, 245, 485, 785, 1085} {
+		expect(seconds-1, n > 0, n)
+		expect(seconds, true, n+1)
+	}
+	api.err = errors.New("timeout")
+	expect(1385, true, 8)
+	api.err = apierrors.NewForbidden(corev1.Resource("pods"), "", errors.New("no right"))
+	expect(1685, false, 9)
+
+	api.err, mem = nil, Memory{}
+	expect(1686, true, 10) // a restart
+	if got := api.selectors[0]; got != "app=web,pod-template-hash=5bfd6f54fd" {
+		t.Errorf("selector %s", got)
+	}
+}

@@ -1,0 +1,49 @@
+package e2e
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+var _ = Describe("The status of an Application whose pods fail", func() {
+	It("D1, D2: names the cause during a rollout and after it, without stalling", func(ctx context.Context) {
+		s := newSpace(ctx)
+		for _, name := range []string{"tag", "crash"} {
+			s.apply(ctx, name, "image: '"+goodImage+"', replicas: 3")
+			s.expectReady(ctx, name)
+		}
+		s.apply(ctx, "tag", "image: '"+brokenImage+"', replicas: 3")
+		s.apply(ctx, "large", "image: '"+goodImage+"', resources: {requests: {cpu: '9000'}}")
+
+		pods, err := s.pods(ctx, "crash")
+		Expect(err).NotTo(HaveOccurred())
+		crashing := pods[0].DeepCopy()
+		crashing.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse}}
+		crashing.Status.ContainerStatuses = []corev1.ContainerStatus{{
+			Name: "app", RestartCount: 4, State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "CrashLoopBackOff"}},
+			LastTerminationState: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 3, Reason: "Error"}},
+		}}
+		Expect(env.Client.Status().Patch(ctx, crashing, client.MergeFrom(&pods[0]))).To(Succeed())
+
+		for name, cause := range map[string]string{
+			"tag": "container app cannot pull its image (ImagePullBackOff)", "large": "Unschedulable", "crash": "container app keeps exiting with exit code 3",
+		} {
+			Eventually(func() string { return s.application(ctx, name).Status.Message }).WithContext(ctx).Should(ContainSubstring(cause))
+			Expect(conditionOf(s.application(ctx, name), v1alpha1.ConditionStalled)).To(Equal("absent"))
+		}
+
+		By("correcting the causes")
+		Expect(env.Client.Delete(ctx, crashing)).To(Succeed())
+		s.apply(ctx, "tag", "image: '"+goodImage+"', replicas: 3")
+		s.apply(ctx, "large", "image: '"+goodImage+"'")
+		for _, name := range []string{"tag", "large", "crash"} {
+			Expect(s.expectReady(ctx, name).Status.Message).NotTo(ContainSubstring("unavailable"))
+		}
+	})
+})

@@ -1,0 +1,55 @@
+package integration
+
+import (
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+var _ = Describe("The condition Reachable", func() {
+	const exposed = "image: a, port: 8080, expose: ClusterIP"
+
+	It("comes and goes with the Service and its address", func(ctx SpecContext) {
+		given(ctx, "{"+exposed+"}")
+		address := the(ctx, service).Spec.ClusterIP
+		Expect(the(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", address)))
+		Expect(kubectl(ctx, "get", "appl/web", "--output=wide")).To(And(ContainSubstring("PODS"), ContainSubstring(address)))
+		given(ctx, "{image: a}")
+		status := the(ctx, application).Status
+		Expect(meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionReachable)).To(BeNil())
+		Expect(status.Address).To(BeEmpty())
+	})
+
+	It("D3: waits for the address of a load balancer, while Ready keeps its meaning", func(ctx SpecContext) {
+		given(ctx, "{image: a, port: 8080, expose: LoadBalancer}")
+		rollOut(ctx)
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut),
+			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonLoadBalancerPending), HaveField("Status.Message", ContainSubstring("load balancer is pending"))))
+		balanced := the(ctx, service)
+		balanced.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.7"}}
+		Expect(env.Client.Status().Update(ctx, balanced)).To(Succeed())
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", "192.0.2.7")))
+	})
+
+	DescribeTable("is False after another manager has", func(ctx SpecContext, patch, reason string) {
+		given(ctx, "{"+exposed+", conflictPolicy: Yield}")
+		edit(ctx, "other", theService(), patch)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", reason))
+	},
+		Entry("D4: changed the selector", "{spec: {selector: {app: primary}}}", v1alpha1.ReasonSelectorMismatch),
+		Entry("added a port whose target no container has", "{spec: {ports: [{name: legacy, port: 80, targetPort: gone}]}}", v1alpha1.ReasonPortWithoutTarget),
+		Entry("added a port whose target has another protocol", "{spec: {ports: [{name: udp, port: 53, protocol: UDP, targetPort: app}]}}", v1alpha1.ReasonPortWithoutTarget),
+	)
+})
+
+var _ = Describe("D5: A child that the API server rejects as invalid", func() {
+	It("stalls the Application until the spec is corrected", func(ctx SpecContext) {
+		write(ctx, `{image: a, env: [{name: "A=B", value: "1"}]}`)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid))
+		given(ctx, "{image: a}")
+		Expect(the(ctx, application)).To(notBeStalled())
+	})
+})
