@@ -39,7 +39,7 @@ func TestRefusedServiceIsFollowedInOrder(t *testing.T) {
 		}
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
-	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden || len(s.status.Conditions) != 3 {
+	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden || len(s.status.Conditions) != 4 {
 		t.Errorf("told %+v", s.status.Conditions)
 	}
 	delete(s.fails, "try Service")

@@ -139,7 +139,7 @@ func TestJSONNames(t *testing.T) {
 		want string
 	}{
 		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe replicas port portName servicePort expose selector conflictPolicy deletionPolicy paused deployment service"},
-		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector deploymentStatus mutationDigest serviceStatus conditions conflictCount conflicts"},
+		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address deploymentStatus mutationDigest serviceStatus conditions conflictCount conflicts"},
 		{reflect.TypeFor[v1alpha1.FieldConflict](), "kind name field manager operation subresource apiVersion"},
 	} {
 		var names []string

@@ -143,14 +143,15 @@ func checkShape(t *testing.T, app *v1alpha1.Application) {
 		}
 	}
 	want := []string{"Ready", "Synced", "Available"}
-	if len(types) > 3 {
+	if slices.Contains(types, "Stalled") {
 		want = append(want, "Stalled")
 	}
+	want = append(want, "Reachable")
 	if diff := cmp.Diff(want, types); diff != "" {
 		t.Errorf("order of conditions (-want +got):\n%s", diff)
 	}
-	if app.Status.Message != fixture.Condition(t, app.Status, "Ready").Message {
-		t.Errorf("status.message %.80q (%d bytes) is not the message of Ready", app.Status.Message, len(app.Status.Message))
+	if !strings.HasSuffix(app.Status.Message, fixture.Condition(t, app.Status, "Ready").Message) {
+		t.Errorf("status.message %.80q (%d bytes) lacks the message of Ready", app.Status.Message, len(app.Status.Message))
 	}
 	if app.Status.Selector != "app=web,owner=application-operator" {
 		t.Errorf("selector %q", app.Status.Selector)

@@ -41,7 +41,7 @@ var outcomeCases = []outcomeCase{
 	{name: "refused", result: outcome.Result{Outcome: outcome.NameTaken, Message: "is somebody else's"}, reason: v1alpha1.ReasonResourceExists, stalled: true},
 	{name: "conflict", result: outcome.Result{Outcome: outcome.Conflict, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonFieldConflict, stalled: true},
 	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(500, "", "webhook down")}, reason: v1alpha1.ReasonApplyFailed},
-	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid},
+	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid, stalled: true},
 	{name: "invalid in itself", result: outcome.Result{Outcome: outcome.Rejected, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
 	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }

@@ -75,7 +75,7 @@ func OfPod(pod *corev1.Pod) (string, *corev1.ContainerStatus) {
 // Unschedulable returns the scheduler's explanation if no node can run a pod.
 func Unschedulable(pod *corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
+		if c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable {
 			return cmp.Or(c.Message, c.Reason)
 		}
 	}
