@@ -6,6 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/cluster"
 )
 
 var _ = Describe("A field that another manager owns with the same value", func() {
@@ -26,7 +27,8 @@ spec:
 
 		By("letting the other go")
 		applyDeployment(ctx, "gitops", "")
-		expectNoWrites(mark)
+		Eventually(ctx, application).ShouldNot(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
+		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(BeEmpty())
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
 

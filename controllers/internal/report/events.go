@@ -62,7 +62,7 @@ func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Applic
 }
 
 func (r *Reporter) announce(ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition) {
-	r.Recorder.Eventf(app, contestedObject(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(condition.Message, maxNote))
+	r.Recorder.Eventf(app, contestedObject(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(status.ForEvent(condition.Message), maxNote))
 	logReported(ctx, reported, condition)
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -14,6 +15,16 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
+
+// sharedWarning begins the warning about shared fields, which is the last part of a message.
+const sharedWarning = "The next change of these shared fields of"
+
+// ForEvent returns a condition's message without the warning about shared fields. The plugin's keep shares a field for a moment, and the
+// Event would outlive that.
+func ForEvent(message string) string {
+	message, _, _ = strings.Cut(message, ". "+sharedWarning)
+	return message
+}
 
 // sharedMessage warns about the fields of synced children whose next change would conflict.
 func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results []*outcome.Result) string {
@@ -38,7 +49,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 			managers = append(managers, c.Owner())
 		}
 		if len(owners) > 0 {
-			warnings = append(warnings, fmt.Sprintf("The next change of these shared fields of %s %s: %s", result.Describe(), effect, listOwned(owners)))
+			warnings = append(warnings, fmt.Sprintf("%s %s %s: %s", sharedWarning, result.Describe(), effect, listOwned(owners)))
 		}
 	}
 	return sentences(append(warnings, sharedRemedy(app, managers), autoscaler)...)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -120,7 +121,9 @@ func find(ctx context.Context, c *cli.Client, names []string) (states []*state.S
 	}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		s, err := state.Read(ctx, c, name)
-		if err != nil {
+		if apierrors.IsNotFound(err) {
+			return nil, fmt.Errorf(`there is no Application %q in namespace %q: to create one from a Deployment, use "kubectl application import --adopt"`, name, c.Namespace)
+		} else if err != nil {
 			return nil, err
 		}
 		states = append(states, s)

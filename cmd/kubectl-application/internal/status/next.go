@@ -47,6 +47,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 			"wait", "--for=condition=Ready", application)
 	case !r.InSync:
 		return do("see what is yet to be applied, and what the API server says to it", "application", "diff", name)
+	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas:
+		return do("correct the spec, or return to the revision whose pods still run", "application", "rollback", name)
 	case len(r.Pods) > 0 && r.Pods[0].Container != "":
 		return do("read why the container ended", "logs", "pod/"+r.Pods[0].Pod, "--container="+r.Pods[0].Container)
 	case len(r.Pods) > 0:

@@ -76,7 +76,7 @@ func (o *options) complete() error {
 	}
 	switch {
 	case len(o.fields) == 0 && !o.all && !o.shared && o.manager == "":
-		return errors.New("no field: name one with --field, or see --help for how to choose many")
+		return errors.New("no field: name one with --field or, for keep and take, select all conflicts with --all")
 	case len(o.fields) > 0 && o.all:
 		return errors.New("--field and --all exclude each other")
 	}
