@@ -103,6 +103,6 @@ func beInvalid(kind, words string) types.GomegaMatcher {
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, message),
 		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonInvalid),
-		notBeStalled(),
+		haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid),
 	)
 }

@@ -170,6 +170,7 @@ const operatorTimeout = 10 * time.Second
 // sees the claim go first would restore the value of the old spec.
 func awaitOperator(ctx context.Context, c *cli.Client, name string) error {
 	var generation int64
+	//nolint:forbidigo // a watch would need a further right
 	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, operatorTimeout, true, func(context.Context) (bool, error) {
 		app, _, err := c.Application(ctx, name)
 		if err != nil {
