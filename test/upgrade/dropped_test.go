@@ -110,7 +110,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")), "the API server has mended it: this can go")
 
 		By("giving the operator something to report")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{metadata: {labels: {owner: somebody}}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody}]}}}}")).To(Succeed())
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
 			ContainSubstring("The API server rejects every apply to Application forgotten"),
 			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
@@ -125,7 +125,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 			BeNumerically("<=", 5)), "one for each change, and few retries")
 
 		By("having more to report: the Event counts on, and there is no second one")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{metadata: {labels: {owner: somebody-else}}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody-else}]}}}}")).To(Succeed())
 		Eventually(occurrences).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).
 			Should(ConsistOf(BeNumerically(">=", 2)))
 		Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())

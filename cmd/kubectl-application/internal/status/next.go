@@ -53,6 +53,8 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("read why the container ended", "logs", "pod/"+r.Pods[0].Pod, "--container="+r.Pods[0].Container)
 	case len(r.Pods) > 0:
 		return do("see what keeps the pod from running", "describe", "pod/"+r.Pods[0].Pod)
+	case len(r.Warnings) > 0:
+		return &r.Warnings[0].Remedy
 	case (r.Rollout == state.Stuck || r.Rollout == state.NotAvailable) && unready(s.Pods) != "":
 		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
 	case r.Rollout == state.Stuck || r.Rollout == state.NotAvailable:
@@ -67,8 +69,6 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("decide which values of the Service stay", "application", "resolve", name)
 	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue:
 		return do("see who has set the selector and the ports of the Service", "application", "owners", name, "--object=service", "--field=.spec")
-	case len(r.Warnings) > 0:
-		return &r.Warnings[0].Remedy
 	case r.Rollout == state.RollingOut:
 		return do("watch the rollout", "rollout", "status", "deployment/"+name)
 	case r.Waiting != "" && unready(s.Pods) != "":
