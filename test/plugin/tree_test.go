@@ -22,7 +22,7 @@ Application/web +True +Running, Synced +0 +\w+
 │  └─ ReplicaSet/web-\w+ +2/2 +revision 1 +\w+
 │     ├─ Pod/web-\w+-\w+ +1/1 +Running +\w+
 │     └─ Pod/web-\w+-\w+ +1/1 +Running +\w+
-└─ Service/web +ClusterIP 10\.\S+ 8080/TCP +0 +\w+
+└─ Service/web +2/2 +ClusterIP 10\.\S+ 8080/TCP +0 +\w+
 $`))
 
 		scale(ctx, "hpa", 3)
