@@ -188,6 +188,7 @@ linters:
           list-mode: lax
           files: ["**/applyconfigs/reach/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/applyconfigs/record
             - mycompany.io/application-operator/applyconfigs/desired
             - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
@@ -282,10 +283,19 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: is no room below this one
+        room-oversized:
+          list-mode: lax
+          files: ["**/controllers/internal/oversized/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/apis
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: is no room below this one
         room-status:
           list-mode: lax
           files: ["**/controllers/internal/status/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/applyconfigs/plan
             - mycompany.io/application-operator/applyconfigs/adoption
             - mycompany.io/application-operator/applyconfigs/desired
             - mycompany.io/application-operator/applyconfigs/managedfields
@@ -320,6 +330,7 @@ linters:
           list-mode: lax
           files: ["**/controllers/internal/child/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/controllers/internal/oversized
             - mycompany.io/application-operator/applyconfigs/adoption
             - mycompany.io/application-operator/applyconfigs/desired
             - mycompany.io/application-operator/applyconfigs/managedfields
@@ -338,6 +349,7 @@ linters:
           list-mode: lax
           files: ["**/controllers/application/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/controllers/internal/oversized
             - mycompany.io/application-operator/applyconfigs/application
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/record
@@ -357,6 +369,7 @@ linters:
           list-mode: lax
           files: ["**/controllers/webhook/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/controllers/internal/oversized
             - mycompany.io/application-operator/applyconfigs/adoption
             - mycompany.io/application-operator/applyconfigs/desired
             - mycompany.io/application-operator/applyconfigs/managedfields

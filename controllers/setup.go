@@ -27,6 +27,7 @@ import (
 	"mycompany.io/application-operator/controllers/application"
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/metrics"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/controllers/webhook"
@@ -103,6 +104,15 @@ func CacheByObject() map[client.Object]cache.ByObject {
 	return map[client.Object]cache.ByObject{&appsv1.Deployment{}: own, &corev1.Service{}: own}
 }
 
+// StubOversized is a transform for the manager's cache that bounds the memory of each object: it replaces a large one by a stub, and the
+// controller reads that object from the API server. Do not use it if other controllers share the cache.
+func StubOversized(object any) (any, error) {
+	if whole, isObject := object.(client.Object); isObject && oversized.Is(whole) {
+		return oversized.Stub(whole), nil
+	}
+	return object, nil
+}
+
 // ClientOptions make reads from the cache wait for the operator's own writes. That does not hold for several namespaces, each
 // of which has a watch of its own: there a read may come a moment too early.
 func ClientOptions() client.Options {
@@ -127,7 +137,7 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	}
 	r := newReconciler(dependencies{
 		client: mgr.GetClient(), apiReader: mgr.GetAPIReader(), foreign: foreign,
-		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{},
+		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{}, account: serviceAccountOf(mgr.GetConfig()),
 	}, &options)
 	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(mgr.GetCache(), mgr.Elected())) {
 		if err := ctrlmetrics.Registry.Register(collector); err != nil {
@@ -155,6 +165,8 @@ type dependencies struct {
 	apiReader, foreign client.Reader
 	recorder           events.EventRecorder
 	clock              clock.PassiveClock
+	// account is the operator's ServiceAccount, or zero.
+	account client.ObjectKey
 }
 
 // newReconciler creates the reconciler with everything that it uses.
@@ -166,14 +178,15 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	children := &readsOwnWrites{Client: deps.client, behind: deps.apiReader}
 	instruments := metrics.New()
 	pacer := &pace.Pacer{Min: options.MinBackoff, Max: options.MaxBackoff}
+	turns := pace.NewTurns(options.MaxConcurrentReconciles)
 	return &application.Reconciler{
 		Client:    cached,
 		APIReader: deps.apiReader,
 		Clock:     clk,
 		Types:     types,
-		Intents:   &child.Intents{Types: types},
+		Intents:   &child.Intents{Types: types, ServiceAccount: deps.account},
 		Children: &child.Syncer{
-			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk,
+			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk, Turns: turns,
 			Applier:        &ssa.Applier{Client: children, Types: types, FieldManager: v1alpha1.FieldManager},
 			LegacyManagers: options.LegacyFieldManagers, OneTimeManagers: options.OneTimeFieldManagers, Pacer: pacer, Metrics: instruments,
 		},
@@ -182,14 +195,14 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 		},
 		Pacer:       pacer,
 		WriteBudget: options.WriteBudget,
-		Turns:       pace.NewTurns(options.MaxConcurrentReconciles),
+		Turns:       turns,
 		Metrics:     instruments,
 	}
 }
 
 // SetupWarnings registers a validating webhook with mgr that warns the author of an Application of what will not take effect.
 func SetupWarnings(mgr ctrl.Manager, options Options) error {
-	return webhook.Setup(mgr, options.LegacyFieldManagers)
+	return webhook.Setup(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }
 
 func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request]) controller.Options {

@@ -1,10 +1,13 @@
 package controllers
 
 import (
+	"encoding/base64"
 	"errors"
 	"go/ast"
 	"net/http"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -12,7 +15,10 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -22,6 +28,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/test/fixture"
 )
 
@@ -61,16 +68,55 @@ func TestCacheByObject(t *testing.T) {
 	}
 }
 
-// TestNoTransform is FR-35: it finds the other ways to strip what a cache holds, wherever the operator sets one up. The cache of
-// foreign objects is no source of ownership, and the only one to be stripped.
-func TestNoTransform(t *testing.T) {
-	stripped := 0
-	for _, name := range identifiers(t, ".", "application", "webhook", "internal/child", "internal/report", "../cmd/application-operator") {
-		if name == "Transform" {
-			stripped++
+// TestStubOversized: an ordinary object stays whole, because ownership is read from its managedFields.
+func TestStubOversized(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*appsv1.Deployment)
+		stub   bool
+	}{
+		"ordinary": {func(d *appsv1.Deployment) {
+			d.ManagedFields = []metav1.ManagedFieldsEntry{{FieldsV1: metav1.NewFieldsV1("{}")}}
+		}, false},
+		"many empty strings": {func(d *appsv1.Deployment) {
+			d.Spec.Template.Spec.Containers = []corev1.Container{{Args: make([]string, 10_000)}}
+		}, true},
+		"long annotation": {func(d *appsv1.Deployment) { d.Annotations = map[string]string{"a": strings.Repeat("a", 200_000)} }, true},
+		"long owner":      {func(d *appsv1.Deployment) { d.OwnerReferences[0].Name = strings.Repeat("a", 200_000) }, true},
+		"long managedFields": {func(d *appsv1.Deployment) {
+			d.ManagedFields = []metav1.ManagedFieldsEntry{{FieldsV1: metav1.NewFieldsV1(strings.Repeat(" ", 200_000))}}
+		}, true},
+	} {
+		whole := fixture.Deployment(c.change)
+		transformed, err := StubOversized(whole.DeepCopy())
+		if err != nil {
+			t.Fatal(err)
 		}
-		if stripped > 1 || strings.Contains(name, "Transform") && name != "Transform" || strings.Contains(name, "StripManagedFields") {
-			t.Errorf("the operator uses %s: ownership is read from the managedFields of cached objects", name)
+		cached := transformed.(*appsv1.Deployment)
+		if oversized.IsStub(cached) != c.stub || c.stub && cached.Size() > 1024 || !c.stub && !reflect.DeepEqual(cached, whole) {
+			t.Errorf("%s: stub %t, %d bytes", name, oversized.IsStub(cached), cached.Size())
+		}
+		if cached.UID != whole.UID || cached.ResourceVersion != whole.ResourceVersion {
+			t.Errorf("%s: the cached object has another identity: %+v", name, cached.ObjectMeta)
+		}
+	}
+}
+
+func TestServiceAccountOf(t *testing.T) {
+	token := func(subject string) string {
+		return "e30." + base64.RawURLEncoding.EncodeToString([]byte(`{"sub":"`+subject+`"}`)) + ".c2ln"
+	}
+	file := filepath.Join(t.TempDir(), "token")
+	if err := os.WriteFile(file, []byte(token("system:serviceaccount:ops:file")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for want, config := range map[string]*rest.Config{
+		"ops/token": {BearerToken: token("system:serviceaccount:ops:token")},
+		"ops/file":  {BearerTokenFile: file},
+		"ops/other": {BearerToken: token("admin"), Impersonate: rest.ImpersonationConfig{UserName: "system:serviceaccount:ops:other"}},
+		"/":         {BearerToken: token("oidc:admin")},
+	} {
+		if got := serviceAccountOf(config).String(); got != want {
+			t.Errorf("got %s, want %s", got, want)
 		}
 	}
 }

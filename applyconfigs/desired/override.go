@@ -6,7 +6,6 @@ import (
 	"reflect"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -103,19 +102,6 @@ func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 	return []partial.Problem{{
 		Path:    deploymentField + old.String(),
 		Message: "it is an old name of serviceAccountName, which decides, and has another value: remove it",
-	}}
-}
-
-// ignoredOfService reports the settings of a session affinity that the Service does not have. The API server drops them.
-func ignoredOfService(service map[string]any) []partial.Problem {
-	affinity := ownership.ValueAt(service, fieldpath.MakePathOrDie("spec", "sessionAffinity"))
-	settings := fieldpath.MakePathOrDie("spec", "sessionAffinityConfig")
-	if affinity == string(corev1.ServiceAffinityClientIP) || ownership.ValueAt(service, settings) == nil {
-		return nil
-	}
-	return []partial.Problem{{
-		Path:    serviceField + settings.String(),
-		Message: "it has an effect only beside sessionAffinity ClientIP: set that as well, or remove it",
 	}}
 }
 

@@ -89,6 +89,11 @@ func ExplainRefusal(
 	return planner.Diagnose(intent, live, causes, yielded)
 }
 
+// UnownedObstacles returns the live fields without an owner that the causes of a rejected apply refer to, such as a limit below a request.
+func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause) []fieldpath.Path {
+	return planner.UnownedObstacles(intent, live, causes)
+}
+
 // Contradictions returns the fields of an intent that exclude one of the given fields of the same intent.
 func Contradictions(intent *ownership.Intent, some *fieldpath.Set) []Contradiction {
 	return planner.Contradictions(intent, some)

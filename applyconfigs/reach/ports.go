@@ -16,6 +16,10 @@ type servicePort struct {
 	protocol corev1.Protocol
 }
 
+func keyOf(port corev1.ServicePort) servicePort {
+	return servicePort{port.Port, cmp.Or(port.Protocol, corev1.ProtocolTCP)}
+}
+
 // reachedPorts reports for each port of a Service whether it reaches the pods of a template: at a declared port, or at a number on which
 // they are assumed to listen.
 func reachedPorts(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec, listens func(number int32) bool) map[servicePort]bool {
@@ -23,7 +27,7 @@ func reachedPorts(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec, lis
 	declared, reached := declaredPorts(pods), map[servicePort]bool{}
 	for _, port := range service.Ports {
 		target := targetOf(port)
-		reached[servicePort{port.Port, cmp.Or(port.Protocol, corev1.ProtocolTCP)}] = selects &&
+		reached[keyOf(port)] = selects &&
 			(target.Type == intstr.Int && listens(target.IntVal) || declared.Has(podPortOf(target, port.Protocol)))
 	}
 	return reached

@@ -1,8 +1,9 @@
 // Package reach checks the plans of a Deployment and its Service together: a Service port that reaches pods now must still reach them
-// if only one of the two can be updated. The package is pure.
+// during a rollout, and if only one of the two can be updated. The package is pure.
 package reach
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -36,6 +37,8 @@ type Child struct {
 	Difference ownership.Difference
 	// Stuck is set if the child cannot be updated, and Yielded if it is updated without some of the desired fields.
 	Stuck, Yielded bool
+	// Reason explains a verdict of Wait. It continues a sentence that begins with the child.
+	Reason string
 }
 
 // Planned returns a child that has a plan and has not been written yet.
@@ -73,16 +76,19 @@ func Check(id desired.ID, children map[desired.ID]*Child) (verdict Verdict, err 
 		verdict, err = checkService(deployment, service)
 	}
 	if verdict == Wait {
-		children[id].Steps, children[id].Stuck = nil, true
+		child := children[id]
+		child.Steps, child.Stuck, child.Reason = nil, true, cmp.Or(child.Reason, reasonOf(id, child.Live != nil))
 	}
 	return verdict, err
 }
 
-// Reason explains a verdict of Wait. It continues a sentence that begins with the child.
-func Reason(kind string, exists bool) string {
+// ServiceCannotFollow is the reason for a Deployment to wait for its Service.
+const ServiceCannotFollow = "is not updated until the Service can follow, because otherwise the Service would not reach the new pods"
+
+func reasonOf(id desired.ID, exists bool) string {
 	switch {
-	case kind == desired.DeploymentKind.Kind:
-		return "is not updated until the Service can follow, because otherwise the Service would not reach the new pods"
+	case id == desired.DeploymentID:
+		return ServiceCannotFollow
 	case exists:
 		return "is not updated until the Deployment is, because it would no longer reach the running pods"
 	default:
@@ -111,13 +117,17 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 	if err := errors.Join(predictErr, liveErr, wantedErr); err != nil || nextPods == nil {
 		return Proceed, err
 	}
+	foreign := foreignPorts(live, wanted)
+	if deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template)); deployment.Reason != "" {
+		return Wait, nil
+	}
 	// Containers need not declare their ports. Nothing suggests that a port which is undeclared now will change.
 	declared := declaredPorts(&pods.Spec.Template)
 	undeclared := func(number int32) bool { return !declared.Has(podPortOf(intstr.FromInt32(number), "")) }
 	reached := func(by *corev1.Service) int {
-		return count(reachedPorts(&by.Spec, &nextPods.Spec.Template, undeclared))
+		return count(reachedPorts(withoutPorts(by, foreign), &nextPods.Spec.Template, undeclared))
 	}
-	required := min(count(reachedPorts(&live.Spec, &pods.Spec.Template, anyPort)), reached(wanted))
+	required := min(count(reachedPorts(withoutPorts(live, foreign), &pods.Spec.Template, anyPort)), reached(wanted))
 	if reached(live) >= required {
 		return Proceed, nil
 	}

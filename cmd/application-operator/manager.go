@@ -91,6 +91,7 @@ func newManager(config *rest.Config, logger logr.Logger, o *options) (ctrl.Manag
 		Logger: logger,
 		Cache: cache.Options{
 			ByObject:          cacheByObject(o),
+			DefaultTransform:  controllers.StubOversized,
 			DefaultNamespaces: controllers.NamespaceCaches(o.controller.Namespaces),
 		},
 		Client:                        controllers.ClientOptions(),

@@ -3,6 +3,7 @@ package application
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -20,6 +21,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/child"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
 	"mycompany.io/application-operator/controllers/internal/report"
 	"mycompany.io/application-operator/controllers/internal/status"
@@ -29,7 +31,7 @@ import (
 type Reconciler struct {
 	// Client reads from the cache and writes to the API server.
 	Client client.Client
-	// APIReader lists pods, which are not cached.
+	// APIReader reads pods and oversized Applications, which are not cached.
 	APIReader client.Reader
 	// Clock stamps the transitions of conditions, and times retries.
 	Clock clock.PassiveClock
@@ -55,18 +57,32 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: wait}, nil
 	}
 	defer r.Turns.End(req.NamespacedName)
-	app := &v1alpha1.Application{}
-	if err := r.Client.Get(ctx, req.NamespacedName, app); apierrors.IsNotFound(err) {
+	app, err := r.read(ctx, req.NamespacedName)
+	if busy, isBusy := errors.AsType[*pace.ThrottledError](err); isBusy {
+		return ctrl.Result{RequeueAfter: busy.Wait}, nil
+	} else if apierrors.IsNotFound(err) {
 		r.memories.forget(req.NamespacedName)
 		return ctrl.Result{}, nil
 	} else if err != nil {
-		return ctrl.Result{}, fmt.Errorf("reading the Application from the cache: %w", err)
+		return ctrl.Result{}, fmt.Errorf("reading the Application: %w", err)
 	}
 	mem, started := r.memories.get(app), r.Clock.Now()
 	defer r.reportPanic(ctx, app, mem, started)
 
-	err := r.reconcile(ctx, app, mem)
-	return r.schedule(app, mem, started, err)
+	return r.schedule(app, mem, started, r.reconcile(ctx, app, mem))
+}
+
+// read returns the Application from the cache or, if it is oversized, from the API server.
+func (r *Reconciler) read(ctx context.Context, key client.ObjectKey) (*v1alpha1.Application, error) {
+	app := &v1alpha1.Application{}
+	if err := r.Client.Get(ctx, key, app); err != nil || !oversized.IsStub(app) {
+		return app, err
+	}
+	if err := r.Turns.TakeLarge(key); err != nil {
+		return nil, err
+	}
+	app = &v1alpha1.Application{}
+	return app, r.APIReader.Get(ctx, key, app)
 }
 
 // reconcile runs the stages. Failures of children are a part of their results; the error is that of the Application itself.
@@ -81,8 +97,8 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 		return err
 	}
 	if want.IsLarge() {
-		if wait, ok := r.Turns.TakeLarge(client.ObjectKeyFromObject(app)); !ok {
-			return &pace.ThrottledError{Wait: wait}
+		if err := r.Turns.TakeLarge(client.ObjectKeyFromObject(app)); err != nil {
+			return err
 		}
 	}
 	mem.fill(r.WriteBudget, want.Spec())
@@ -92,7 +108,10 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 
 	// A stage records an error in the result of its child, which the later stages then skip. Apply checks each plan against the other
 	// children before it sends it.
-	children := r.Children.Read(writeCtx, app, want, &mem.children)
+	children, err := r.Children.Read(writeCtx, app, want, &mem.children)
+	if err != nil {
+		return err
+	}
 	children.Migrate(writeCtx)
 	children.Plan()
 	results := children.Apply(writeCtx)

@@ -20,16 +20,18 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/schemas"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/status"
 )
 
 // Setup registers the validating webhook with mgr. LegacyManagers are the field managers whose Update entries the operator
-// folds into its own.
-func Setup(mgr ctrl.Manager, legacyManagers []string) error {
+// folds into its own, and account is the operator's ServiceAccount.
+func Setup(mgr ctrl.Manager, legacyManagers []string, account client.ObjectKey) error {
 	return ctrl.NewWebhookManagedBy(mgr, &v1alpha1.Application{}).WithValidator(&warner{
 		cache:          mgr.GetCache(),
 		childTypes:     schemas.NewTypeConverter(mgr.GetScheme()),
 		legacyManagers: legacyManagers,
+		account:        account,
 	}).RecoverPanic(false).Complete() // else a panic denies the request; a broken connection is ignored
 }
 
@@ -39,6 +41,7 @@ type warner struct {
 	cache          client.Reader
 	childTypes     apimanagedfields.TypeConverter
 	legacyManagers []string
+	account        client.ObjectKey
 }
 
 var _ admission.Validator[*v1alpha1.Application] = &warner{}
@@ -63,6 +66,9 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 		return nil
 	}
 	intents, err := desired.Build(w.childTypes, app)
+	if err == nil {
+		err = desired.CheckServiceAccount(app, intents[desired.DeploymentID], w.account)
+	}
 	if err != nil {
 		// The CRD has no schema for the partial objects, so this is their first check.
 		return admission.Warnings{status.InvalidSpec(err)}
@@ -79,7 +85,7 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 	}
 	for i, row := range desired.Table {
 		if verdict, _ := reach.Check(row.ID, planned); verdict == reach.Wait { // after an error, only the status tells
-			warnings = append(warnings, results[i].Describe()+" "+reach.Reason(row.Kind.Kind, results[i].Live != nil))
+			warnings = append(warnings, results[i].Describe()+" "+planned[row.ID].Reason)
 		}
 	}
 	return append(warnings, status.Hints(app, results...)...)
@@ -92,7 +98,7 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 		return nil, nil, nil
 	}
 	live := row.Kind.New()
-	if err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); err != nil {
+	if err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); err != nil || oversized.IsStub(live) {
 		return nil, nil, client.IgnoreNotFound(err)
 	}
 	if err := managedfields.CheckSize(live); err != nil {

@@ -116,6 +116,23 @@ func (b *bed) create(ctx context.Context, prefix string, n int, spec string, own
 	return nil
 }
 
+// createLabelled creates n Deployments that have the operator's label and these arguments.
+func (b *bed) createLabelled(ctx context.Context, n int, args []string) error {
+	for i := range n {
+		name := fmt.Sprint("other-", i)
+		labels := v1alpha1.SelectorLabels(name)
+		if err := b.Client.Create(ctx, &appsv1.Deployment{
+			ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: name, Labels: labels},
+			Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: corev1.PodTemplateSpec{
+				ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: "a", Args: args}}},
+			}},
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // offer creates n Deployments with these managedFields, which the Applications named after a prefix may adopt.
 func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.ManagedFieldsEntry) error {
 	for i := range n {
@@ -140,22 +157,26 @@ func (b *bed) settled(ctx context.Context) error {
 		if queued, err := b.Queued(ctx); err != nil || queued > 0 {
 			return false, nil //nolint:nilerr // an operator that is busy may be slow to tell
 		}
-		list := &v1alpha1.ApplicationList{}
-		if err := b.Client.List(ctx, list, client.InNamespace(b.namespace)); err != nil {
-			return false, err
-		}
 		rest = 0
-		for i := range list.Items {
-			status := &list.Items[i].Status
-			if status.ObservedGeneration != list.Items[i].Generation ||
-				b.ready != "" && !apimeta.IsStatusConditionPresentAndEqual(status.Conditions, v1alpha1.ConditionReady, b.ready) {
-				rest++
+		for list, next := (&v1alpha1.ApplicationList{}), ""; ; list = (&v1alpha1.ApplicationList{}) {
+			if err := b.Client.List(ctx, list, client.InNamespace(b.namespace), client.Limit(20), client.Continue(next)); err != nil {
+				return false, err
+			}
+			for i := range list.Items {
+				status := &list.Items[i].Status
+				if status.ObservedGeneration != list.Items[i].Generation ||
+					b.ready != "" && !apimeta.IsStatusConditionPresentAndEqual(status.Conditions, v1alpha1.ConditionReady, b.ready) {
+					rest++
+				}
+			}
+			if next = list.Continue; next == "" || rest > 0 {
+				break
 			}
 		}
 		return rest == 0, nil
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for %d Applications: %w", rest, errors.Join(err, b.OperatorFailure()))
+		return fmt.Errorf("waiting for at least %d Applications: %w", rest, errors.Join(err, b.OperatorFailure()))
 	}
 	return nil
 }

@@ -21,6 +21,9 @@ import (
 // many is the size of the largest population of ordinary Applications.
 var many = 5000
 
+// largest is the size of the populations of the largest objects.
+const largest = 200
+
 // among is a part of the names of the populations to measure.
 var among string
 
@@ -31,6 +34,8 @@ type population struct {
 	spec  func() string
 	// posted: the Applications are created by POST, since no apply can carry them.
 	posted bool
+	// foreign: the objects are Deployments without an Application.
+	foreign bool
 	// owners are the managedFields with which they are posted.
 	owners []metav1.ManagedFieldsEntry
 	// before is done first, if not nil.
@@ -38,6 +43,9 @@ type population struct {
 }
 
 func (p population) write(ctx context.Context, b *bed) error {
+	if p.foreign {
+		return b.createLabelled(ctx, p.count, make([]string, megabytes/2))
+	}
 	if p.posted {
 		return b.create(ctx, "app", p.count, p.spec(), p.owners...)
 	}
@@ -57,6 +65,13 @@ func populations() []population {
 		{name: "ordinary", count: many, spec: same(workload.Ordinary)},
 		{name: "paused", count: 1000, spec: same(`{image: 'registry.example/web:1', paused: true}`)},
 		{name: "under an exhausted quota", count: 1000, spec: same(workload.Ordinary), before: func(ctx context.Context, b *bed) error { return b.exhaustQuota(ctx) }},
+		{name: "largest: Deployments of others with the operator's label and 700,000 empty arguments", count: largest, foreign: true},
+		{name: "largest: 460,000 empty arguments", count: largest, posted: true, spec: func() string {
+			return `{"image": "a", "args": [` + strings.Repeat(`"",`, 460_000) + `""]}`
+		}},
+		{name: "largest: 1.4 MB of arguments, with their Deployments", count: largest, posted: true, spec: func() string {
+			return `{"image": "a", "args": [` + strings.Repeat(`"`+strings.Repeat("a", 997)+`",`, megabytes/1000) + `""]}`
+		}},
 		{name: "of 1.4 MB, arguments", count: 12, spec: func() string {
 			return `{image: a, deployment: {spec: {template: {spec: {containers: [{name: app, args: [` +
 				longArguments + `]}]}}}}}`
@@ -161,8 +176,13 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 		if err := b.RestartOperator(ctx); err != nil {
 			return err
 		}
-		if p.count > 0 {
+		if p.count > 0 && !p.foreign {
 			if err := b.AwaitEverythingSeen(ctx); err != nil {
+				return err
+			}
+		}
+		if p.count == largest {
+			if err := b.idle(ctx); err != nil {
 				return err
 			}
 		}
@@ -174,6 +194,16 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 		return err
 	})
 	return u, err
+}
+
+// idle waits until no reconcile has ended for a few seconds. Large objects wait for their turn outside the queue.
+func (b *bed) idle(ctx context.Context) error {
+	last := -1.0
+	return wait.PollUntilContextTimeout(ctx, 3*time.Second, patience, true, func(ctx context.Context) (bool, error) {
+		before := last
+		last, _ = b.Reconciles(ctx) // there is no such metric before the first reconcile
+		return last-before < 1, nil
+	})
 }
 
 // usage returns what the operator uses, but for its watches. It takes some minutes.

@@ -55,6 +55,17 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 	})
 
+	It("to list pods reports unavailable pods without their cause", func(ctx SpecContext) {
+		defer revoke(ctx, "list", "", "pods")()
+		given(ctx, exposedSpec)
+		Expect(env.Client.Status().Patch(ctx, theDeployment(), client.RawPatch(client.Merge.Type(),
+			[]byte(`{"status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "unavailableReplicas": 1}}`)))).To(Succeed())
+		Eventually(env.Denied).WithArguments(harness.OperatorUser, begin).ShouldNot(BeEmpty())
+		Expect(the(ctx, application)).To(And(beSynced(), notBeStalled(), HaveField("Status.Message", "Deployment web waits for its pods to become available")))
+		rollOut(ctx)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
+	})
+
 	It("to delete Services says so", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		grant := revoke(ctx, "delete", "", "services")

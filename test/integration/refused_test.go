@@ -218,12 +218,16 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		expectRest(ctx)
 	})
 
-	DescribeTable("which is no conflict if nobody owns it: it goes,", func(ctx SpecContext, policy string) {
+	DescribeTable("D10: which is Invalid if nobody owns the limit, until the spec sets it,", func(ctx SpecContext, policy string) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "ops", "resources: {limits: {memory: 64Mi}}")
 		forget(ctx, "ops", theDeployment())
-		given(ctx, "{image: registry.example/web:2, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Resources.Limits).To(BeEmpty())
+		before := the(ctx, deployment)
+		write(ctx, "{image: registry.example/web:2, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring(appField("resources.limits.memory")+", which no manager owns")))
+		Expect(the(ctx, deployment)).To(Equal(before))
+		given(ctx, "{image: registry.example/web:2, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}, limits: {memory: 128Mi}}}")
 		expectRest(ctx)
 	},
 		Entry("under Abort", "Abort"),

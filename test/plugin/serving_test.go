@@ -9,6 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/cluster"
 )
 
 func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
@@ -17,6 +19,21 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 	It("D2: is the scheduler's text for an unschedulable pod", func(ctx SpecContext) {
 		given(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
 		Eventually(ctx, statusText).Should(And(ContainSubstring("1 pod Unschedulable"), ContainSubstring("Insufficient cpu")))
+	})
+
+	It("is the Event of a pod whose container is not created", func(ctx SpecContext) {
+		given(ctx, `{image: `+cluster.BrokenImage+`}`)
+		pods := &corev1.PodList{}
+		Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
+		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+		pod := pods.Items[0].DeepCopy()
+		pod.Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}
+		Expect(env.Client.Status().Patch(ctx, pod, client.MergeFrom(&pods.Items[0]))).To(Succeed())
+		Expect(env.Client.Create(ctx, &corev1.Event{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mount"}, Type: corev1.EventTypeWarning, Reason: "FailedMount", Message: `secret "keys" not found`,
+			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID},
+		})).To(Succeed())
+		Eventually(ctx, statusText).Should(And(ContainSubstring("ContainerCreating"), ContainSubstring(`FailedMount: secret "keys" not found`)))
 	})
 
 	It("D3: is a pending load balancer, for which wait waits unless it is told not to", func(ctx SpecContext) {

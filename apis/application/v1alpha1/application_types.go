@@ -150,8 +150,8 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Maximum=65535
 	Port *int32 `json:"port,omitempty"`
 
-	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. When you change it, the
-	// Service reaches no pod until the first new one is ready, unless its targetPort in service is a number meanwhile.
+	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
+	// out, the Service targets the number.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.portName must be lower case letters, digits or single '-' between them, and have a letter"

@@ -16,7 +16,7 @@ import (
 )
 
 // Diagnose derives exclusions from the causes with which the API server rejected an apply as invalid. It looks for fields of other
-// managers, or without an owner, at or near the rejected ones, and works on any kind. If complete is false, the intent itself is invalid.
+// managers at or near the rejected ones, and for duplicates of desired items. It works on any kind. If complete is false, the intent itself is invalid.
 // Yielded are the conflicts whose fields the intent omits. It fails if live does not fit the schema.
 func Diagnose(
 	intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause, yielded []ownership.Conflict,
@@ -30,6 +30,20 @@ func Diagnose(
 	}
 	found, complete = r.explain(causes)
 	return found, complete, nil
+}
+
+// UnownedObstacles returns the live fields without an owner that the causes of a rejection mention.
+func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause) (found []fieldpath.Path) {
+	if len(causes) == 0 {
+		return nil
+	}
+	r, _ := newRejection(intent, live, nil) // the rejection is reported in any case
+	for i := 0; r != nil && i < len(causes); i++ {
+		if path := r.leftover(r.merged.Locate(causes[i].Field), wordsOnOthers(causes[i].Message)); path != nil && !slices.ContainsFunc(found, path.Equals) {
+			found = append(found, path)
+		}
+	}
+	return found
 }
 
 // newRejection returns nil if the apply has conflicts, so that the API server would not have validated it.
@@ -162,12 +176,8 @@ func (r *rejection) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclu
 		near = nil // the missing item is elsewhere
 	}
 	e := Exclusion{desired: r.touched(near, words), conflicts: r.holders(at, words)}
-	switch {
-	case len(e.desired) == 0:
-	case len(e.conflicts) > 0:
+	if len(e.desired) > 0 && len(e.conflicts) > 0 {
 		e.obstacle = e.desired[0]
-	case managedfields.Holds(r.intent.Fields(), e.desired[0]):
-		e.obstacle = r.leftover(at, words)
 	}
 	return e
 }

@@ -15,19 +15,16 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// admit decides whether a write may be sent now. It concerns the first child; the others, which may be nil, share its cost.
+// admit decides whether a write may be sent now. The dry runs of its followers share its cost.
 //
 // The retry of a failed write is free: the back-off bounds it, and the budget must not be empty when it finally succeeds.
-func (s *Set) admit(priority pace.Priority, children ...*child) error {
-	free := false
-	for _, c := range children {
-		if c == nil {
-			continue
-		}
-		isRetry, err := s.backOff(c)
-		if err != nil {
-			return err
-		}
+func (s *Set) admit(priority pace.Priority, c *child, followers ...follower) error {
+	free, err := s.backOff(c)
+	if err != nil {
+		return err
+	}
+	for _, f := range followers { // their retries are due
+		isRetry, _ := s.backOff(f.child)
 		free = free || isRetry
 	}
 	if !free {
@@ -35,7 +32,7 @@ func (s *Set) admit(priority pace.Priority, children ...*child) error {
 			return err
 		}
 	}
-	children[0].sent = true
+	c.sent = true
 	return nil
 }
 

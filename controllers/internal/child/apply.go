@@ -7,9 +7,7 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -32,7 +30,13 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	if c.plan == nil {
 		return s.prune(ctx, c)
 	}
+	if err := s.bridge(c); err != nil {
+		return err
+	}
 	options := ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key()}
+	if c.result.Bridged {
+		options.Key = "" // the result does not hold beyond the rollout
+	}
 	if len(c.plan.Steps) == 0 {
 		return s.execute(ctx, c, options)
 	}
@@ -49,28 +53,15 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 		return c.skip(outcome.Unordered)
 	}
 
-	// The follower is the Service if it has to follow this write, so that the write depends on a dry run of the Service.
-	var follower *child
-	switch verdict, err := reach.Check(c.ID, s.forReach()); {
-	case err != nil:
+	followers, wait, err := s.checkTogether(c)
+	if err != nil || wait {
 		return err
-	case verdict == reach.Wait:
-		return c.skip(outcome.Waiting)
-	case verdict == reach.ProceedWithService:
-		follower = s.byID(desired.ServiceID)
-		if _, err := s.backOff(follower); err != nil {
-			follower.result.Fail(err)
-			return c.skip(outcome.Waiting)
-		}
 	}
-	if err := s.admit(pace.Required, c, follower); err != nil {
+	if err := s.admit(pace.Required, c, followers...); err != nil {
 		return s.keepDiagnosis(c, err)
 	}
-	if err := s.confirm(ctx, c); err != nil {
+	if err := s.confirm(ctx, c); err != nil || s.tryFollowers(ctx, c, followers) {
 		return err
-	}
-	if follower != nil && !s.passesDryRun(ctx, follower) {
-		return c.skip(outcome.Waiting)
 	}
 	return s.execute(ctx, c, options)
 }
@@ -78,38 +69,6 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 func (c *child) skip(why outcome.Action) error {
 	c.result.Outcome, c.sent = why, false
 	return nil
-}
-
-// forReach returns the children as they are now: with their results if they are decided, and otherwise with their plans.
-func (s *Set) forReach() map[desired.ID]*reach.Child {
-	children := make(map[desired.ID]*reach.Child, len(s.children))
-	for _, c := range s.children {
-		r := c.result
-		child := &reach.Child{Live: r.Live, ReadFailed: r.ReadFailed, Desired: r.Intent, Stuck: c.decided() && !r.InSync(), Yielded: r.Yielded()}
-		if !c.decided() && c.plan != nil {
-			child.Steps, child.Difference = c.plan.Steps, c.plan.Difference
-		}
-		children[c.ID] = child
-	}
-	return children
-}
-
-// passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
-func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
-	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
-	switch {
-	case apierrors.IsBadRequest(err) && outcome.Classify(err) == outcome.FailureInvalid: // a webhook that does not support dry runs
-		return true
-	case err != nil:
-		c.result.Conflicts = result.Conflicts
-	case result.Action == ssa.Blocked:
-		err = s.conclude(c, result)
-	default:
-		return true
-	}
-	c.sent = true
-	c.result.Fail(err)
-	return false
 }
 
 // execute sends the plan of a child. The caller has paid the budget for the first request.

@@ -30,6 +30,16 @@ func (d Digest) short() string { return hex.EncodeToString(d[:4]) }
 type Intents struct {
 	// Types has the schemas of the children.
 	Types apimanagedfields.TypeConverter
+	// ServiceAccount is the operator's own, which no spec may use.
+	ServiceAccount types.NamespacedName
+}
+
+func (i *Intents) build(app *v1alpha1.Application) (map[desired.ID]*ownership.Intent, error) {
+	intents, err := desired.Build(i.Types, app)
+	if err != nil {
+		return nil, err
+	}
+	return intents, desired.CheckServiceAccount(app, intents[desired.DeploymentID], i.ServiceAccount)
 }
 
 // Desired is the desired state of the children of one Application.
@@ -59,7 +69,7 @@ func (i *Intents) For(app *v1alpha1.Application) (*Desired, error) {
 		spec:     sha256.Sum256(strconv.AppendInt(unscaled[:], int64(ptr.Deref(app.Spec.Replicas, -1)), 10)),
 		unscaled: unscaled,
 		large:    len(encoded) > largeSpec,
-		intents:  sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) { return desired.Build(i.Types, app) }),
+		intents:  sync.OnceValues(func() (map[desired.ID]*ownership.Intent, error) { return i.build(app) }),
 	}, nil
 }
 

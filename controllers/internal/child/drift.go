@@ -32,9 +32,9 @@ func (s *Set) detectDrift(c *child) {
 	}
 }
 
-// baselineOf returns the yielded and mutated fields of a child that is in sync, and nil for any other.
+// baselineOf returns the yielded and mutated fields of a child that is in its final state, and nil for any other.
 func baselineOf(result *outcome.Result) []string {
-	if !result.InSync() {
+	if !result.InSync() || result.Bridged {
 		return nil
 	}
 	fields := []string{}

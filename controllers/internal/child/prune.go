@@ -19,6 +19,8 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		return c.skip(outcome.Unwanted)
 	case s.app.Spec.Paused:
 		return c.skip(outcome.Paused)
+	case s.waitsForValidSpec(c):
+		return nil
 	}
 	if err := s.admit(pace.Required, c); err != nil {
 		return err

@@ -2,6 +2,7 @@ package child
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -14,14 +15,21 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/oversized"
+	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Read is the first stage. It reads the live children, and returns the set that the other stages work on.
-func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
+// Read is the first stage. It reads the live children, and returns the set that the other stages work on. The only error is a
+// *pace.ThrottledError, while an oversized child waits for its turn.
+func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) (*Set, error) {
 	set := s.newSet(app, want, mem)
 	for _, c := range set.children {
 		live, err := set.read(ctx, c)
+		if errors.As(err, new(*pace.ThrottledError)) {
+			return nil, err
+		}
 		if live != nil && c.Wanted(app) { // a deletion decodes no managedFields
 			err = managedfields.CheckSize(live)
 		}
@@ -31,7 +39,7 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 		}
 		set.observe(c, live)
 	}
-	return set
+	return set, nil
 }
 
 // read returns the object with the child's name, or nil. If the Application cannot touch it, the result may be metadata only. It shares
@@ -53,6 +61,14 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	}
 
 	switch err := s.Client.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
+	case err == nil && oversized.IsStub(live):
+		if !wanted && !metav1.IsControlledBy(live, s.app) {
+			return live, nil
+		}
+		if err := s.Turns.TakeLarge(client.ObjectKeyFromObject(s.app)); err != nil {
+			return nil, err
+		}
+		return s.readUncached(ctx, c)
 	case err == nil:
 		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
 			return s.readUncached(ctx, c) // a write has shown that this version is stale
@@ -73,6 +89,9 @@ func (s *Set) readUncached(ctx context.Context, c *child) (client.Object, error)
 	if err := s.APIReader.Get(ctx, s.key(c), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
 	}
+	if oversized.Is(live) {
+		return live, s.Turns.TakeLarge(client.ObjectKeyFromObject(s.app))
+	}
 	return live, nil
 }
 
@@ -84,7 +103,7 @@ func (s *Set) observe(c *child, live client.Object) {
 		c.result.Live = live
 	}
 	if deployment, ok := live.(*appsv1.Deployment); ok && controlled {
-		s.mem.replicas = deployment.Spec.Replicas
+		s.mem.replicas, s.mem.serving = deployment.Spec.Replicas, reach.Serving(deployment, s.mem.serving)
 	} else if s.mem.replicas == nil {
 		s.mem.replicas = reportedReplicas(s.app)
 	}
@@ -100,7 +119,7 @@ func reportedReplicas(app *v1alpha1.Application) *int32 {
 	return new(reported.Replicas)
 }
 
-// Remaining returns the children of an Application that the cache still has.
+// Remaining returns the children of an Application that the cache still has. An oversized child is a stub.
 func (s *Syncer) Remaining(ctx context.Context, app *v1alpha1.Application) ([]ownership.Object, error) {
 	var children []ownership.Object
 	for _, row := range desired.Table {

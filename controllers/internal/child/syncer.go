@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/metrics"
 	"mycompany.io/application-operator/controllers/internal/outcome"
@@ -33,6 +34,7 @@ type Syncer struct {
 	OneTimeManagers []string
 	Clock           clock.PassiveClock
 	Pacer           *pace.Pacer
+	Turns           *pace.Turns
 	Metrics         *metrics.Instruments
 }
 
@@ -58,6 +60,8 @@ type child struct {
 	result *outcome.Result
 	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
 	sent, backedOff bool
+	// passed is set once a dry run of the plan has succeeded.
+	passed bool
 	// exact is set if the object matches the intent, and has nothing besides that the status would name.
 	exact bool
 	// recheckAt is when to look at a child again that has not failed, or zero.
@@ -99,6 +103,8 @@ type Memory struct {
 	spec, unscaled Digest
 	// replicas is the count of the last known Deployment, with which a re-created one starts.
 	replicas *int32
+	// serving are the newest pods that were seen available, which the Service must keep reaching during a rollout.
+	serving *reach.Pods
 	// children has an element for each row of desired.Table.
 	children []childMemory
 }

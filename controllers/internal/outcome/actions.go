@@ -26,7 +26,7 @@ const (
 	Terminating Action = "Terminating" // the child or its namespace is being deleted
 	Rejected    Action = "Rejected"    // a request failed; Classify says how
 
-	Waiting   Action = "Waiting"   // one of Deployment and Service cannot be updated, and the Service would not reach the pods if the other was
+	Waiting   Action = "Waiting"   // the write would cut off a port of the Service, or another child is invalid
 	Throttled Action = "Throttled" // the Application's budget of writes is used up
 	Unordered Action = "Unordered" // another client keeps reordering lists
 

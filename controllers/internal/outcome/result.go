@@ -30,7 +30,9 @@ type Result struct {
 	Restored []string
 	// Dropped are the claims of one-time managers that the operator has taken over.
 	Dropped managedfields.Entries
-	// Message explains the outcomes NameTaken and Terminating. With Rejected, it is a remedy.
+	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.
+	Bridged bool
+	// Message explains the outcomes NameTaken, Terminating and Waiting. With Rejected, it is a remedy.
 	Message string
 	// Err is why the object could not be read or written.
 	Err error

@@ -13,7 +13,7 @@ const (
 	slow = 2 * time.Second
 	// slowFor is how long its namespace counts as slow afterwards.
 	slowFor = 30 * time.Second
-	// largeWait is the time after which an Application with a large spec asks again.
+	// largeWait is the time after which an Application with large objects asks again.
 	largeWait = time.Second
 )
 
@@ -69,17 +69,18 @@ func (t *Turns) Take(app client.ObjectKey) (wait time.Duration, ok bool) {
 	return 0, true
 }
 
-// TakeLarge extends a turn to a large spec, whose reconcile needs much memory. Only one slot at a time may hold one.
-func (t *Turns) TakeLarge(app client.ObjectKey) (wait time.Duration, ok bool) {
+// TakeLarge extends a turn to large objects, which need much memory. Only one turn at a time may have them; the others get a
+// *ThrottledError.
+func (t *Turns) TakeLarge(app client.ObjectKey) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	for _, other := range t.running {
-		if other.large && time.Since(other.since) < slow {
-			return Jitter(largeWait), false
+	for other, turn := range t.running {
+		if turn.large && other != app {
+			return &ThrottledError{Wait: Jitter(largeWait)}
 		}
 	}
 	t.running[app].large = true
-	return 0, true
+	return nil
 }
 
 // End ends the turn of an Application.

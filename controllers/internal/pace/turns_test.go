@@ -105,8 +105,8 @@ func TestOneLargeSpecAtATime(t *testing.T) {
 		}
 		expect := func(step string, app client.ObjectKey, want bool) {
 			t.Helper()
-			if wait, ok := turns.TakeLarge(app); ok != want || ok != (wait == 0) {
-				t.Errorf("%s: admitted is %t, wait %s", step, ok, wait)
+			if err := turns.TakeLarge(app); (err == nil) != want {
+				t.Errorf("%s: %v", step, err)
 			}
 		}
 		expect("first", apps[0], true)
@@ -115,7 +115,8 @@ func TestOneLargeSpecAtATime(t *testing.T) {
 		expect("after the first has ended", apps[1], true)
 		expect("third", apps[2], false)
 		time.Sleep(slow)
-		expect("while the second hangs", apps[2], true)
+		expect("while the second hangs", apps[2], false)
+		expect("the second again", apps[1], true)
 		turns.End(apps[1])
 		turns.End(apps[2])
 	})

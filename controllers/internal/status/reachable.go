@@ -12,8 +12,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
 
-// reachableState returns the condition Reachable from the live children, which are nil if the Application does not have them.
-func reachableState(name string, deployment *appsv1.Deployment, service *corev1.Service) state {
+// reachableState returns the condition Reachable from the live children, which are nil if the Application does not have them. A bridged
+// Service leads to the old pods, which the template does not describe.
+func reachableState(name string, deployment *appsv1.Deployment, service *corev1.Service, bridged bool) state {
 	is := func(reason, format string, args ...any) state {
 		return state{status: falseStatus, reason: reason, message: "Service " + name + " " + fmt.Sprintf(format, args...)}
 	}
@@ -22,10 +23,10 @@ func reachableState(name string, deployment *appsv1.Deployment, service *corev1.
 		return is(v1alpha1.ReasonServiceMissing, "does not exist, or does not belong to this Application: the condition Synced says why")
 	case deployment == nil:
 		return is(v1alpha1.ReasonDeploymentMissing, "reaches no pods, because this Application has no Deployment: the condition Synced says why")
-	case !reach.Selects(&service.Spec, &deployment.Spec.Template):
+	case !bridged && !reach.Selects(&service.Spec, &deployment.Spec.Template):
 		return is(v1alpha1.ReasonSelectorMismatch, "selects none of this Application's pods: restore its selector, in spec.service or with kubectl application take")
 	}
-	if ports := reach.WithoutTarget(&service.Spec, &deployment.Spec.Template); len(ports) > 0 {
+	if ports := reach.WithoutTarget(&service.Spec, &deployment.Spec.Template); len(ports) > 0 && !bridged {
 		return is(v1alpha1.ReasonPortWithoutTarget, "reaches no pod on port %d, because no container has a port named %s: correct its targetPort, or name the container's port",
 			ports[0].Port, shown(ports[0].TargetPort.StrVal))
 	}

@@ -16,7 +16,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
@@ -30,13 +29,14 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	work, isKnown := observeRollout(nil), true
 	var deployment *appsv1.Deployment
 	var service *corev1.Service
+	bridged := false
 	for _, child := range children {
 		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
 		switch live := child.Live.(type) {
 		case *appsv1.Deployment:
 			status.DeploymentStatus, work, deployment = reportedDeployment(&live.Status), observeRollout(live), live
 		case *corev1.Service:
-			status.ServiceStatus, status.Address, service = reportedService(&live.Status), addressOf(live), live
+			status.ServiceStatus, status.Address, service, bridged = reportedService(&live.Status), addressOf(live), live, child.Bridged
 		}
 		isKnown = isKnown && !child.ReadFailed
 		// A child that cannot be read keeps its last known status.
@@ -73,7 +73,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	if app.Spec.Expose != "" {
 		reachable := state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
 		if isKnown {
-			reachable = reachableState(app.Name, deployment, service)
+			reachable = reachableState(app.Name, deployment, service, bridged)
 		}
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
 		if ready.isTrue() && !reachable.isTrue() {
@@ -197,7 +197,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		}
 	}
 	if synced.status == trueStatus && slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Waiting }) {
-		// It waits for a field that the other child has yielded.
+		// It waits for a field or port of another manager.
 		synced.status, synced.reason, synced.stalled = falseStatus, v1alpha1.ReasonFieldConflict, true
 	}
 	if synced.message = sentences(messages...); synced.message == "" {
@@ -237,7 +237,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	switch result.Outcome {
 	case outcome.Rejected:
 		s.reason = outcome.Classify(result.Err).Reason()
-		s.message = sentences(rejectionMessage(sources, result), contested, result.Message, keptMessage(result), fixedMessage(result))
+		s.message = sentences(rejectionMessage(sources, result), contested, result.Message, unownedObstacles(result), keptMessage(result), fixedMessage(result))
 		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:
@@ -248,7 +248,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		s.reason = v1alpha1.ReasonThrottled
 		return s
 	case outcome.Waiting:
-		s.message = sentences(result.Describe()+" "+reach.Reason(result.Kind, result.Live != nil), contested)
+		s.message = sentences(result.Message, contested)
 		return s
 	case outcome.Unordered:
 		s.reason, s.stalled = v1alpha1.ReasonOrderContested, true
@@ -274,7 +274,10 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	}
 
 	s = state{status: trueStatus}
-	var mutated, yielded string
+	var mutated, yielded, bridged string
+	if result.Bridged {
+		bridged = result.Describe() + " keeps reaching the old pods, and follows the spec as the rollout proceeds"
+	}
 	if len(mutations(result.Mutated)) > 0 {
 		s.reason, mutated = v1alpha1.ReasonFieldsMutated, mutatedMessage(result)
 	}
@@ -282,6 +285,6 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		s.reason, yielded = v1alpha1.ReasonFieldsYielded, yieldMessage(sources, result)
 		s.stalled = len(abandoned(result)) > 0
 	}
-	s.message = sentences(mutated, yielded, unmanagedMessage(result), keptMessage(result))
+	s.message = sentences(mutated, yielded, bridged, unmanagedMessage(result), keptMessage(result))
 	return s
 }

@@ -9,6 +9,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -79,6 +80,22 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 	}
 	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec no longer sets these fields, but %s keeps them, since other managers own them as well: %s. "+
 		"They stay until somebody removes them from the %s", result.Describe(), listOwned(owners), result.Kind)
+}
+
+// unownedObstacles names the live fields without an owner that make the spec invalid. The operator does not remove them, because the spec
+// does not ask for that.
+func unownedObstacles(result *outcome.Result) string {
+	if result.Live == nil || result.Intent == nil {
+		return ""
+	}
+	var fields []string
+	for _, path := range plan.UnownedObstacles(result.Intent, result.Live, outcome.RejectedFields(result.Err)) {
+		fields = append(fields, shown(path.String()))
+	}
+	if len(fields) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the spec, or remove the field from the %s", result.Describe(), listSome(fields), result.Kind)
 }
 
 // ofNobody lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.

@@ -31,7 +31,7 @@ func outcomesOf(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Out
 			return nil, err
 		}
 		if o := byID[row.ID]; verdict == reach.Wait {
-			o.Effect, o.Reason = LeftAlone, "it "+reach.Reason(row.Kind.Kind, o.Before != nil)
+			o.Effect, o.Reason = LeftAlone, "it "+planned[row.ID].Reason
 			o.After, o.GivenUp = o.Before, nil
 		}
 	}

@@ -1,0 +1,25 @@
+package desired
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
+)
+
+// CheckServiceAccount returns a *partial.InvalidError if the pods of a Deployment would run as the operator's ServiceAccount.
+func CheckServiceAccount(app *v1alpha1.Application, deployment *ownership.Intent, operator types.NamespacedName) error {
+	problems := &partial.InvalidError{}
+	for _, field := range []string{"serviceAccountName", "serviceAccount"} {
+		path := fieldpath.MakePathOrDie("spec", "template", "spec", field)
+		if name, _ := deployment.Value(path); app.Namespace == operator.Namespace && name == operator.Name {
+			problems.Add(partial.Problem{
+				Path:    deploymentField + path.String(),
+				Message: "it is the operator's own ServiceAccount, whose rights the pods would get: create another one for them",
+			})
+		}
+	}
+	return problems.OrNil()
+}

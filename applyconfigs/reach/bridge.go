@@ -1,0 +1,161 @@
+package reach
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Pods describes the pods of one template, as far as a Service can tell them from others.
+type Pods struct {
+	labels labels.Set
+	ports  []corev1.ContainerPort
+}
+
+func podsOf(template *corev1.PodTemplateSpec) *Pods {
+	pods := &Pods{labels: template.Labels}
+	for _, containers := range [][]corev1.Container{template.Spec.Containers, template.Spec.InitContainers} {
+		for i := range containers {
+			pods.ports = append(pods.ports, containers[i].Ports...)
+		}
+	}
+	return pods
+}
+
+// Serving returns the newest pods of a Deployment that are known to be available: those of its template, or else the last result, which is
+// nil at first. A Deployment does not record its earlier templates.
+func Serving(deployment *appsv1.Deployment, last *Pods) *Pods {
+	if hasNewPod(deployment) {
+		return podsOf(&deployment.Spec.Template)
+	}
+	return last
+}
+
+// hasNewPod reports whether a pod of the current template is available.
+func hasNewPod(d *appsv1.Deployment) bool {
+	return d.Status.ObservedGeneration >= d.Generation && d.Status.AvailableReplicas > d.Status.Replicas-d.Status.UpdatedReplicas
+}
+
+// hasOldPods reports whether pods of an earlier template may be serving.
+func hasOldPods(d *appsv1.Deployment) bool {
+	return d.Status.ReadyReplicas > 0 && (d.Status.ObservedGeneration < d.Generation || d.Status.Replicas > d.Status.UpdatedReplicas)
+}
+
+// Bridge returns the Service to apply during a rollout, in place of the wanted one, so that its ports keep their endpoints:
+//
+//   - A target or selector that reaches both old and new pods is used until the rollout ends. For a renamed port, that is its number.
+//   - Where there is none, the live one stays until a new pod is available.
+//
+// The result is wanted itself if it needs no change. Deployment is the state after its own apply, and serving the result of Serving. If
+// that is nil, the live Service is assumed to reach the old pods.
+func Bridge(
+	types apimanagedfields.TypeConverter, wanted *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment, serving *Pods,
+) (*ownership.Intent, error) {
+	if live == nil || deployment == nil || !hasOldPods(deployment) {
+		return wanted, nil
+	}
+	object := wanted.Object()
+	is, liveErr := typed[corev1.Service](live)
+	next, wantedErr := typed[corev1.Service](object)
+	if err := errors.Join(liveErr, wantedErr); err != nil {
+		return nil, err
+	}
+	r := rollout{old: serving, next: podsOf(&deployment.Spec.Template), hasNewPod: hasNewPod(deployment)}
+	bridged := r.keepsSelector(is.Spec.Selector, next.Spec.Selector)
+	if bridged {
+		if err := unstructured.SetNestedStringMap(object.Object, is.Spec.Selector, "spec", "selector"); err != nil {
+			return nil, err
+		}
+	}
+	items, _ := ownership.ValueAt(object.Object, portsPath).([]any)
+	for i, port := range next.Spec.Ports {
+		if port.TargetPort == (intstr.IntOrString{}) { // yielded, or left to the API server
+			continue
+		}
+		var current intstr.IntOrString
+		if n := slices.IndexFunc(is.Spec.Ports, func(p corev1.ServicePort) bool { return keyOf(p) == keyOf(port) }); n >= 0 {
+			current = targetOf(is.Spec.Ports[n])
+		}
+		if target := r.target(current, port.TargetPort, keyOf(port).protocol); target != port.TargetPort {
+			item, _ := items[i].(map[string]any)
+			if item["targetPort"], bridged = int64(target.IntVal), true; target.Type == intstr.String {
+				item["targetPort"] = target.StrVal
+			}
+		}
+	}
+	if !bridged {
+		return wanted, nil
+	}
+	return ownership.NewIntent(types, wanted.Manager(), object)
+}
+
+var portsPath = fieldpath.MakePathOrDie("spec", "ports")
+
+// rollout is the change from old pods, which are nil if unknown, to the next ones.
+type rollout struct {
+	old, next *Pods
+	hasNewPod bool
+}
+
+// keepsSelector reports whether the live selector stays.
+func (r rollout) keepsSelector(live, wanted map[string]string) bool {
+	switch {
+	case len(live) == 0, len(wanted) == 0, maps.Equal(live, wanted):
+		return false
+	case r.hasNewPod:
+		return r.next.match(live) && r.next.match(wanted)
+	default:
+		return r.old == nil || r.old.match(live) && !r.old.match(wanted)
+	}
+}
+
+// target returns the target for a port. Live is zero for a new port.
+func (r rollout) target(live, wanted intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
+	number, isNew := r.next.number(wanted, protocol), live == intstr.IntOrString{}
+	switch {
+	case live == wanted, !isNew && live == intstr.FromInt32(number):
+		return live
+	case r.hasNewPod, r.old == nil && isNew:
+		return wanted
+	case r.old == nil:
+		return live
+	}
+	// Containers need not declare their ports, so the number that the Service targets now is assumed to work.
+	served, reached := r.old.number(live, protocol), r.old.number(wanted, protocol)
+	switch {
+	case number != 0 && number != reached && (number == served || isNew && r.old.declares(number)):
+		return intstr.FromInt32(number)
+	case served == 0, reached == served, r.old.declares(reached):
+		return wanted
+	default:
+		return live
+	}
+}
+
+func (p *Pods) match(selector map[string]string) bool {
+	return labels.SelectorFromSet(selector).Matches(p.labels)
+}
+
+// number returns the port that a target leads to, or 0 if no port has its name.
+func (p *Pods) number(target intstr.IntOrString, protocol corev1.Protocol) int32 {
+	for _, port := range p.ports {
+		if target.Type == intstr.String && podPortOf(intstr.FromString(port.Name), port.Protocol) == podPortOf(target, protocol) {
+			return port.ContainerPort
+		}
+	}
+	return target.IntVal
+}
+
+func (p *Pods) declares(number int32) bool {
+	return slices.ContainsFunc(p.ports, func(port corev1.ContainerPort) bool { return port.ContainerPort == number })
+}

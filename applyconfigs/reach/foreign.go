@@ -1,0 +1,71 @@
+package reach
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
+)
+
+// foreignPorts returns the quoted names of the other managers of each live port that the spec does not have.
+func foreignPorts(live, wanted *corev1.Service) map[servicePort][]string {
+	own, foreign, managed := sets.Set[servicePort]{}, map[servicePort][]string{}, managedfields.Recorded(live)
+	for _, port := range wanted.Spec.Ports {
+		own.Insert(keyOf(port))
+	}
+	for _, port := range live.Spec.Ports {
+		key := keyOf(port)
+		path := append(portsPath.Copy(), fieldpath.PathElement{Key: fieldpath.KeyByFields("port", int64(key.number), "protocol", string(key.protocol))})
+		for _, entry := range managed.Owners(path) {
+			if entry.Manager != record.Operator && !own.Has(key) {
+				foreign[key] = append(foreign[key], fmt.Sprintf("%q", entry.Name))
+			}
+		}
+		slices.Sort(foreign[key])
+	}
+	return foreign
+}
+
+func withoutPorts(service *corev1.Service, ports map[servicePort][]string) *corev1.ServiceSpec {
+	spec := service.Spec
+	spec.Ports = slices.DeleteFunc(slices.Clone(spec.Ports), func(port corev1.ServicePort) bool { return ports[keyOf(port)] != nil })
+	return &spec
+}
+
+// cutOffPort returns why the next pods must wait for a working foreign port, or nothing. The operator cannot change the target of such a port.
+func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, next *Pods) string {
+	if !pods.match(live.Spec.Selector) {
+		return ""
+	}
+	// A number that is only no longer declared may still be in use. It has moved if a new number takes its place.
+	moved := slices.ContainsFunc(next.ports, func(port corev1.ContainerPort) bool { return !pods.declares(port.ContainerPort) })
+	for _, port := range live.Spec.Ports {
+		key, target := keyOf(port), targetOf(port)
+		number := pods.number(target, key.protocol)
+		if foreign[key] != nil && pods.declares(number) && !next.declares(next.number(target, key.protocol)) && (target.Type == intstr.String || moved) {
+			return fmt.Sprintf("is not updated, because port %d of Service %s, which belongs to %s, targets %s and would not reach the new pods: %s",
+				port.Port, live.Name, strings.Join(slices.Compact(foreign[key]), " and "), target.String(), remedy(pods, next, number))
+		}
+	}
+	return ""
+}
+
+// remedy names a target that reaches both old and new pods, if there is one.
+func remedy(pods, next *Pods, number int32) string {
+	if next.declares(number) {
+		return fmt.Sprintf("set its targetPort to %d, or remove the port", number)
+	}
+	for _, port := range pods.ports {
+		if port.ContainerPort == number && port.Name != "" && next.number(intstr.FromString(port.Name), port.Protocol) != 0 {
+			return fmt.Sprintf("set its targetPort to %s, or remove the port", port.Name)
+		}
+	}
+	return "set its targetPort to a port of the new pods, or remove the port"
+}

@@ -1,0 +1,204 @@
+package reach_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/schemas"
+	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/portedits"
+)
+
+// TestEveryPortKeepsEndpoints is invariant I13. The operator reconciles after each step of a modelled rollout, and restarts at random.
+func TestEveryPortKeepsEndpoints(t *testing.T) {
+	types, bridged, held := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
+	for seed := range uint64(60) {
+		m := &model{t: t, types: types, servers: map[desired.ID]*fieldserver.Server{}, random: rand.New(rand.NewPCG(seed, 1))}
+		history := portedits.History(seed, 5, 1)
+		for n, state := range history {
+			m.context = fmt.Sprintf("seed %d, edit %d of %+v", seed, n, history)
+			m.edit(state, n == 0)
+			for steps := m.random.IntN(6); (steps > 0 || n == 0 || n == len(history)-1) && m.roll(); steps-- {
+				m.reconcile()
+			}
+		}
+		if writes := m.reconcile(); writes > 0 || m.isBridged || len(m.pods) != m.state.Replicas {
+			t.Fatalf("%s: the last release did not finish: %d writes, bridged %t, %d pods", m.context, writes, m.isBridged, len(m.pods))
+		}
+		bridged, held = bridged+m.bridged, held+m.held
+	}
+	if bridged == 0 || held == 0 {
+		t.Errorf("the histories are too tame: %d bridged applies, %d held ones", bridged, held)
+	}
+}
+
+// model has the children with their field managers, and the pods.
+type model struct {
+	t       *testing.T
+	context string
+	types   apimanagedfields.TypeConverter
+	random  *rand.Rand
+	servers map[desired.ID]*fieldserver.Server
+	state   portedits.State
+	app     *v1alpha1.Application
+	// pods are sorted by age. observed is the template that the Deployment's status refers to.
+	pods     []pod
+	observed corev1.PodTemplateSpec
+
+	serving       *reach.Pods
+	isBridged     bool
+	bridged, held int
+}
+
+type pod struct {
+	template  corev1.PodTemplateSpec
+	available bool
+}
+
+func (m *model) must(err error) {
+	m.t.Helper()
+	if err != nil {
+		m.t.Fatalf("%s: %v", m.context, err)
+	}
+}
+
+func (m *model) edit(state portedits.State, isFirst bool) {
+	m.state, m.app = state, fixture.App()
+	m.must(yaml.Unmarshal([]byte("{"+state.Spec()+"}"), &m.app.Spec))
+	if isFirst {
+		for m.reconcile(); m.roll(); {
+			m.reconcile()
+		}
+	}
+	foreign := "{metadata: {name: web}}"
+	if state.ForeignTarget != "" {
+		foreign = fmt.Sprintf("{metadata: {name: web}, spec: {ports: [{name: %s, port: 81, targetPort: %s}]}}", portedits.Foreign, state.ForeignTarget)
+	}
+	service := m.servers[desired.ServiceID]
+	m.must(service.Apply("other", foreign))
+	m.must(service.ForceApply("patcher", "{metadata: {name: web}, spec: {type: "+map[bool]string{true: "NodePort", false: "ClusterIP"}[state.Contested]+"}}"))
+	m.reconcile()
+}
+
+func (m *model) live(id desired.ID) *unstructured.Unstructured {
+	live, err := m.servers[id].Live()
+	m.must(err)
+	return live
+}
+
+func (m *model) deployment() *appsv1.Deployment {
+	d := &appsv1.Deployment{}
+	m.must(runtime.DefaultUnstructuredConverter.FromUnstructured(m.live(desired.DeploymentID).Object, d))
+	if d.Generation = 0; !reflect.DeepEqual(d.Spec.Template, m.observed) {
+		d.Generation = 1
+	}
+	for _, p := range m.pods {
+		d.Status.Replicas++
+		if reflect.DeepEqual(p.template, m.observed) {
+			d.Status.UpdatedReplicas++
+		}
+		if p.available {
+			d.Status.AvailableReplicas++
+			d.Status.ReadyReplicas++
+		}
+	}
+	return d
+}
+
+// roll takes one step of a rolling update with a surge of one pod, and reports whether there was one.
+func (m *model) roll() bool {
+	d := m.deployment()
+	isOld := func(p pod) bool { return !reflect.DeepEqual(p.template, d.Spec.Template) }
+	stale := slices.IndexFunc(m.pods, func(p pod) bool { return isOld(p) && !p.available })
+	starting := slices.IndexFunc(m.pods, func(p pod) bool { return !p.available && p.template.Spec.Containers[0].Image == portedits.Good })
+	switch replicas, status := *d.Spec.Replicas, d.Status; {
+	case d.Generation > status.ObservedGeneration:
+		m.observed = d.Spec.Template
+	case m.state.Paused:
+		return false
+	case stale >= 0:
+		m.pods = slices.Delete(m.pods, stale, stale+1)
+	case starting >= 0:
+		m.pods[starting].available = true
+	case status.UpdatedReplicas < replicas && status.Replicas <= replicas:
+		m.pods = append(m.pods, pod{template: d.Spec.Template})
+	case status.AvailableReplicas > replicas:
+		oldest := max(0, slices.IndexFunc(m.pods, isOld))
+		m.pods = slices.Delete(m.pods, oldest, oldest+1)
+	default:
+		return false
+	}
+	return true
+}
+
+// reconcile runs the operator's pure stages, applies their result, and returns the number of writes.
+func (m *model) reconcile() (writes int) {
+	intents, err := desired.Build(m.types, m.app)
+	m.must(err)
+	if len(m.servers) == 0 {
+		for id, intent := range intents {
+			m.servers[id] = fieldserver.New(m.types, intent.GroupVersionKind())
+			m.must(m.servers[id].ApplyObject(v1alpha1.FieldManager, intent.Object()))
+		}
+	}
+	if m.random.IntN(10) == 0 {
+		m.serving = nil
+	}
+	m.serving, m.isBridged = reach.Serving(m.deployment(), m.serving), false
+	children := map[desired.ID]*reach.Child{}
+	for id, intent := range intents {
+		planned, err := plan.For(m.types, intent, m.live(id), v1alpha1.ConflictAbort)
+		m.must(err)
+		children[id] = reach.Planned(intent, m.live(id), planned)
+	}
+	for _, id := range []desired.ID{desired.DeploymentID, desired.ServiceID} {
+		verdict, err := reach.Check(id, children)
+		if m.must(err); verdict == reach.Wait {
+			m.held++
+		}
+		for _, step := range children[id].Steps {
+			if id == desired.ServiceID {
+				interim, err := reach.Bridge(m.types, step, m.live(id), m.deployment(), m.serving)
+				if m.must(err); interim != step {
+					step, m.isBridged, m.bridged = interim, true, m.bridged+1
+				}
+			}
+			m.must(m.servers[id].ApplyObject(v1alpha1.FieldManager, step.Object()))
+			writes++
+		}
+	}
+	m.expectEndpoints()
+	return writes
+}
+
+func (m *model) expectEndpoints() {
+	service := &corev1.Service{}
+	m.must(runtime.DefaultUnstructuredConverter.FromUnstructured(m.live(desired.ServiceID).Object, service))
+	for _, port := range service.Spec.Ports {
+		serves := func(p pod) bool {
+			listens := p.template.Spec.Containers[0].Ports[0]
+			return p.available && labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(p.template.Labels)) &&
+				(port.TargetPort.IntVal == listens.ContainerPort || listens.Name != "" && port.TargetPort.StrVal == listens.Name)
+		}
+		if slices.ContainsFunc(m.pods, func(p pod) bool { return p.available }) && !slices.ContainsFunc(m.pods, serves) {
+			m.t.Fatalf("%s: port %d, with the target %s and the selector %v, has no endpoint", m.context, port.Port, port.TargetPort.String(), service.Spec.Selector)
+		}
+	}
+}

@@ -1,0 +1,100 @@
+// Package oversized keeps large objects out of the cache. The cache holds a stub in their place, and a reconcile reads them from the API
+// server. An object of 1.5 MiB, which is etcd's limit, can take more than ten times as much memory.
+package oversized
+
+import (
+	"reflect"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// Limit is the memory, in bytes, above which an object is oversized. An ordinary Deployment takes about 5 KiB.
+const Limit = 128 << 10
+
+// marker is the annotation of a stub. The API server rejects a key with a space, so no stored object has it.
+const marker = "cached as a stub"
+
+// Is reports whether an object is oversized, or is the stub of one.
+func Is(object client.Object) bool { return IsStub(object) || exceeds(reflect.ValueOf(object)) }
+
+// IsStub reports whether an object from the cache stands for an oversized one.
+func IsStub(object client.Object) bool {
+	_, marked := object.GetAnnotations()[marker]
+	return marked
+}
+
+// Stub returns an object of the same type that only identifies the given one. That of an Application also has the status for the metrics.
+func Stub(object client.Object) client.Object {
+	stub, _ := reflect.New(reflect.TypeOf(object).Elem()).Interface().(client.Object)
+	stub.SetNamespace(object.GetNamespace())
+	stub.SetName(object.GetName())
+	stub.SetUID(object.GetUID())
+	stub.SetResourceVersion(object.GetResourceVersion())
+	stub.SetGeneration(object.GetGeneration())
+	stub.SetDeletionTimestamp(object.GetDeletionTimestamp())
+	stub.SetAnnotations(map[string]string{marker: ""})
+	if owner := metav1.GetControllerOf(object); owner != nil && !exceeds(reflect.ValueOf(owner)) {
+		stub.SetOwnerReferences([]metav1.OwnerReference{*owner})
+	}
+	if app, isApplication := object.(*v1alpha1.Application); isApplication {
+		summary := &stub.(*v1alpha1.Application).Status
+		summary.Phase = app.Status.Phase
+		for _, c := range app.Status.Conditions {
+			if slices.Contains(v1alpha1.OwnConditions, c.Type) {
+				summary.Conditions = append(summary.Conditions, metav1.Condition{Type: c.Type, Status: c.Status, Reason: c.Reason})
+			}
+		}
+		if summary.Conflicts = app.Status.Conflicts; exceeds(reflect.ValueOf(stub)) {
+			summary.Conflicts = nil
+		}
+	}
+	return stub
+}
+
+func exceeds(value reflect.Value) bool {
+	room := Limit
+	subtract(value, &room)
+	return room < 0
+}
+
+// subtract takes the memory that a value refers to from room, and stops once that is negative.
+func subtract(value reflect.Value, room *int) {
+	if *room < 0 {
+		return
+	}
+	switch value.Kind() {
+	case reflect.String:
+		*room -= value.Len()
+	case reflect.Pointer, reflect.Interface:
+		if !value.IsNil() {
+			*room -= int(value.Elem().Type().Size())
+			subtract(value.Elem(), room)
+		}
+	case reflect.Struct:
+		if value.Type() == timeType { // its location is shared
+			return
+		}
+		for i := range value.NumField() {
+			subtract(value.Field(i), room)
+		}
+	case reflect.Slice:
+		*room -= value.Cap() * int(value.Type().Elem().Size())
+		for i := 0; i < value.Len() && *room >= 0 && value.Type().Elem().Kind() != reflect.Uint8; i++ {
+			subtract(value.Index(i), room)
+		}
+	case reflect.Map:
+		const slotsPerEntry = 2
+		*room -= slotsPerEntry * value.Len() * int(value.Type().Key().Size()+value.Type().Elem().Size())
+		for entry := value.MapRange(); *room >= 0 && entry.Next(); {
+			subtract(entry.Key(), room)
+			subtract(entry.Value(), room)
+		}
+	default:
+	}
+}
+
+var timeType = reflect.TypeFor[metav1.Time]()

@@ -1,0 +1,77 @@
+// Package portedits generates seeded histories of edits that can cut a Service off from its pods. The property test of package reach runs
+// many of them against a model, and the e2e suite a sample against real EndpointSlices.
+package portedits
+
+import (
+	"fmt"
+	"math/rand/v2"
+)
+
+// Foreign is the name of the port that another manager adds to the Service.
+const Foreign = "legacy"
+
+// State is an Application's spec, and the changes of other managers to its children.
+type State struct {
+	Port     int
+	PortName string
+	// Version is a label of the pods and of the Service's selector, or empty.
+	Version  string
+	Replicas int
+	Image    string
+	// Paused is set while another manager pauses the rollout, and Contested while it has changed the type of the Service.
+	Paused, Contested bool
+	// ForeignTarget is the target of the port Foreign, or empty if there is none.
+	ForeignTarget string
+}
+
+// The images. Pods of Broken never become ready.
+const (
+	Good   = "registry.example/web:1"
+	Broken = "registry.example/does-not-exist:2"
+)
+
+// Spec returns the fields of the spec in YAML's flow style. A pod takes a second to become available.
+func (s State) Spec() string {
+	labels, service := "{}", ""
+	if s.Version != "" {
+		labels = "{version: " + s.Version + "}"
+		service = ", service: {spec: {selector: {app: web, owner: application-operator, version: " + s.Version + "}}}"
+	}
+	return fmt.Sprintf("image: '%s', replicas: %d, port: %d, portName: '%s', servicePort: 80, expose: ClusterIP, "+
+		"deployment: {spec: {minReadySeconds: 1, template: {metadata: {labels: %s}}}}%s", s.Image, s.Replicas, s.Port, s.PortName, labels, service)
+}
+
+// History returns a first state, a number of edits, and a last state in which nothing holds the rollout back.
+func History(seed uint64, edits, minReplicas int) []State {
+	random := rand.New(rand.NewPCG(seed, 0))
+	sometimes := func(n int) bool { return random.IntN(n) == 0 }
+	names, versions := []string{"app", "http", ""}, []string{"", "v1", "v2"}
+	s := State{Port: 8080, PortName: names[random.IntN(3)], Version: versions[random.IntN(3)], Replicas: minReplicas + random.IntN(2), Image: Good}
+	if s.PortName != "" && sometimes(3) {
+		s.ForeignTarget = []string{s.PortName, "8080"}[random.IntN(2)]
+	}
+	history := []State{s}
+	for range edits {
+		if sometimes(2) {
+			s.PortName = names[random.IntN(3)]
+		}
+		if sometimes(3) {
+			s.Port = 8080 + random.IntN(3)
+		}
+		if sometimes(4) {
+			s.Version = versions[random.IntN(3)]
+		}
+		if sometimes(4) {
+			s.Replicas = minReplicas + random.IntN(3)
+		}
+		if s.Image = Good; sometimes(3) {
+			s.Image = Broken
+		}
+		if s.Paused, s.Contested = sometimes(4), sometimes(8); sometimes(6) {
+			s.ForeignTarget = ""
+		}
+		history = append(history, s)
+	}
+	s.Image, s.Paused, s.Contested, s.ForeignTarget = Good, false, false, ""
+	return append(history, s)
+}
