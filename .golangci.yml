@@ -254,6 +254,7 @@ linters:
           list-mode: lax
           files: ["**/controllers/internal/pods/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/controllers/internal/oversized
             - mycompany.io/application-operator/applyconfigs/printable
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:

@@ -51,9 +51,9 @@ func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 // deletionPolicy Orphan has released lacks these labels. They prove nothing, so they do not replace consent.
 func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	labels := live.GetLabels()
-	// An adopted child may have another tool's name in managed-by. The default selector needs the label owner, so Orphan leaves it.
-	return metav1.GetControllerOfNoCopy(live) == nil &&
-		(labels[v1alpha1.LabelManagedBy] == v1alpha1.LabelOwnerValue || app.Spec.Selector != nil && labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue)
+	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner, so Orphan leaves it.
+	managedBy, hasOwnerLabel := labels[v1alpha1.LabelManagedBy], labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue
+	return metav1.GetControllerOfNoCopy(live) == nil && (managedBy == v1alpha1.LabelOwnerValue || hasOwnerLabel && (app.Spec.Selector != nil || managedBy != ""))
 }
 
 // Of returns the verdict on a live object, which may be metadata alone unless nobody controls it. A Deployment is an *appsv1.Deployment.

@@ -41,6 +41,16 @@ func Serving(deployment *appsv1.Deployment, last *Pods) *Pods {
 	return last
 }
 
+// OldPods returns the labels and ports of the serving pods while they are the only available ones, and otherwise nil.
+func OldPods(deployment *appsv1.Deployment, serving *Pods) *corev1.PodTemplateSpec {
+	if serving == nil || !hasOldPods(deployment) || hasNewPod(deployment) {
+		return nil
+	}
+	template := &corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Ports: serving.ports}}}}
+	template.Labels = serving.labels
+	return template
+}
+
 // hasNewPod reports whether a pod of the current template is available.
 func hasNewPod(d *appsv1.Deployment) bool {
 	return d.Status.ObservedGeneration >= d.Generation && d.Status.AvailableReplicas > d.Status.Replicas-d.Status.UpdatedReplicas

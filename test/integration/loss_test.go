@@ -53,6 +53,22 @@ var _ = Describe("An edit that would lose something", func() {
 		Eventually(ctx, service).Should(target("http"))
 	})
 
+	DescribeTable("switches the Service to the new pods, although the next spec", func(ctx SpecContext, invalid string) {
+		const second = "image: registry.example/web:1, port: 9090, portName: http, servicePort: 80, expose: ClusterIP"
+		given(ctx, "{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP}")
+		rollOut(ctx)
+		given(ctx, "{"+second+"}")
+		write(ctx, "{"+second+", "+invalid+"}")
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid),
+			haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable)))
+		Expect(the(ctx, service).Spec.Ports[0].TargetPort.StrVal).To(Equal("app"))
+		rollOut(ctx)
+		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort.StrVal", "http"))))
+	},
+		Entry("is rejected by the API server", "deployment: {spec: {minReadySeconds: -1}}"),
+		Entry("is rejected by the operator", "deployment: {spec: {unknown: 1}}"),
+	)
+
 	DescribeTable("D14: changes nothing if the spec is invalid,", func(ctx SpecContext, second, field string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {externalTrafficPolicy: Cluster, allocateLoadBalancerNodePorts: true}}}")
 		pods, ports := the(ctx, deployment), the(ctx, service)

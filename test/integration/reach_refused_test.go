@@ -25,9 +25,9 @@ var _ = Describe("A Service that the API server refuses to update", func() {
 			ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("loadBalancerClass"))))
 		Consistently(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:1"))))
 
-		By("changing the image alone, which leaves the ports")
+		By("changing the image alone, which the invalid Service holds back, too")
 		write(ctx, fmt.Sprintf(spec, "2", "app", "b"))
-		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:2"))))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not changed")))
 
 		By("renaming the port again, and giving in")
 		write(ctx, fmt.Sprintf(spec, "3", "http", "b"))

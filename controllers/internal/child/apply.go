@@ -5,9 +5,11 @@ import (
 	"errors"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -19,6 +21,10 @@ func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	for i, c := range s.children {
 		if !c.decided() {
 			c.result.Fail(s.apply(ctx, c))
+		}
+		c.result.Fail(s.followRollout(ctx, c))
+		if deployment, isDeployment := c.result.Live.(*appsv1.Deployment); isDeployment {
+			c.result.OldPods = reach.OldPods(deployment, s.mem.serving)
 		}
 		s.finish(ctx, c)
 		results[i] = c.result

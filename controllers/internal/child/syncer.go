@@ -60,6 +60,8 @@ type child struct {
 	result *outcome.Result
 	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
 	sent, backedOff bool
+	// final is the desired state of a bridged Service after the rollout.
+	final *ownership.Intent
 	// passed is set once a dry run of the plan has succeeded.
 	passed bool
 	// exact is set if the object matches the intent, and has nothing besides that the status would name.
@@ -123,6 +125,8 @@ type childMemory struct {
 	mutatedSpec string
 	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
 	baseline []string
+	// final is that of the last reconcile in which the child was in sync.
+	final *ownership.Intent
 	// reorders counts how often the order of a list was restored for the current spec.
 	reorders int
 }

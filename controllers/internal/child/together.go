@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -55,11 +54,13 @@ func (s *Set) tryFollowers(ctx context.Context, c *child, followers []follower) 
 	return s.waitsForValidSpec(c)
 }
 
-// waitsForValidSpec holds back an update or deletion while the API server rejects another child, so that an invalid spec changes nothing. A
-// creation loses nothing, and goes ahead.
+// waitsForValidSpec holds back an update or deletion while the API server rejects another child, or has yet to accept it, so that an invalid
+// spec changes nothing. A creation loses nothing, and goes ahead.
 func (s *Set) waitsForValidSpec(c *child) bool {
-	isInvalid := func(other *child) bool { return other.result.Err != nil && outcome.NeedsNewSpec(other.result.Err) }
-	return c.live != nil && slices.ContainsFunc(s.children, isInvalid) && c.wait("is not changed until the spec is valid")
+	mayBeInvalid := func(other *child) bool {
+		return other.result.Err != nil && (outcome.NeedsNewSpec(other.result.Err) || other.result.Deferred() && other.plan != nil)
+	}
+	return c.live != nil && slices.ContainsFunc(s.children, mayBeInvalid) && c.wait("is not changed until the spec is valid")
 }
 
 // wait decides that the child waits for another one, and returns true. The reason continues a sentence that begins with the child.
@@ -98,23 +99,4 @@ func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 	c.sent = true
 	c.result.Fail(err)
 	return false
-}
-
-// bridge replaces the plan of the Service by one that keeps its endpoints during the rollout of the Deployment.
-func (s *Set) bridge(c *child) error {
-	if c.ID != desired.ServiceID || len(c.plan.Steps) == 0 || s.app.Spec.Paused {
-		return nil
-	}
-	deployment, _ := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
-	interim, err := reach.Bridge(s.Applier.Types, c.plan.Target, c.plan.Live, deployment, s.mem.serving)
-	if err != nil || interim == c.plan.Target {
-		return err
-	}
-	plan, err := s.Applier.Plan(interim, c.live, s.policy())
-	if err != nil {
-		return err
-	}
-	plan.Conflicts = append(plan.Conflicts, c.plan.Conflicts...)
-	c.plan, c.result.Difference, c.result.Bridged = plan, plan.Difference, true
-	return nil
 }

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -32,6 +34,8 @@ type Result struct {
 	Dropped managedfields.Entries
 	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.
 	Bridged bool
+	// OldPods describes the earlier pods of a Deployment while only they are available, if they are known.
+	OldPods *corev1.PodTemplateSpec
 	// Message explains the outcomes NameTaken, Terminating and Waiting. With Rejected, it is a remedy.
 	Message string
 	// Err is why the object could not be read or written.

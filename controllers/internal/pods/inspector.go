@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/oversized"
 )
 
 const (
@@ -93,6 +94,9 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	options := &client.ListOptions{Namespace: deployment.Namespace, LabelSelector: selector, Limit: pageSize}
+	if oversized.Is(deployment) { // and so is each of its pods
+		options.Limit = 1
+	}
 	for range maxPages {
 		page := &corev1.PodList{}
 		if err := api.List(ctx, page, options); err != nil {

@@ -26,19 +26,15 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		ObservedGeneration: app.Generation,
 		Selector:           desired.FormatSelector(app.Selector()),
 	}
-	work, isKnown := observeRollout(nil), true
-	var deployment *appsv1.Deployment
-	var service *corev1.Service
-	bridged := false
+	work := observeRollout(nil)
 	for _, child := range children {
 		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
 		switch live := child.Live.(type) {
 		case *appsv1.Deployment:
-			status.DeploymentStatus, work, deployment = reportedDeployment(&live.Status), observeRollout(live), live
+			status.DeploymentStatus, work = reportedDeployment(&live.Status), observeRollout(live)
 		case *corev1.Service:
-			status.ServiceStatus, status.Address, service, bridged = reportedService(&live.Status), addressOf(live), live, child.Bridged
+			status.ServiceStatus, status.Address = reportedService(&live.Status), addressOf(live)
 		}
-		isKnown = isKnown && !child.ReadFailed
 		// A child that cannot be read keeps its last known status.
 		switch {
 		case child.ReadFailed && child.Kind == desired.DeploymentKind.Kind:
@@ -71,10 +67,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
 	if app.Spec.Expose != "" {
-		reachable := state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
-		if isKnown {
-			reachable = reachableState(app.Name, deployment, service, bridged)
-		}
+		reachable := reachableState(resultOf(children, desired.DeploymentKind, app.Name), resultOf(children, desired.ServiceKind, app.Name))
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
 		if ready.isTrue() && !reachable.isTrue() {
 			status.Message = printable.Line(sentences(reachable.message, ready.message), maxMessage)

@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
@@ -111,6 +112,17 @@ func (c *Child) Plan() (*plan.Plan, error) {
 		}
 	}
 	return planned, nil
+}
+
+// During returns the child with the interim state that the operator applies during the rollout of a Deployment.
+func (c *Child) During(deployment *appsv1.Deployment) *Child {
+	during := *c
+	if c.Object == cli.ServiceObject {
+		if interim, err := reach.Bridge(cli.TypesOf(c.Object), c.Intent, asObject(c.Live), deployment, nil); err == nil {
+			during.Intent = interim
+		}
+	}
+	return &during
 }
 
 // Wants reports whether the Application wants a field, or anything in it.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -84,7 +85,7 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 			r.Message = "" // what matched was another spec
 		}
 		r.InSync = synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation && s.App.DeletionTimestamp.IsZero() &&
-			(len(contested) == 0 || !holdsUp(s.App)) && !slices.ContainsFunc(s.Children, r.isBehind)
+			(len(contested) == 0 || !holdsUp(s.App)) && !slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
 	}
 	if !r.InSync && r.Synced == v1alpha1.ReasonSynced {
 		r.Synced, r.Message, r.Since = r.Synced+" (no longer)", "", nil
@@ -161,7 +162,7 @@ func holdsUp(app *v1alpha1.Application) bool {
 }
 
 // isBehind reports whether a wanted child is missing, or has yet to be applied to, whatever the operator has reported: it may be down.
-func (r *Report) isBehind(child *children.Child) bool {
+func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) bool {
 	switch {
 	case child.Intent == nil:
 		return false
@@ -170,7 +171,7 @@ func (r *Report) isBehind(child *children.Child) bool {
 	case r.Synced != v1alpha1.ReasonSynced, r.hasNewer:
 		return false // an apply would not change what others, a policy or fields unknown here make of it
 	}
-	plan, err := child.Plan()
+	plan, err := child.During(deployment).Plan()
 	return err != nil || len(plan.Steps) > 0
 }
 

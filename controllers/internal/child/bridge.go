@@ -1,0 +1,66 @@
+package child
+
+import (
+	"context"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
+)
+
+// bridge replaces the plan of the Service by one that keeps its endpoints during the rollout of the Deployment.
+func (s *Set) bridge(c *child) error {
+	if c.ID != desired.ServiceID || len(c.plan.Steps) == 0 || s.app.Spec.Paused {
+		return nil
+	}
+	interim, err := s.interim(c, c.plan.Target)
+	if err != nil || interim == c.plan.Target {
+		return err
+	}
+	plan, err := s.Applier.Plan(interim, c.live, s.policy())
+	if err != nil {
+		return err
+	}
+	plan.Conflicts = append(plan.Conflicts, c.plan.Conflicts...)
+	c.plan, c.final, c.result.Difference, c.result.Bridged = plan, c.plan.Target, plan.Difference, true
+	return nil
+}
+
+func (s *Set) interim(service *child, wanted *ownership.Intent) (*ownership.Intent, error) {
+	deployment, _ := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
+	return reach.Bridge(s.Applier.Types, wanted, service.result.Live, deployment, s.mem.serving)
+}
+
+// followRollout lets a bridged Service follow the rollout of an earlier spec while the current one is invalid or held back. The old pods
+// end in any case.
+func (s *Set) followRollout(ctx context.Context, c *child) error {
+	if c.result.InSync() {
+		c.mem.final = c.final
+		return nil
+	}
+	isHeld := c.result.Outcome == outcome.Waiting || c.result.Err != nil && outcome.IsLocal(c.result.Err)
+	if c.mem.final == nil || !isHeld || c.result.Live == nil || s.app.Spec.Paused {
+		return nil
+	}
+	interim, err := s.interim(c, c.mem.final)
+	if err != nil {
+		return err
+	}
+	plan, err := s.Applier.Plan(interim, c.live, ssa.Yield)
+	if err != nil || len(plan.Steps) == 0 {
+		return err
+	}
+	if err := s.admit(pace.Required, c); err != nil {
+		return err
+	}
+	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
+	if s.observe(c, result.Object); err == nil && interim == c.mem.final {
+		c.mem.final = nil
+	}
+	return err
+}
