@@ -41,7 +41,7 @@ spec:
   port: 8080
   portName: http
   servicePort: 80
-  expose: ClusterIP
+  expose: NodePort
   selector: {matchLabels: {app: web, owner: application-operator}}
   deployment:
     metadata: {annotations: {example.com/note: a}, labels: {team: blue}}

@@ -332,7 +332,7 @@ func FuzzRefused(f *testing.F) {
 	})
 }
 
-// TestRefusedByNobody: a limit whose manager is forgotten is in the way of a request. It is claimed first, so that the intent drops it.
+// TestRefusedByNobody: a limit whose manager is forgotten is in the way of a request. It is named, and not removed.
 func TestRefusedByNobody(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
@@ -341,20 +341,15 @@ func TestRefusedByNobody(t *testing.T) {
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "other" })
 
 	wanted := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}", ""))
-	found, complete, err := plan.ExplainRefusal(wanted, live, []metav1.StatusCause{{
+	causes := []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].resources.requests",
 		Message: `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`,
-	}}, nil)
-	if err != nil || !complete || len(found.Conflicts()) > 0 {
-		t.Fatalf("complete: %t, %v, %v", complete, found.Conflicts(), err)
+	}}
+	if found, complete, err := plan.ExplainRefusal(wanted, live, causes, nil); err != nil || complete || len(found) > 0 {
+		t.Errorf("complete: %t, %v, %v", complete, found, err)
 	}
-	planned, err := plan.After(types, wanted, live, v1alpha1.ConflictAbort, found)
-	if err != nil || steps(planned) != "operator operator" {
-		t.Fatalf("steps are %q, %v", steps(planned), err)
-	}
-	limits := `.spec.template.spec.containers[name="app"].resources.limits.`
-	if claimed := planned.Steps[0].Fields(); !claimed.Has(fixture.Path(limits+"memory")) || claimed.Has(fixture.Path(limits+"cpu")) {
-		t.Errorf("claimed: %s", claimed)
+	if got := plan.UnownedObstacles(wanted, live, causes); len(got) != 1 || got[0].String() != `.spec.template.spec.containers[name="app"].resources.limits.memory` {
+		t.Errorf("obstacles: %v", got)
 	}
 }
 
