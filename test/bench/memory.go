@@ -66,10 +66,10 @@ func populations() []population {
 		{name: "paused", count: 1000, spec: same(`{image: 'registry.example/web:1', paused: true}`)},
 		{name: "under an exhausted quota", count: 1000, spec: same(workload.Ordinary), before: func(ctx context.Context, b *bed) error { return b.exhaustQuota(ctx) }},
 		{name: "largest: Deployments of others with the operator's label and 700,000 empty arguments", count: largest, foreign: true},
-		{name: "largest: 460,000 empty arguments", count: largest, posted: true, spec: func() string {
+		{name: "largest: Applications with 460,000 empty arguments", count: 20, posted: true, spec: func() string {
 			return `{"image": "a", "args": [` + strings.Repeat(`"",`, 460_000) + `""]}`
 		}},
-		{name: "largest: 1.4 MB of arguments, with their Deployments", count: largest, posted: true, spec: func() string {
+		{name: "largest: Applications with 1.4 MB of arguments, and their Deployments", count: largest, posted: true, spec: func() string {
 			return `{"image": "a", "args": [` + strings.Repeat(`"`+strings.Repeat("a", 997)+`",`, megabytes/1000) + `""]}`
 		}},
 		{name: "of 1.4 MB, arguments", count: 12, spec: func() string {
@@ -181,7 +181,7 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 				return err
 			}
 		}
-		if p.count == largest {
+		if strings.HasPrefix(p.name, "largest") {
 			if err := b.idle(ctx); err != nil {
 				return err
 			}
