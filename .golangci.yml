@@ -277,6 +277,7 @@ linters:
           list-mode: lax
           files: ["**/controllers/internal/metrics/**", "!$test"]
           allow:
+            - mycompany.io/application-operator/applyconfigs/desired
             - mycompany.io/application-operator/applyconfigs/managedfields
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/apis

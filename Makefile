@@ -279,6 +279,7 @@ API := $(MODULE)/apis/application/v1alpha1
 GENERATED := $(BIN)/generated
 # Types of the spec and status whose apply configurations client-go has.
 borrowed-applyconfigs := \
+	$(foreach type,MetricSpec HorizontalPodAutoscalerBehavior,k8s.io/api/autoscaling/v2.$(type):k8s.io/client-go/applyconfigurations/autoscaling/v2) \
 	$(foreach type,DeploymentStatus,k8s.io/api/apps/v1.$(type):k8s.io/client-go/applyconfigurations/apps/v1) \
 	$(foreach type,EnvFromSource EnvVarSource Probe ResourceRequirements ServiceStatus,k8s.io/api/core/v1.$(type):k8s.io/client-go/applyconfigurations/core/v1)
 comma := ,

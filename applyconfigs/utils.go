@@ -22,10 +22,18 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &applicationv1alpha1.ApplicationSpecApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("ApplicationStatus"):
 		return &applicationv1alpha1.ApplicationStatusApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Autoscaling"):
+		return &applicationv1alpha1.AutoscalingApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("DisruptionBudget"):
+		return &applicationv1alpha1.DisruptionBudgetApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("EnvVar"):
 		return &applicationv1alpha1.EnvVarApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("FieldConflict"):
 		return &applicationv1alpha1.FieldConflictApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("ParentReference"):
+		return &applicationv1alpha1.ParentReferenceApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("Route"):
+		return &applicationv1alpha1.RouteApplyConfiguration{}
 
 	}
 	return nil

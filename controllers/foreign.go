@@ -24,13 +24,9 @@ import (
 // object is there without a request, and wakes the Application when one comes, goes or changes hands. Of each object it
 // keeps a few words of metadata only, so it may hold a whole cluster's.
 func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
-	unlabelled, err := labels.NewRequirement(v1alpha1.LabelOwner, selection.NotEquals, []string{v1alpha1.LabelOwnerValue})
-	if err != nil {
-		return nil, fmt.Errorf("selecting the objects of others: %w", err)
-	}
 	byObject := map[client.Object]cache.ByObject{}
 	for _, child := range desired.Kinds {
-		byObject[child.Metadata()] = cache.ByObject{Label: labels.NewSelector().Add(*unlabelled), Transform: keepForeign}
+		byObject[child.Metadata()] = foreignObjects()
 	}
 	others, err := cluster.New(mgr.GetConfig(), func(o *cluster.Options) {
 		o.Scheme, o.HTTPClient, o.Logger = mgr.GetScheme(), mgr.GetHTTPClient(), mgr.GetLogger()
@@ -43,6 +39,11 @@ func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error)
 		return nil, fmt.Errorf("adding the cache of the objects of others: %w", err)
 	}
 	return others.GetCache(), nil
+}
+
+func foreignObjects() cache.ByObject {
+	unlabelled, _ := labels.NewRequirement(v1alpha1.LabelOwner, selection.NotEquals, []string{v1alpha1.LabelOwnerValue}) // the constants are valid
+	return cache.ByObject{Label: labels.NewSelector().Add(*unlabelled), Transform: keepForeign}
 }
 
 // NamespaceCaches limits a cache to namespaces. It returns nil, which means all, for no namespaces.
@@ -69,8 +70,8 @@ func keepForeign(object any) (any, error) {
 	kept := &metav1.PartialObjectMetadata{TypeMeta: full.TypeMeta}
 	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = full.Namespace, full.Name, full.UID, full.ResourceVersion
 	kept.DeletionTimestamp = full.DeletionTimestamp
-	if full.Annotations[v1alpha1.AnnotationAdopt] == full.Name { // only an Application of its name can adopt it
-		kept.Annotations = map[string]string{v1alpha1.AnnotationAdopt: full.Name}
+	if name := full.Annotations[v1alpha1.AnnotationAdopt]; name != "" && len(name) <= maxOwnerText {
+		kept.Annotations = map[string]string{v1alpha1.AnnotationAdopt: name}
 	}
 	if owner := metav1.GetControllerOf(full); owner != nil {
 		for _, text := range []*string{&owner.APIVersion, &owner.Kind, &owner.Name, (*string)(&owner.UID)} {

@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"time"
 
@@ -15,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -100,8 +100,12 @@ func (o Options) withDefaults() Options {
 // CacheByObject limits the caches of the children to the operator's own. managedFields must not be stripped from them:
 // they are what ownership is read from.
 func CacheByObject() map[client.Object]cache.ByObject {
-	own := cache.ByObject{Label: labels.SelectorFromSet(labels.Set{v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue})}
+	own := cache.ByObject{Label: ownSelector()}
 	return map[client.Object]cache.ByObject{&appsv1.Deployment{}: own, &corev1.Service{}: own}
+}
+
+func ownSelector() labels.Selector {
+	return labels.SelectorFromSet(labels.Set{v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue})
 }
 
 // StubOversized is a transform for the manager's cache that bounds the memory of each object: it replaces a large one by a stub, and the
@@ -123,6 +127,9 @@ func ClientOptions() client.Options {
 // with ClientOptions; otherwise a stale read can cause a redundant request.
 func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	options = options.withDeprecated(mgr.GetLogger()).withDefaults()
+	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
+		return fmt.Errorf("registering the kinds of the children: %w", err)
+	}
 	foreign, err := newForeignCache(mgr, options.Namespaces)
 	if err != nil {
 		return err
@@ -135,8 +142,13 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	if err := mgr.Add(&cacheFiller{own: mgr.GetCache(), foreign: foreign}); err != nil {
 		return fmt.Errorf("setting up the caches: %w", err)
 	}
+	children, optional := &owners{own: mgr.GetCache(), foreign: foreign, scheme: mgr.GetScheme()}, newOptionalKinds(mgr, options.Namespaces)
+	if err := children.index(context.Background()); err != nil {
+		return fmt.Errorf("indexing the children: %w", err)
+	}
 	r := newReconciler(dependencies{
-		client: mgr.GetClient(), apiReader: mgr.GetAPIReader(), foreign: foreign,
+		optional: optional, formerName: children.formerName,
+		client: untracked{mgr.GetClient()}, apiReader: mgr.GetAPIReader(), foreign: foreign,
 		recorder: mgr.GetEventRecorder(ControllerName), clock: clock.RealClock{}, account: serviceAccountOf(mgr.GetConfig()),
 	}, &options)
 	for _, collector := range append(r.Metrics.Collectors(), metrics.NewApplications(mgr.GetCache(), mgr.Elected())) {
@@ -147,13 +159,13 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	controller := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		For(&v1alpha1.Application{}).
+		WatchesRawSource(source.Func(optional.watch)).
 		WithOptions(options.forController(r.RateLimiter()))
-	for _, child := range desired.Kinds {
-		// A child, and what stands in its place, has the name of its Application.
-		byName := &handler.EnqueueRequestForObject{}
+	for _, kind := range desired.Kinds {
+		enqueue := children.handler(desired.RowOf(kind.Kind))
 		controller = controller.
-			Watches(child.New(), byName).
-			WatchesRawSource(source.Kind(foreign, client.Object(child.Metadata()), byName, changedHands()))
+			Watches(kind.New(), enqueue).
+			WatchesRawSource(source.Kind(foreign, client.Object(kind.Metadata()), enqueue, changedHands()))
 	}
 	return controller.Complete(r)
 }
@@ -165,6 +177,8 @@ type dependencies struct {
 	apiReader, foreign client.Reader
 	recorder           events.EventRecorder
 	clock              clock.PassiveClock
+	optional           child.OptionalKinds
+	formerName         func(context.Context, *v1alpha1.Application, *desired.Child) string
 	// account is the operator's ServiceAccount, or zero.
 	account client.ObjectKey
 }
@@ -187,6 +201,7 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 		Intents:   &child.Intents{Types: types, ServiceAccount: deps.account},
 		Children: &child.Syncer{
 			Client: children, Foreign: deps.foreign, APIReader: deps.apiReader, Clock: clk, Turns: turns,
+			Optional: deps.optional, FormerName: deps.formerName,
 			Applier:        &ssa.Applier{Client: children, Types: types, FieldManager: v1alpha1.FieldManager},
 			LegacyManagers: options.LegacyFieldManagers, OneTimeManagers: options.OneTimeFieldManagers, Pacer: pacer, Metrics: instruments,
 		},
@@ -202,6 +217,9 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 
 // SetupWarnings registers a validating webhook with mgr that warns the author of an Application of what will not take effect.
 func SetupWarnings(mgr ctrl.Manager, options Options) error {
+	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
+		return fmt.Errorf("registering the kinds of the children: %w", err)
+	}
 	return webhook.Setup(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }
 

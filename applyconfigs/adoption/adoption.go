@@ -59,6 +59,10 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 // Of returns the verdict on a live object, which may be metadata alone unless nobody controls it. A Deployment is an *appsv1.Deployment.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	owner, going := metav1.GetControllerOf(live), !live.GetDeletionTimestamp().IsZero()
+	rename := "give the Application another name"
+	if live.GetName() != app.Name {
+		rename = "choose another name in the spec"
+	}
 	switch objection := objection(live, owner, app); {
 	case metav1.IsControlledBy(live, app) && going:
 		return Verdict{Wait, "is being deleted; another is created once it is gone"}
@@ -73,17 +77,17 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case Consents(live, app):
 		return Verdict{Adopt, ""}
 	case owner != nil:
-		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or give the Application another name", owner.Kind, owner.Name)
+		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or %s", owner.Kind, owner.Name, rename)
 	case objection != "":
-		return leave("exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. "+
-			"It cannot be adopted: %s", objection)
+		return leave("exists already and does not belong to this Application, so it is not changed: delete it, or %s. "+
+			"It cannot be adopted: %s", rename, objection)
 	case LooksRestored(live, app):
 		return leave("exists already and does not belong to this Application, so it is not changed. It looks restored from a backup, because it has the "+
 			"operator's labels but no owner: run kubectl application adopt %s --namespace=%s, or annotate it with %s=%[1]s to have it adopted",
 			app.Name, app.Namespace, v1alpha1.AnnotationAdopt)
 	default:
 		return leave("exists already and does not belong to this Application, so it is not changed: delete it, "+
-			"annotate it with %s=%s to have it adopted, or give the Application another name", v1alpha1.AnnotationAdopt, app.Name)
+			"annotate it with %s=%s to have it adopted, or %s", v1alpha1.AnnotationAdopt, app.Name, rename)
 	}
 }
 

@@ -46,6 +46,9 @@ type builtChild struct {
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
 	invalid, built := beyondApply(&app.Spec), builtChildren{}
 	for _, child := range Table {
+		if child.partial == nil && !child.Wanted(app) {
+			continue
+		}
 		var config any
 		var err error
 		if child.Wanted(app) {
@@ -87,11 +90,14 @@ func isPortless(service any) bool {
 // Intent returns the intent for the child of a kind, or nil if none is wanted. Types knows the schema of the kind. The error
 // wraps ownership.ErrInvalid if the child does not fit it.
 func (c *Children) Intent(types apimanagedfields.TypeConverter, kind string) (*ownership.Intent, error) {
-	config := map[string]any{DeploymentKind.Kind: c.Deployment, ServiceKind.Kind: c.Service}[kind]
+	config, isField := map[string]any{DeploymentKind.Kind: c.Deployment, ServiceKind.Kind: c.Service}[kind]
+	if row := RowOf(kind); !isField && row != nil && c.built != nil {
+		config = (*c.built)[row.ID].config
+	}
 	if config == nil {
 		return nil, nil
 	}
-	return intentOf(types, config, (*c.built)[childOfKind(kind).ID].defaults)
+	return intentOf(types, config, (*c.built)[RowOf(kind).ID].defaults)
 }
 
 func intentOf(types apimanagedfields.TypeConverter, config any, defaults *fieldpath.Set) (*ownership.Intent, error) {

@@ -31,7 +31,7 @@ func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpa
 				decoration.Insert(append(port.Copy(), nameField))
 			}
 		}
-	case app.Spec.Port != nil && app.Spec.PortName == nil:
+	case kind == DeploymentKind.Kind && app.Spec.Port != nil && app.Spec.PortName == nil:
 		if app.Spec.Expose == "" {
 			decoration.Insert(portNamePath(app))
 		}

@@ -31,7 +31,7 @@ func podLabels(app *v1alpha1.Application) map[string]string {
 
 // OwnLabels returns the labels that a child has by the operator alone: neither the spec nor a selector asks for them.
 func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
-	own, partial := labelsOf(app), childOfKind(kind.Kind).partial.raw(&app.Spec)
+	own, partial := labelsOf(app), RowOf(kind.Kind).partial.of(app)
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
 	maps.DeleteFunc(own, func(name, _ string) bool {
 		_, selects := app.Selector().MatchLabels[name]

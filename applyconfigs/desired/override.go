@@ -46,16 +46,24 @@ var (
 	}
 )
 
+// of returns the partial object of an Application. It is nil if the spec, or the kind, has none.
+func (o *override) of(app *v1alpha1.Application) *runtime.RawExtension {
+	if o == nil {
+		return nil
+	}
+	return o.raw(&app.Spec)
+}
+
 // path is that of the field in the Application.
-func (o override) path() fieldpath.Path {
+func (o *override) path() fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", strings.TrimPrefix(o.field, "spec."))
 }
 
 // merge merges the partial object over config and returns the result, which is config itself if there is nothing
 // to merge, and the fields that the object states. Nothing is merged by halves: the error is a *partial.InvalidError that
 // names every problem.
-func (o override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
-	none, raw := fieldpath.NewSet(), o.raw(&app.Spec)
+func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
+	none, raw := fieldpath.NewSet(), o.of(app)
 	if raw == nil || len(raw.Raw) == 0 {
 		return config, none, nil
 	}
@@ -106,7 +114,7 @@ func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 }
 
 // taken reports the fields of the object that are reserved.
-func (o override) taken(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
+func (o *override) taken(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	for _, r := range reservedOf(app, o.kind.Kind) {
 		if managedfields.Holds(object.Fields(), r.path) && (r.is == nil || !reflect.DeepEqual(object.Value(r.path), r.is)) {
@@ -118,7 +126,7 @@ func (o override) taken(app *v1alpha1.Application, object *partial.Object) *part
 
 // overlapping reports the fields of the object that other fields of the spec set as well. Which of two values counts shall
 // not have to be known by heart. What the operator sets by itself gives way.
-func (o override) overlapping(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
+func (o *override) overlapping(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	defaults, _ := byDefault(app, o.kind.Kind)
 	fields.Iterate(func(path fieldpath.Path) {

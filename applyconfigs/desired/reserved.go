@@ -72,6 +72,9 @@ func reservedOf(app *v1alpha1.Application, kind string) []reservation {
 		why:  "spec.selector says what selects the pods: remove it",
 		is:   *content,
 	})
+	if app.Spec.Autoscaling != nil {
+		reserved = append(reserved, reservation{path: ReplicasPath, why: "spec.autoscaling decides the number of pods: keep one of the two"})
+	}
 	why := "the selector needs this label as it is: remove it"
 	if app.Spec.Selector == nil {
 		why += ", or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"

@@ -21,7 +21,7 @@ func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 	if app.Spec.Port != nil {
 		spec.WithPorts(servicePort(app))
 	}
-	return corev1ac.Service(app.Name, app.Namespace).
+	return corev1ac.Service(app.ServiceName(), app.Namespace).
 		WithLabels(labelsOf(app)).
 		WithOwnerReferences(controllerReference(app)).
 		WithSpec(spec)

@@ -55,9 +55,12 @@ func SourcesOf(app *v1alpha1.Application) *Sources {
 // Held. It returns false for what follows from the Application's name, or from the very fact that there is a child, and
 // for what is not for users to set.
 func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
-	child := childOfKind(kind)
+	child := RowOf(kind)
 	if child == nil {
 		return Source{}, false
+	}
+	if child.partial == nil {
+		return s.ofField(child, path)
 	}
 	part, given := child.partial, child.partial.raw(&s.app.Spec)
 	if len(path) == 0 || path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app)) || ownership.IsKey(path) {
@@ -81,6 +84,18 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 		return Source{}, false
 	}
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
+}
+
+// ofField is Of for a child that is built from one field of the spec.
+func (s *Sources) ofField(child *Child, path fieldpath.Path) (Source, bool) {
+	if !child.Wanted(s.app) || len(path) < 2 || !path[0].Equals(ReplicasPath[0]) || path[1].FieldName == nil {
+		return Source{}, false
+	}
+	source := Source{Path: fieldpath.MakePathOrDie("spec", child.Field), Held: true}
+	if slices.Contains(child.copied(s.app), *path[1].FieldName) {
+		source.Path, source.Copied, source.Settable = append(source.Path, path[1:]...), true, true
+	}
+	return source, true
 }
 
 // hasFirmDefault reports whether the operator applies a field of the Service even if the spec does not set it, and does not give way.

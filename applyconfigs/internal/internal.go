@@ -172,6 +172,417 @@ var schemaYAML = typed.YAMLObject(`types:
                 elementType:
                   scalar: string
                 elementRelationship: atomic
+          - name: autoscaling
+            type:
+              map:
+                fields:
+                - name: behavior
+                  type:
+                    map:
+                      fields:
+                      - name: scaleDown
+                        type:
+                          map:
+                            fields:
+                            - name: policies
+                              type:
+                                list:
+                                  elementType:
+                                    map:
+                                      fields:
+                                      - name: periodSeconds
+                                        type:
+                                          scalar: numeric
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: numeric
+                                  elementRelationship: atomic
+                            - name: selectPolicy
+                              type:
+                                scalar: string
+                            - name: stabilizationWindowSeconds
+                              type:
+                                scalar: numeric
+                            - name: tolerance
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                      - name: scaleUp
+                        type:
+                          map:
+                            fields:
+                            - name: policies
+                              type:
+                                list:
+                                  elementType:
+                                    map:
+                                      fields:
+                                      - name: periodSeconds
+                                        type:
+                                          scalar: numeric
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: numeric
+                                  elementRelationship: atomic
+                            - name: selectPolicy
+                              type:
+                                scalar: string
+                            - name: stabilizationWindowSeconds
+                              type:
+                                scalar: numeric
+                            - name: tolerance
+                              type:
+                                scalar: untyped
+                                list:
+                                  elementType:
+                                    namedType: __untyped_atomic_
+                                  elementRelationship: atomic
+                                map:
+                                  elementType:
+                                    namedType: __untyped_deduced_
+                                  elementRelationship: separable
+                - name: maxReplicas
+                  type:
+                    scalar: numeric
+                - name: metrics
+                  type:
+                    list:
+                      elementType:
+                        map:
+                          fields:
+                          - name: containerResource
+                            type:
+                              map:
+                                fields:
+                                - name: container
+                                  type:
+                                    scalar: string
+                                - name: name
+                                  type:
+                                    scalar: string
+                                - name: target
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: averageUtilization
+                                        type:
+                                          scalar: numeric
+                                      - name: averageValue
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: external
+                            type:
+                              map:
+                                fields:
+                                - name: metric
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                      - name: selector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                - name: target
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: averageUtilization
+                                        type:
+                                          scalar: numeric
+                                      - name: averageValue
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: object
+                            type:
+                              map:
+                                fields:
+                                - name: describedObject
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: apiVersion
+                                        type:
+                                          scalar: string
+                                      - name: kind
+                                        type:
+                                          scalar: string
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                - name: metric
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                      - name: selector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                - name: target
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: averageUtilization
+                                        type:
+                                          scalar: numeric
+                                      - name: averageValue
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: pods
+                            type:
+                              map:
+                                fields:
+                                - name: metric
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: name
+                                        type:
+                                          scalar: string
+                                      - name: selector
+                                        type:
+                                          map:
+                                            fields:
+                                            - name: matchExpressions
+                                              type:
+                                                list:
+                                                  elementType:
+                                                    map:
+                                                      fields:
+                                                      - name: key
+                                                        type:
+                                                          scalar: string
+                                                      - name: operator
+                                                        type:
+                                                          scalar: string
+                                                      - name: values
+                                                        type:
+                                                          list:
+                                                            elementType:
+                                                              scalar: string
+                                                            elementRelationship: atomic
+                                                  elementRelationship: atomic
+                                            - name: matchLabels
+                                              type:
+                                                map:
+                                                  elementType:
+                                                    scalar: string
+                                            elementRelationship: atomic
+                                - name: target
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: averageUtilization
+                                        type:
+                                          scalar: numeric
+                                      - name: averageValue
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: resource
+                            type:
+                              map:
+                                fields:
+                                - name: name
+                                  type:
+                                    scalar: string
+                                - name: target
+                                  type:
+                                    map:
+                                      fields:
+                                      - name: averageUtilization
+                                        type:
+                                          scalar: numeric
+                                      - name: averageValue
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                                      - name: type
+                                        type:
+                                          scalar: string
+                                      - name: value
+                                        type:
+                                          scalar: untyped
+                                          list:
+                                            elementType:
+                                              namedType: __untyped_atomic_
+                                            elementRelationship: atomic
+                                          map:
+                                            elementType:
+                                              namedType: __untyped_deduced_
+                                            elementRelationship: separable
+                          - name: type
+                            type:
+                              scalar: string
+                      elementRelationship: atomic
+                - name: minReplicas
+                  type:
+                    scalar: numeric
+                - name: targetCPUUtilizationPercentage
+                  type:
+                    scalar: numeric
           - name: command
             type:
               list:
@@ -534,6 +945,36 @@ var schemaYAML = typed.YAMLObject(`types:
                         namedType: __untyped_deduced_
                 elementType:
                   namedType: __untyped_deduced_
+          - name: disruptionBudget
+            type:
+              map:
+                fields:
+                - name: maxUnavailable
+                  type:
+                    scalar: untyped
+                    list:
+                      elementType:
+                        namedType: __untyped_atomic_
+                      elementRelationship: atomic
+                    map:
+                      elementType:
+                        namedType: __untyped_deduced_
+                      elementRelationship: separable
+                - name: minAvailable
+                  type:
+                    scalar: untyped
+                    list:
+                      elementType:
+                        namedType: __untyped_atomic_
+                      elementRelationship: atomic
+                    map:
+                      elementType:
+                        namedType: __untyped_deduced_
+                      elementRelationship: separable
+                - name: unhealthyPodEvictionPolicy
+                  type:
+                    scalar: string
+                elementRelationship: atomic
           - name: env
             type:
               list:
@@ -938,6 +1379,44 @@ var schemaYAML = typed.YAMLObject(`types:
                       elementType:
                         namedType: __untyped_deduced_
                       elementRelationship: separable
+          - name: route
+            type:
+              map:
+                fields:
+                - name: hostnames
+                  type:
+                    list:
+                      elementType:
+                        scalar: string
+                      elementRelationship: atomic
+                - name: parentRefs
+                  type:
+                    list:
+                      elementType:
+                        map:
+                          fields:
+                          - name: group
+                            type:
+                              scalar: string
+                          - name: kind
+                            type:
+                              scalar: string
+                          - name: name
+                            type:
+                              scalar: string
+                          - name: namespace
+                            type:
+                              scalar: string
+                          - name: port
+                            type:
+                              scalar: numeric
+                          - name: sectionName
+                            type:
+                              scalar: string
+                      elementRelationship: atomic
+                - name: pathPrefix
+                  type:
+                    scalar: string
           - name: selector
             type:
               map:
@@ -1009,6 +1488,9 @@ var schemaYAML = typed.YAMLObject(`types:
                         namedType: __untyped_deduced_
                 elementType:
                   namedType: __untyped_deduced_
+          - name: serviceName
+            type:
+              scalar: string
           - name: servicePort
             type:
               scalar: numeric
@@ -1245,6 +1727,12 @@ var schemaYAML = typed.YAMLObject(`types:
           - name: observedGeneration
             type:
               scalar: numeric
+          - name: optionalChildren
+            type:
+              list:
+                elementType:
+                  scalar: string
+                elementRelationship: atomic
           - name: phase
             type:
               scalar: string

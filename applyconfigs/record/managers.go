@@ -45,6 +45,12 @@ func HasOtherWriters(live metav1.Object) bool {
 	})
 }
 
+// MayBeApplied reports whether the operator has written an object, or may have: a cache's metadata and stubs have no managedFields.
+func MayBeApplied(live metav1.Object) bool {
+	entries := live.GetManagedFields()
+	return len(entries) == 0 || slices.ContainsFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == Operator.Name })
+}
+
 // Of returns what can be read of the managedFields of an object, or nil for no object: an entry that cannot be read names
 // nobody.
 func Of(live metav1.Object) managedfields.Entries {

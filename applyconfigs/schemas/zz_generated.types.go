@@ -5,6 +5,50 @@ package schemas
 import "sigs.k8s.io/structured-merge-diff/v6/schema"
 
 var types = []schema.TypeDef{
+	{Name: "Condition.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "lastTransitionTime", Type: schema.TypeRef{NamedType: &string_Time_v1_meta_apis_pkg_apimachinery_k8s_io}},
+		{Name: "message", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "observedGeneration", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "reason", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "status", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "FieldsV1.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}}}},
+	{Name: "ManagedFieldsEntry.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "fieldsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "fieldsV1", Type: schema.TypeRef{NamedType: &string_FieldsV1_v1_meta_apis_pkg_apimachinery_k8s_io}},
+		{Name: "manager", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "operation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "subresource", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "time", Type: schema.TypeRef{NamedType: &string_Time_v1_meta_apis_pkg_apimachinery_k8s_io}},
+	}}}},
+	{Name: "ObjectMeta.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "annotations", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+		{Name: "creationTimestamp", Type: schema.TypeRef{NamedType: &string_Time_v1_meta_apis_pkg_apimachinery_k8s_io}},
+		{Name: "deletionGracePeriodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "deletionTimestamp", Type: schema.TypeRef{NamedType: &string_Time_v1_meta_apis_pkg_apimachinery_k8s_io}},
+		{Name: "finalizers", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "generateName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "generation", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "labels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+		{Name: "managedFields", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_ManagedFieldsEntry_v1_meta_apis_pkg_apimachinery_k8s_io}, ElementRelationship: "atomic"}}}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "ownerReferences", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_OwnerReference_v1_meta_apis_pkg_apimachinery_k8s_io}, ElementRelationship: "associative", Keys: []string{"uid"}}}}},
+		{Name: "resourceVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "selfLink", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "uid", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "OwnerReference.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "blockOwnerDeletion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+		{Name: "controller", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "uid", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}, ElementRelationship: "atomic"}}},
+	{Name: "Time.v1.meta.apis.pkg.apimachinery.k8s.io", Atom: schema.Atom{Scalar: &scalar_untyped}},
 	{Name: "__untyped_atomic_", Atom: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}}},
 	{Name: "__untyped_deduced_", Atom: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}},
 	{Name: "io.k8s.api.apps.v1.Deployment", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -50,6 +94,131 @@ var types = []schema.TypeDef{
 	{Name: "io.k8s.api.apps.v1.RollingUpdateDeployment", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 		{Name: "maxSurge", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_util_intstr_IntOrString}},
 		{Name: "maxUnavailable", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_util_intstr_IntOrString}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ContainerResourceMetricSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "container", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "target", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricTarget}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ContainerResourceMetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "container", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "current", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricValueStatus}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.CrossVersionObjectReference", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ExternalMetricSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+		{Name: "target", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricTarget}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ExternalMetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "current", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricValueStatus}},
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HPAScalingPolicy", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HPAScalingRules", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "policies", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HPAScalingPolicy}, ElementRelationship: "atomic"}}}},
+		{Name: "selectPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "stabilizationWindowSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "tolerance", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_api_resource_Quantity}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HorizontalPodAutoscaler", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_ObjectMeta}},
+		{Name: "spec", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerSpec}},
+		{Name: "status", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerStatus}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerBehavior", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "scaleDown", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HPAScalingRules}},
+		{Name: "scaleUp", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HPAScalingRules}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "lastTransitionTime", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_Time}},
+		{Name: "message", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "observedGeneration", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "reason", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "status", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "behavior", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerBehavior}},
+		{Name: "maxReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "metrics", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricSpec}, ElementRelationship: "atomic"}}}},
+		{Name: "minReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "scaleTargetRef", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_CrossVersionObjectReference}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "conditions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerCondition}, ElementRelationship: "associative", Keys: []string{"type"}}}}},
+		{Name: "currentMetrics", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricStatus}, ElementRelationship: "atomic"}}}},
+		{Name: "currentReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "desiredReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "lastScaleTime", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_Time}},
+		{Name: "observedGeneration", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.MetricIdentifier", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "selector", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_LabelSelector}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.MetricSpec", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "containerResource", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ContainerResourceMetricSource}},
+		{Name: "external", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ExternalMetricSource}},
+		{Name: "object", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ObjectMetricSource}},
+		{Name: "pods", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_PodsMetricSource}},
+		{Name: "resource", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ResourceMetricSource}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.MetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "containerResource", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ContainerResourceMetricStatus}},
+		{Name: "external", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ExternalMetricStatus}},
+		{Name: "object", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ObjectMetricStatus}},
+		{Name: "pods", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_PodsMetricStatus}},
+		{Name: "resource", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_ResourceMetricStatus}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.MetricTarget", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "averageValue", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_api_resource_Quantity}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "value", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_api_resource_Quantity}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.MetricValueStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "averageValue", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_api_resource_Quantity}},
+		{Name: "value", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_api_resource_Quantity}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ObjectMetricSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "describedObject", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_CrossVersionObjectReference}},
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+		{Name: "target", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricTarget}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ObjectMetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "current", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricValueStatus}},
+		{Name: "describedObject", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_CrossVersionObjectReference}},
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.PodsMetricSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+		{Name: "target", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricTarget}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.PodsMetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "current", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricValueStatus}},
+		{Name: "metric", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricIdentifier}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ResourceMetricSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "target", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricTarget}},
+	}}}},
+	{Name: "io.k8s.api.autoscaling.v2.ResourceMetricStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "current", Type: schema.TypeRef{NamedType: &string_io_k8s_api_autoscaling_v2_MetricValueStatus}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
 	}}}},
 	{Name: "io.k8s.api.core.v1.AWSElasticBlockStoreVolumeSource", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 		{Name: "fsType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
@@ -835,6 +1004,28 @@ var types = []schema.TypeDef{
 		{Name: "hostProcess", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
 		{Name: "runAsUserName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 	}}}},
+	{Name: "io.k8s.api.policy.v1.PodDisruptionBudget", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_ObjectMeta}},
+		{Name: "spec", Type: schema.TypeRef{NamedType: &string_io_k8s_api_policy_v1_PodDisruptionBudgetSpec}},
+		{Name: "status", Type: schema.TypeRef{NamedType: &string_io_k8s_api_policy_v1_PodDisruptionBudgetStatus}},
+	}}}},
+	{Name: "io.k8s.api.policy.v1.PodDisruptionBudgetSpec", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "maxUnavailable", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_util_intstr_IntOrString}},
+		{Name: "minAvailable", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_util_intstr_IntOrString}},
+		{Name: "selector", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_LabelSelector}},
+		{Name: "unhealthyPodEvictionPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.api.policy.v1.PodDisruptionBudgetStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "conditions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_Condition}, ElementRelationship: "associative", Keys: []string{"type"}}}}},
+		{Name: "currentHealthy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "desiredHealthy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "disruptedPods", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_Time}}}}},
+		{Name: "disruptionsAllowed", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "expectedPods", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+		{Name: "observedGeneration", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
 	{Name: "io.k8s.apimachinery.pkg.api.resource.Quantity", Atom: schema.Atom{Scalar: &scalar_untyped}},
 	{Name: "io.k8s.apimachinery.pkg.apis.meta.v1.Condition", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 		{Name: "lastTransitionTime", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_Time}},
@@ -890,12 +1081,291 @@ var types = []schema.TypeDef{
 	}, ElementRelationship: "atomic"}}},
 	{Name: "io.k8s.apimachinery.pkg.apis.meta.v1.Time", Atom: schema.Atom{Scalar: &scalar_untyped}},
 	{Name: "io.k8s.apimachinery.pkg.util.intstr.IntOrString", Atom: schema.Atom{Scalar: &scalar_untyped}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.BackendObjectReference", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.CookieConfig", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "lifetimeType", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.ForwardBodyConfig", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "maxSize", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.Fraction", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "denominator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "numerator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, Default: 0},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.GRPCAuthConfig", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "allowedHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPAuthConfig", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "allowedHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "allowedResponseHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "path", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPBackendRef", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "filters", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteFilter}, ElementRelationship: "atomic"}}}},
+		{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "weight", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPCORSFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "allowCredentials", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_boolean}}},
+		{Name: "allowHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "allowMethods", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "allowOrigins", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "exposeHeaders", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "maxAge", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPExternalAuthFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "backendRef", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_BackendObjectReference}},
+		{Name: "forwardBody", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_ForwardBodyConfig}},
+		{Name: "grpc", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_GRPCAuthConfig}},
+		{Name: "http", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPAuthConfig}},
+		{Name: "protocol", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPHeader", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPHeaderFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "add", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeader}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+		{Name: "remove", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "associative"}}}},
+		{Name: "set", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeader}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPHeaderMatch", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPPathMatch", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPPathModifier", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "replaceFullPath", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "replacePrefixMatch", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPQueryParamMatch", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRequestMirrorFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "backendRef", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_BackendObjectReference}},
+		{Name: "fraction", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_Fraction}},
+		{Name: "percent", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRequestRedirectFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "hostname", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "path", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPPathModifier}},
+		{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "scheme", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "statusCode", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRoute", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_ObjectMeta_v1_meta_apis_pkg_apimachinery_k8s_io}},
+		{Name: "spec", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteSpec}},
+		{Name: "status", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteStatus}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "cors", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPCORSFilter}},
+		{Name: "extensionRef", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_LocalObjectReference}},
+		{Name: "externalAuth", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPExternalAuthFilter}},
+		{Name: "requestHeaderModifier", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeaderFilter}},
+		{Name: "requestMirror", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRequestMirrorFilter}},
+		{Name: "requestRedirect", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRequestRedirectFilter}},
+		{Name: "responseHeaderModifier", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeaderFilter}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "urlRewrite", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPURLRewriteFilter}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteMatch", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "headers", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeaderMatch}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+		{Name: "method", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "path", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPPathMatch}},
+		{Name: "queryParams", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPQueryParamMatch}, ElementRelationship: "associative", Keys: []string{"name"}}}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteRetry", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "attempts", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "backoff", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "codes", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}, ElementRelationship: "associative"}}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteRule", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "backendRefs", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPBackendRef}, ElementRelationship: "atomic"}}}},
+		{Name: "filters", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteFilter}, ElementRelationship: "atomic"}}}},
+		{Name: "matches", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteMatch}, ElementRelationship: "atomic"}}}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "retry", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteRetry}},
+		{Name: "sessionPersistence", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_SessionPersistence}},
+		{Name: "timeouts", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteTimeouts}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteSpec", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "hostnames", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+		{Name: "parentRefs", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_ParentReference}, ElementRelationship: "atomic"}}}},
+		{Name: "rules", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteRule}, ElementRelationship: "atomic"}}}},
+		{Name: "useDefaultGateways", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "parents", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_RouteParentStatus}, ElementRelationship: "atomic"}}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPRouteTimeouts", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "backendRequest", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "request", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.HTTPURLRewriteFilter", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "hostname", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "path", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_HTTPPathModifier}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.LocalObjectReference", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.ParentReference", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+		{Name: "sectionName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.RouteParentStatus", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "conditions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{NamedType: &string_Condition_v1_meta_apis_pkg_apimachinery_k8s_io}, ElementRelationship: "associative", Keys: []string{"type"}}}}},
+		{Name: "controllerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, Default: ""},
+		{Name: "parentRef", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_ParentReference}},
+	}}}},
+	{Name: "io.k8s.sigs.gateway-api.apis.v1.SessionPersistence", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+		{Name: "absoluteTimeout", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "cookieConfig", Type: schema.TypeRef{NamedType: &string_io_k8s_sigs_gateway_api_apis_v1_CookieConfig}},
+		{Name: "sessionName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+		{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+	}}}},
 	{Name: "io.mycompany.application-operator.apis.application.v1alpha1.Application", Atom: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 		{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 		{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 		{Name: "metadata", Type: schema.TypeRef{NamedType: &string_io_k8s_apimachinery_pkg_apis_meta_v1_ObjectMeta}},
 		{Name: "spec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 			{Name: "args", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+			{Name: "autoscaling", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "behavior", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "scaleDown", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "policies", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "selectPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "stabilizationWindowSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "tolerance", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+					{Name: "scaleUp", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "policies", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "periodSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						}}}}, ElementRelationship: "atomic"}}}},
+						{Name: "selectPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "stabilizationWindowSeconds", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+						{Name: "tolerance", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+					}}}}},
+				}}}}},
+				{Name: "maxReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "metrics", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "containerResource", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "container", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "target", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "averageValue", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "external", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "metric", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "target", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "averageValue", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "object", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "describedObject", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "apiVersion", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						}}}}},
+						{Name: "metric", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "target", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "averageValue", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "pods", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "metric", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+								{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+									{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "operator", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+									{Name: "values", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+								}}}}, ElementRelationship: "atomic"}}}},
+								{Name: "matchLabels", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}}}}},
+							}, ElementRelationship: "atomic"}}}},
+						}}}}},
+						{Name: "target", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "averageValue", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "resource", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+						{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+						{Name: "target", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+							{Name: "averageUtilization", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+							{Name: "averageValue", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+							{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+							{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+						}}}}},
+					}}}}},
+					{Name: "type", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "minReplicas", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+				{Name: "targetCPUUtilizationPercentage", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			}}}}},
 			{Name: "command", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 			{Name: "conflictPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "containerName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
@@ -978,6 +1448,11 @@ var types = []schema.TypeDef{
 					}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 				}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 			}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
+			{Name: "disruptionBudget", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "maxUnavailable", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+				{Name: "minAvailable", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
+				{Name: "unhealthyPodEvictionPolicy", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}, ElementRelationship: "atomic"}}}},
 			{Name: "env", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 				{Name: "value", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
@@ -1097,6 +1572,18 @@ var types = []schema.TypeDef{
 				{Name: "limits", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
 				{Name: "requests", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_untyped, List: &schema.List{ElementType: schema.TypeRef{NamedType: &string___untyped_atomic_}, ElementRelationship: "atomic"}, Map: &schema.Map{ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}, ElementRelationship: "separable"}}}},
 			}}}}},
+			{Name: "route", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+				{Name: "hostnames", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
+				{Name: "parentRefs", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
+					{Name: "group", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "kind", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "name", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "namespace", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+					{Name: "port", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+					{Name: "sectionName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+				}}}}, ElementRelationship: "atomic"}}}},
+				{Name: "pathPrefix", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
+			}}}}},
 			{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "matchExpressions", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 					{Name: "key", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
@@ -1114,6 +1601,7 @@ var types = []schema.TypeDef{
 					}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}, ElementRelationship: "associative", Keys: []string{"port", "protocol"}}}}},
 				}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
 			}, ElementType: schema.TypeRef{NamedType: &string___untyped_deduced_}}}}},
+			{Name: "serviceName", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "servicePort", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
 			{Name: "startupProbe", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
 				{Name: "exec", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1188,6 +1676,7 @@ var types = []schema.TypeDef{
 			{Name: "message", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "mutationDigest", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "observedGeneration", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_numeric}}},
+			{Name: "optionalChildren", Type: schema.TypeRef{Inlined: schema.Atom{List: &schema.List{ElementType: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}, ElementRelationship: "atomic"}}}},
 			{Name: "phase", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "selector", Type: schema.TypeRef{Inlined: schema.Atom{Scalar: &scalar_string}}},
 			{Name: "serviceStatus", Type: schema.TypeRef{Inlined: schema.Atom{Map: &schema.Map{Fields: []schema.StructField{
@@ -1221,6 +1710,12 @@ var (
 	scalar_numeric                                                       = schema.Scalar("numeric")
 	scalar_string                                                        = schema.Scalar("string")
 	scalar_untyped                                                       = schema.Scalar("untyped")
+	string_Condition_v1_meta_apis_pkg_apimachinery_k8s_io                = string("Condition.v1.meta.apis.pkg.apimachinery.k8s.io")
+	string_FieldsV1_v1_meta_apis_pkg_apimachinery_k8s_io                 = string("FieldsV1.v1.meta.apis.pkg.apimachinery.k8s.io")
+	string_ManagedFieldsEntry_v1_meta_apis_pkg_apimachinery_k8s_io       = string("ManagedFieldsEntry.v1.meta.apis.pkg.apimachinery.k8s.io")
+	string_ObjectMeta_v1_meta_apis_pkg_apimachinery_k8s_io               = string("ObjectMeta.v1.meta.apis.pkg.apimachinery.k8s.io")
+	string_OwnerReference_v1_meta_apis_pkg_apimachinery_k8s_io           = string("OwnerReference.v1.meta.apis.pkg.apimachinery.k8s.io")
+	string_Time_v1_meta_apis_pkg_apimachinery_k8s_io                     = string("Time.v1.meta.apis.pkg.apimachinery.k8s.io")
 	string___untyped_atomic_                                             = string("__untyped_atomic_")
 	string___untyped_deduced_                                            = string("__untyped_deduced_")
 	string_io_k8s_api_apps_v1_DeploymentCondition                        = string("io.k8s.api.apps.v1.DeploymentCondition")
@@ -1228,6 +1723,28 @@ var (
 	string_io_k8s_api_apps_v1_DeploymentStatus                           = string("io.k8s.api.apps.v1.DeploymentStatus")
 	string_io_k8s_api_apps_v1_DeploymentStrategy                         = string("io.k8s.api.apps.v1.DeploymentStrategy")
 	string_io_k8s_api_apps_v1_RollingUpdateDeployment                    = string("io.k8s.api.apps.v1.RollingUpdateDeployment")
+	string_io_k8s_api_autoscaling_v2_ContainerResourceMetricSource       = string("io.k8s.api.autoscaling.v2.ContainerResourceMetricSource")
+	string_io_k8s_api_autoscaling_v2_ContainerResourceMetricStatus       = string("io.k8s.api.autoscaling.v2.ContainerResourceMetricStatus")
+	string_io_k8s_api_autoscaling_v2_CrossVersionObjectReference         = string("io.k8s.api.autoscaling.v2.CrossVersionObjectReference")
+	string_io_k8s_api_autoscaling_v2_ExternalMetricSource                = string("io.k8s.api.autoscaling.v2.ExternalMetricSource")
+	string_io_k8s_api_autoscaling_v2_ExternalMetricStatus                = string("io.k8s.api.autoscaling.v2.ExternalMetricStatus")
+	string_io_k8s_api_autoscaling_v2_HPAScalingPolicy                    = string("io.k8s.api.autoscaling.v2.HPAScalingPolicy")
+	string_io_k8s_api_autoscaling_v2_HPAScalingRules                     = string("io.k8s.api.autoscaling.v2.HPAScalingRules")
+	string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerBehavior     = string("io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerBehavior")
+	string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerCondition    = string("io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition")
+	string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerSpec         = string("io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec")
+	string_io_k8s_api_autoscaling_v2_HorizontalPodAutoscalerStatus       = string("io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus")
+	string_io_k8s_api_autoscaling_v2_MetricIdentifier                    = string("io.k8s.api.autoscaling.v2.MetricIdentifier")
+	string_io_k8s_api_autoscaling_v2_MetricSpec                          = string("io.k8s.api.autoscaling.v2.MetricSpec")
+	string_io_k8s_api_autoscaling_v2_MetricStatus                        = string("io.k8s.api.autoscaling.v2.MetricStatus")
+	string_io_k8s_api_autoscaling_v2_MetricTarget                        = string("io.k8s.api.autoscaling.v2.MetricTarget")
+	string_io_k8s_api_autoscaling_v2_MetricValueStatus                   = string("io.k8s.api.autoscaling.v2.MetricValueStatus")
+	string_io_k8s_api_autoscaling_v2_ObjectMetricSource                  = string("io.k8s.api.autoscaling.v2.ObjectMetricSource")
+	string_io_k8s_api_autoscaling_v2_ObjectMetricStatus                  = string("io.k8s.api.autoscaling.v2.ObjectMetricStatus")
+	string_io_k8s_api_autoscaling_v2_PodsMetricSource                    = string("io.k8s.api.autoscaling.v2.PodsMetricSource")
+	string_io_k8s_api_autoscaling_v2_PodsMetricStatus                    = string("io.k8s.api.autoscaling.v2.PodsMetricStatus")
+	string_io_k8s_api_autoscaling_v2_ResourceMetricSource                = string("io.k8s.api.autoscaling.v2.ResourceMetricSource")
+	string_io_k8s_api_autoscaling_v2_ResourceMetricStatus                = string("io.k8s.api.autoscaling.v2.ResourceMetricStatus")
 	string_io_k8s_api_core_v1_AWSElasticBlockStoreVolumeSource           = string("io.k8s.api.core.v1.AWSElasticBlockStoreVolumeSource")
 	string_io_k8s_api_core_v1_Affinity                                   = string("io.k8s.api.core.v1.Affinity")
 	string_io_k8s_api_core_v1_AppArmorProfile                            = string("io.k8s.api.core.v1.AppArmorProfile")
@@ -1342,6 +1859,8 @@ var (
 	string_io_k8s_api_core_v1_VsphereVirtualDiskVolumeSource             = string("io.k8s.api.core.v1.VsphereVirtualDiskVolumeSource")
 	string_io_k8s_api_core_v1_WeightedPodAffinityTerm                    = string("io.k8s.api.core.v1.WeightedPodAffinityTerm")
 	string_io_k8s_api_core_v1_WindowsSecurityContextOptions              = string("io.k8s.api.core.v1.WindowsSecurityContextOptions")
+	string_io_k8s_api_policy_v1_PodDisruptionBudgetSpec                  = string("io.k8s.api.policy.v1.PodDisruptionBudgetSpec")
+	string_io_k8s_api_policy_v1_PodDisruptionBudgetStatus                = string("io.k8s.api.policy.v1.PodDisruptionBudgetStatus")
 	string_io_k8s_apimachinery_pkg_api_resource_Quantity                 = string("io.k8s.apimachinery.pkg.api.resource.Quantity")
 	string_io_k8s_apimachinery_pkg_apis_meta_v1_Condition                = string("io.k8s.apimachinery.pkg.apis.meta.v1.Condition")
 	string_io_k8s_apimachinery_pkg_apis_meta_v1_FieldsV1                 = string("io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1")
@@ -1352,5 +1871,34 @@ var (
 	string_io_k8s_apimachinery_pkg_apis_meta_v1_OwnerReference           = string("io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference")
 	string_io_k8s_apimachinery_pkg_apis_meta_v1_Time                     = string("io.k8s.apimachinery.pkg.apis.meta.v1.Time")
 	string_io_k8s_apimachinery_pkg_util_intstr_IntOrString               = string("io.k8s.apimachinery.pkg.util.intstr.IntOrString")
+	string_io_k8s_sigs_gateway_api_apis_v1_BackendObjectReference        = string("io.k8s.sigs.gateway-api.apis.v1.BackendObjectReference")
+	string_io_k8s_sigs_gateway_api_apis_v1_CookieConfig                  = string("io.k8s.sigs.gateway-api.apis.v1.CookieConfig")
+	string_io_k8s_sigs_gateway_api_apis_v1_ForwardBodyConfig             = string("io.k8s.sigs.gateway-api.apis.v1.ForwardBodyConfig")
+	string_io_k8s_sigs_gateway_api_apis_v1_Fraction                      = string("io.k8s.sigs.gateway-api.apis.v1.Fraction")
+	string_io_k8s_sigs_gateway_api_apis_v1_GRPCAuthConfig                = string("io.k8s.sigs.gateway-api.apis.v1.GRPCAuthConfig")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPAuthConfig                = string("io.k8s.sigs.gateway-api.apis.v1.HTTPAuthConfig")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPBackendRef                = string("io.k8s.sigs.gateway-api.apis.v1.HTTPBackendRef")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPCORSFilter                = string("io.k8s.sigs.gateway-api.apis.v1.HTTPCORSFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPExternalAuthFilter        = string("io.k8s.sigs.gateway-api.apis.v1.HTTPExternalAuthFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeader                    = string("io.k8s.sigs.gateway-api.apis.v1.HTTPHeader")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeaderFilter              = string("io.k8s.sigs.gateway-api.apis.v1.HTTPHeaderFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPHeaderMatch               = string("io.k8s.sigs.gateway-api.apis.v1.HTTPHeaderMatch")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPPathMatch                 = string("io.k8s.sigs.gateway-api.apis.v1.HTTPPathMatch")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPPathModifier              = string("io.k8s.sigs.gateway-api.apis.v1.HTTPPathModifier")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPQueryParamMatch           = string("io.k8s.sigs.gateway-api.apis.v1.HTTPQueryParamMatch")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRequestMirrorFilter       = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRequestMirrorFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRequestRedirectFilter     = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRequestRedirectFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteFilter               = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteMatch                = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteMatch")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteRetry                = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteRetry")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteRule                 = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteRule")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteSpec                 = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteSpec")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteStatus               = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteStatus")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPRouteTimeouts             = string("io.k8s.sigs.gateway-api.apis.v1.HTTPRouteTimeouts")
+	string_io_k8s_sigs_gateway_api_apis_v1_HTTPURLRewriteFilter          = string("io.k8s.sigs.gateway-api.apis.v1.HTTPURLRewriteFilter")
+	string_io_k8s_sigs_gateway_api_apis_v1_LocalObjectReference          = string("io.k8s.sigs.gateway-api.apis.v1.LocalObjectReference")
+	string_io_k8s_sigs_gateway_api_apis_v1_ParentReference               = string("io.k8s.sigs.gateway-api.apis.v1.ParentReference")
+	string_io_k8s_sigs_gateway_api_apis_v1_RouteParentStatus             = string("io.k8s.sigs.gateway-api.apis.v1.RouteParentStatus")
+	string_io_k8s_sigs_gateway_api_apis_v1_SessionPersistence            = string("io.k8s.sigs.gateway-api.apis.v1.SessionPersistence")
 	string_type                                                          = string("type")
 )

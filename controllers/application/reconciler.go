@@ -123,7 +123,7 @@ func (r *Reconciler) reconcile(ctx context.Context, app *v1alpha1.Application, m
 	}
 	derived := status.Derive(app, throttling, r.Clock.Now(), results...)
 	status.AddPodFailure(&derived, r.podFailure(writeCtx, app, mem, results))
-	derived.MutationDigest = children.MutationDigest()
+	derived.MutationDigest, derived.OptionalChildren = children.MutationDigest(), children.OptionalChildren()
 	return r.Reporter.Report(ctx, app, &mem.reported, &derived, results...)
 }
 

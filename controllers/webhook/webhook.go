@@ -94,7 +94,7 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 // plan plans a cached child as the operator would, and fills its result. It returns the warnings about the child alone, and the plan if
 // there is one.
 func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result) (admission.Warnings, *reach.Child, error) {
-	if result.Intent == nil {
+	if result.Intent == nil || row.IsOptional() { // only the leader caches the optional kinds
 		return nil, nil, nil
 	}
 	live := row.Kind.New()
@@ -109,6 +109,9 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 		return nil, nil, nil
 	case adoption.Leave:
 		return admission.Warnings{result.Describe() + " " + verdict.Reason}, nil, nil
+	}
+	if entries, isClaimed := desired.WithoutScalerClaim(result.Intent, live); isClaimed && desired.HasRetiredScaler(app) {
+		live.SetManagedFields(entries)
 	}
 	result.Live = live
 	planned, err := plan.For(w.childTypes, result.Intent, live, app.Spec.ConflictPolicy)

@@ -55,6 +55,10 @@ webhook:
 # What happens when someone edits a field that an Application sets: None, Warn or Deny.
 guard: None
 
+routes:
+  # Lets the operator create the HTTPRoutes of spec.route, and so lets authors of Applications publish hostnames.
+  enabled: false
+
 networkPolicy:
   # Allows only metrics, webhook and API server traffic.
   enabled: false

@@ -1,8 +1,12 @@
 package cluster
 
 import (
+	"context"
 	"fmt"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
@@ -31,4 +35,14 @@ func (c *Cluster) InstallCRDs(paths ...string) error {
 		return fmt.Errorf("install the CustomResourceDefinitions: %w", err)
 	}
 	return nil
+}
+
+// InstallRouteCRD installs the CustomResourceDefinition of HTTPRoute from the version of the Gateway API that the operator is built with.
+// It must be called within a module that requires it.
+func (c *Cluster) InstallRouteCRD(ctx context.Context) error {
+	dir, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/gateway-api").Output()
+	if err != nil {
+		return fmt.Errorf("find the module of the Gateway API: %w", err)
+	}
+	return c.InstallCRDs(filepath.Join(strings.TrimSpace(string(dir)), "config", "crd", "standard", "gateway.networking.k8s.io_httproutes.yaml"))
 }

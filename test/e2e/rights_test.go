@@ -25,6 +25,9 @@ var provedElsewhere = []harness.Right{
 	{Verb: "delete", Resource: "deployments.apps"},
 	// A Service goes when spec.expose does. The suite integration has it.
 	{Verb: "delete", Resource: "services"},
+	// These children are read past the cache only in a pause and for Orphan. The suite integration has both.
+	{Verb: "get", Resource: "horizontalpodautoscalers.autoscaling"},
+	{Verb: "get", Resource: "poddisruptionbudgets.policy"},
 	// An Event that repeats about an unchanged Application. The suite upgrade has one.
 	{Verb: "patch", Resource: "events.events.k8s.io"},
 	// Replicas compete for a Lease and tell who leads. The suite production has them.

@@ -34,7 +34,8 @@ func charting(s *site) {
 			{" --set guard=Deny", []string{"guard-deny"}},
 			{" --set monitoring.enabled=true", []string{"monitoring"}},
 			{" --set networkPolicy.enabled=true", []string{"network-policy"}},
-			{" --set guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,webhook.enabled=true", together()},
+			{" --set routes.enabled=true", []string{"routes"}},
+			{" --set guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,routes.enabled=true,webhook.enabled=true", together()},
 		} {
 			By("helm template" + c.values)
 			want := objects(s.output(ctx, "kubectl kustomize "+overlay("", c.components...)))

@@ -239,7 +239,7 @@ func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
 	}
 	set := func(ctx context.Context, rules []rbacv1.PolicyRule, allowed bool) {
 		GinkgoHelper()
-		role.Rules = rules
+		role.Rules, role.ResourceVersion = rules, ""
 		Expect(env.Client.Update(ctx, role)).To(Succeed())
 		Eventually(ctx, func(ctx context.Context) (bool, error) { return operatorMay(ctx, namespace, verb, group, resource) }).Should(Equal(allowed))
 	}

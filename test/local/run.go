@@ -52,6 +52,9 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 	if err := i.applySamples(ctx, t); err != nil {
 		return interrupted(ctx, err)
 	}
+	if err := i.applyStorefront(ctx, t); err != nil {
+		return interrupted(ctx, err)
+	}
 	if err := explain(out, s, c); err != nil {
 		return err
 	}

@@ -3,6 +3,8 @@ package plugin
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -87,4 +89,12 @@ func scale(ctx context.Context, manager string, replicas int32) {
 	GinkgoHelper()
 	scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
 	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(ctx), client.WithSubResourceBody(scale), client.FieldOwner(manager))).To(Succeed())
+}
+
+// writeFile writes a manifest for one spec, and returns its path.
+func writeFile(content string) string {
+	GinkgoHelper()
+	path := filepath.Join(GinkgoT().TempDir(), "object.yaml")
+	Expect(os.WriteFile(path, []byte(content), 0o600)).To(Succeed())
+	return path
 }

@@ -4,6 +4,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -11,6 +12,8 @@ import (
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/applyconfigurations"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	gatewayac "sigs.k8s.io/gateway-api/applyconfiguration"
 	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -37,9 +40,16 @@ func run() error {
 	if err := needed.addKind(applyconfigs.NewTypeConverter(scheme), v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)); err != nil {
 		return err
 	}
+	if err := desired.AddToScheme(scheme); err != nil {
+		return err
+	}
 	builtIn := applyconfigurations.NewTypeConverter(scheme)
-	for _, child := range desired.Kinds {
-		if err := needed.addKind(builtIn, child.GroupVersionKind); err != nil {
+	for _, child := range desired.Table {
+		from := builtIn
+		if child.Kind.Group == gatewayv1.GroupName {
+			from = gatewayac.NewTypeConverter(scheme)
+		}
+		if err := needed.addKind(from, child.Kind.GroupVersionKind); err != nil {
 			return err
 		}
 	}
@@ -73,7 +83,7 @@ func (t types) add(from *smdschema.Schema, ref smdschema.TypeRef) error {
 			return fmt.Errorf("there is no type %s", *ref.NamedType)
 		}
 		if known, isKnown := t[def.Name]; isKnown {
-			if !known.Equals(&def) {
+			if !known.Equals(&def) && !strings.HasPrefix(def.Name, "io.k8s.apimachinery.") { // other modules may have older copies of these
 				return fmt.Errorf("two types are called %s", def.Name)
 			}
 			return nil

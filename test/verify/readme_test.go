@@ -16,7 +16,7 @@ const maxFrontPage = 160
 var rooms = []string{".", "apis", "applyconfigs", "cmd/application-operator", "cmd/kubectl-application", "controllers", "deploy", "deploy/components/monitoring", "test", "test/bench"}
 
 // papers are what else people read.
-var papers = []string{"apis/reference.md", "deploy/CHANGELOG.md", "deploy/docs/adopt.md", "deploy/docs/conflicts.md", "deploy/docs/release.md", "deploy/docs/stability.md", "deploy/docs/troubleshooting.md", "deploy/docs/upgrade.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"}
+var papers = []string{"apis/reference.md", "deploy/CHANGELOG.md", "deploy/docs/adopt.md", "deploy/docs/conflicts.md", "deploy/docs/release.md", "deploy/docs/scale-and-expose.md", "deploy/docs/stability.md", "deploy/docs/troubleshooting.md", "deploy/docs/upgrade.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"}
 
 var (
 	mdLink    = regexp.MustCompile(`\]\(([^)\s]+)\)`)

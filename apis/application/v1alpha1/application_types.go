@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Application describes a program that runs as a Deployment and can be exposed by a Service. Both have the Application's name.
+// Application describes a program that runs as a Deployment and can have a Service, an autoscaler, a disruption budget and a route.
 // The operator owns only the fields that the spec sets.
 //
 // +genclient
@@ -26,6 +26,7 @@ import (
 // +kubebuilder:printcolumn:name="Pods",type=integer,priority=1,JSONPath=`.status.deploymentStatus.readyReplicas`,description="Number of ready pods"
 // +kubebuilder:printcolumn:name="Address",type=string,priority=1,JSONPath=`.status.address`,description="Address of the Service"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) || has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector) || self.spec.selector == oldSelf.spec.selector)",message="spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.expose) || !has(self.spec.expose) || (has(self.spec.serviceName) ? self.spec.serviceName : self.metadata.name) == (has(oldSelf.spec.serviceName) ? oldSelf.spec.serviceName : self.metadata.name)",message="spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a Service and the value of a label: use at most 63 lower case letters, digits or '-', beginning with a letter and ending with a letter or digit"
 type Application struct {
 	metav1.TypeMeta   `json:",inline"`
@@ -57,6 +58,8 @@ type ApplicationList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.service) || has(self.expose)",message="spec.service needs spec.expose: without it there is no Service; set spec.expose, or remove spec.service"
 // +kubebuilder:validation:XValidation:rule="!has(self.servicePort) || has(self.expose) && has(self.port)",message="spec.servicePort needs spec.expose and spec.port: it is the port of the Service that leads to spec.port; set both, or remove spec.servicePort"
 // +kubebuilder:validation:XValidation:rule="!has(self.portName) || has(self.port)",message="spec.portName needs spec.port: set the port that has this name, or remove spec.portName"
+// +kubebuilder:validation:XValidation:rule="!has(self.autoscaling) || !has(self.replicas)",message="spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"
+// +kubebuilder:validation:XValidation:rule="!has(self.route) || has(self.expose) && has(self.port)",message="spec.route needs spec.expose and spec.port: it leads to that port of the Service; set both, or remove spec.route"
 type ApplicationSpec struct {
 	// image is the container image of the main container.
 	// +required
@@ -167,13 +170,31 @@ type ApplicationSpec struct {
 	// +optional
 	Expose ExposeType `json:"expose,omitempty"`
 
+	// serviceName is the name of the Service. Absent: the Application's name. It cannot be changed while expose is set.
+	// +optional
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"
+	ServiceName string `json:"serviceName,omitempty"`
+
+	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It excludes replicas.
+	// +optional
+	Autoscaling *Autoscaling `json:"autoscaling,omitempty"`
+
+	// disruptionBudget creates a PodDisruptionBudget for the pods. {} allows one eviction at a time.
+	// +optional
+	DisruptionBudget *DisruptionBudget `json:"disruptionBudget,omitempty"`
+
+	// route creates a Gateway API HTTPRoute to the Service. Requires expose and port.
+	// +optional
+	Route *Route `json:"route,omitempty"`
+
 	// selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
 	// Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
 	// selector. It cannot be changed while there is a Deployment, whose selector is immutable.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 
-	// conflictPolicy says what happens while another field manager owns a field of the Deployment or the Service with a value
+	// conflictPolicy says what happens while another field manager owns a field of a child with a value
 	// that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
 	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
 	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
@@ -181,12 +202,12 @@ type ApplicationSpec struct {
 	// +optional
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// deletionPolicy says what happens to the Deployment and the Service when the Application is deleted. Delete deletes them.
+	// deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
 	// Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
 	// +optional
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 
-	// paused stops the operator from writing to the Deployment and the Service. It still reports the status.
+	// paused stops the operator from writing to the children. It still reports the status.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
@@ -283,10 +304,15 @@ type ApplicationStatus struct {
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
-	// address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
-	// is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
+	// balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
 	// +optional
 	Address string `json:"address,omitempty"`
+
+	// optionalChildren lists the kinds of the existing children besides the Deployment and the Service.
+	// +optional
+	// +listType=atomic
+	OptionalChildren []string `json:"optionalChildren,omitempty"`
 
 	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
 	// status is empty.
@@ -338,7 +364,7 @@ const (
 
 // FieldConflict is a field that another field manager owns with a value that differs from the spec.
 type FieldConflict struct {
-	// kind of the object: Deployment, Service, or Application for a field of the status.
+	// kind of the object: that of a child, or Application for a field of the status.
 	// +required
 	Kind string `json:"kind"`
 	// name of the object.

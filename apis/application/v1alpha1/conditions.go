@@ -37,6 +37,8 @@ const (
 	ReasonInvalid = "Invalid"
 	// ReasonForbidden: the operator's rights, a quota or a policy do not allow the write.
 	ReasonForbidden = "Forbidden"
+	// ReasonKindMissing: the cluster does not serve the kind of a child, such as HTTPRoute without the Gateway API.
+	ReasonKindMissing = "KindMissing"
 	// ReasonApplyFailed: the API server failed at the write; the operator retries with back-off.
 	ReasonApplyFailed = "ApplyFailed"
 	// ReasonThrottled: another client keeps undoing the operator's writes, so the operator writes less often until that stops.
@@ -89,6 +91,12 @@ const (
 	ReasonPortWithoutTarget = "PortWithoutTarget"
 	// ReasonLoadBalancerPending: the load balancer of the Service has no address yet.
 	ReasonLoadBalancerPending = "LoadBalancerPending"
+	// ReasonRouteMissing: the Application has no HTTPRoute yet.
+	ReasonRouteMissing = "RouteMissing"
+	// ReasonRoutePending: a Gateway has not reported on the current HTTPRoute.
+	ReasonRoutePending = "RoutePending"
+	// ReasonRouteRejected: a Gateway reports that the HTTPRoute's condition Accepted or ResolvedRefs is False.
+	ReasonRouteRejected = "RouteRejected"
 	// ReasonReachabilityUnknown: the operator cannot read the Service or the Deployment.
 	ReasonReachabilityUnknown = "ReachabilityUnknown"
 )

@@ -84,6 +84,10 @@ var contract = map[string]struct{ got, want string }{
 	"ReasonOrderContested":           {v1alpha1.ReasonOrderContested, "OrderContested"},
 	"ReasonChildrenLost":             {v1alpha1.ReasonChildrenLost, "ChildrenLost"},
 	"ReasonRestored":                 {v1alpha1.ReasonRestored, "Restored"},
+	"ReasonKindMissing":              {v1alpha1.ReasonKindMissing, "KindMissing"},
+	"ReasonRouteMissing":             {v1alpha1.ReasonRouteMissing, "RouteMissing"},
+	"ReasonRoutePending":             {v1alpha1.ReasonRoutePending, "RoutePending"},
+	"ReasonRouteRejected":            {v1alpha1.ReasonRouteRejected, "RouteRejected"},
 	"ConditionReachable":             {v1alpha1.ConditionReachable, "Reachable"},
 	"ReasonReachable":                {v1alpha1.ReasonReachable, "Reachable"},
 	"ReasonServiceMissing":           {v1alpha1.ReasonServiceMissing, "ServiceMissing"},
@@ -138,8 +142,8 @@ func TestJSONNames(t *testing.T) {
 		of   reflect.Type
 		want string
 	}{
-		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe replicas port portName servicePort expose selector conflictPolicy deletionPolicy paused deployment service"},
-		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address deploymentStatus mutationDigest serviceStatus conditions conflictCount conflicts"},
+		{reflect.TypeFor[v1alpha1.ApplicationSpec](), "image containerName imagePullPolicy command args env envFrom resources livenessProbe readinessProbe startupProbe replicas port portName servicePort expose serviceName autoscaling disruptionBudget route selector conflictPolicy deletionPolicy paused deployment service"},
+		{reflect.TypeFor[v1alpha1.ApplicationStatus](), "observedGeneration phase message selector address optionalChildren deploymentStatus mutationDigest serviceStatus conditions conflictCount conflicts"},
 		{reflect.TypeFor[v1alpha1.FieldConflict](), "kind name field manager operation subresource apiVersion"},
 	} {
 		var names []string

@@ -43,6 +43,14 @@ func (a *Application) PortName() string {
 	return DefaultPortName
 }
 
+// ServiceName returns the name of the Service.
+func (a *Application) ServiceName() string {
+	if a.Spec.ServiceName != "" {
+		return a.Spec.ServiceName
+	}
+	return a.Name
+}
+
 // ServicePort returns the port of the Service that leads to spec.port, or nil if there is no such port.
 func (a *Application) ServicePort() *int32 {
 	if a.Spec.ServicePort != nil {

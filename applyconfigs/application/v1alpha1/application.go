@@ -14,7 +14,7 @@ import (
 // ApplicationApplyConfiguration represents a declarative configuration of the Application type for use
 // with apply.
 //
-// Application describes a program that runs as a Deployment and can be exposed by a Service. Both have the Application's name.
+// Application describes a program that runs as a Deployment and can have a Service, an autoscaler, a disruption budget and a route.
 // The operator owns only the fields that the spec sets.
 type ApplicationApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`

@@ -44,27 +44,35 @@ type ApplicationSpecApplyConfiguration struct {
 	// port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
 	// servicePort is set.
 	Port *int32 `json:"port,omitempty"`
-	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. When you change it, the
-	// Service reaches no pod until the first new one is ready, unless its targetPort in service is a number meanwhile.
+	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
+	// out, the Service targets the number.
 	PortName *string `json:"portName,omitempty"`
 	// servicePort is the port of the Service that forwards to port. Absent: the same number as port.
 	ServicePort *int32 `json:"servicePort,omitempty"`
 	// expose creates a Service of this type. Absent: no Service. Requires port, or ports in service.
 	Expose *applicationv1alpha1.ExposeType `json:"expose,omitempty"`
+	// serviceName is the name of the Service. Absent: the Application's name. It cannot be changed while expose is set.
+	ServiceName *string `json:"serviceName,omitempty"`
+	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It excludes replicas.
+	Autoscaling *AutoscalingApplyConfiguration `json:"autoscaling,omitempty"`
+	// disruptionBudget creates a PodDisruptionBudget for the pods. {} allows one eviction at a time.
+	DisruptionBudget *DisruptionBudgetApplyConfiguration `json:"disruptionBudget,omitempty"`
+	// route creates a Gateway API HTTPRoute to the Service. Requires expose and port.
+	Route *RouteApplyConfiguration `json:"route,omitempty"`
 	// selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
 	// Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
 	// selector. It cannot be changed while there is a Deployment, whose selector is immutable.
 	Selector *metav1.LabelSelectorApplyConfiguration `json:"selector,omitempty"`
-	// conflictPolicy says what happens while another field manager owns a field of the Deployment or the Service with a value
+	// conflictPolicy says what happens while another field manager owns a field of a child with a value
 	// that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
 	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
 	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
 	// lists the fields. Absent: Abort.
 	ConflictPolicy *applicationv1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
-	// deletionPolicy says what happens to the Deployment and the Service when the Application is deleted. Delete deletes them.
+	// deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
 	// Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
 	DeletionPolicy *applicationv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// paused stops the operator from writing to the Deployment and the Service. It still reports the status.
+	// paused stops the operator from writing to the children. It still reports the status.
 	Paused *bool `json:"paused,omitempty"`
 	// deployment is a partial Deployment, for all fields that the rest of the spec does not have. It is merged over the
 	// generated Deployment by the rules of Server-Side Apply, lists by their keys. The operator owns only the fields that it
@@ -245,6 +253,38 @@ func (b *ApplicationSpecApplyConfiguration) WithServicePort(value int32) *Applic
 // If called multiple times, the Expose field is set to the value of the last call.
 func (b *ApplicationSpecApplyConfiguration) WithExpose(value applicationv1alpha1.ExposeType) *ApplicationSpecApplyConfiguration {
 	b.Expose = &value
+	return b
+}
+
+// WithServiceName sets the ServiceName field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the ServiceName field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithServiceName(value string) *ApplicationSpecApplyConfiguration {
+	b.ServiceName = &value
+	return b
+}
+
+// WithAutoscaling sets the Autoscaling field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Autoscaling field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithAutoscaling(value *AutoscalingApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Autoscaling = value
+	return b
+}
+
+// WithDisruptionBudget sets the DisruptionBudget field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the DisruptionBudget field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithDisruptionBudget(value *DisruptionBudgetApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.DisruptionBudget = value
+	return b
+}
+
+// WithRoute sets the Route field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Route field is set to the value of the last call.
+func (b *ApplicationSpecApplyConfiguration) WithRoute(value *RouteApplyConfiguration) *ApplicationSpecApplyConfiguration {
+	b.Route = value
 	return b
 }
 

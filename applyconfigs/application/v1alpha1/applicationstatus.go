@@ -22,9 +22,11 @@ type ApplicationStatusApplyConfiguration struct {
 	Message *string `json:"message,omitempty"`
 	// selector selects the pods, in the format of the scale subresource, which autoscalers read.
 	Selector *string `json:"selector,omitempty"`
-	// address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
-	// is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
+	// balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
 	Address *string `json:"address,omitempty"`
+	// optionalChildren lists the kinds of the existing children besides the Deployment and the Service.
+	OptionalChildren []string `json:"optionalChildren,omitempty"`
 	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
 	// status is empty.
 	DeploymentStatus *v1.DeploymentStatusApplyConfiguration `json:"deploymentStatus,omitempty"`
@@ -88,6 +90,16 @@ func (b *ApplicationStatusApplyConfiguration) WithSelector(value string) *Applic
 // If called multiple times, the Address field is set to the value of the last call.
 func (b *ApplicationStatusApplyConfiguration) WithAddress(value string) *ApplicationStatusApplyConfiguration {
 	b.Address = &value
+	return b
+}
+
+// WithOptionalChildren adds the given value to the OptionalChildren field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the OptionalChildren field.
+func (b *ApplicationStatusApplyConfiguration) WithOptionalChildren(values ...string) *ApplicationStatusApplyConfiguration {
+	for i := range values {
+		b.OptionalChildren = append(b.OptionalChildren, values[i])
+	}
 	return b
 }
 

@@ -11,7 +11,7 @@ import (
 //
 // FieldConflict is a field that another field manager owns with a value that differs from the spec.
 type FieldConflictApplyConfiguration struct {
-	// kind of the object: Deployment, Service, or Application for a field of the status.
+	// kind of the object: that of a child, or Application for a field of the status.
 	Kind *string `json:"kind,omitempty"`
 	// name of the object.
 	Name *string `json:"name,omitempty"`

@@ -16,7 +16,7 @@ import (
 
 // reconcileWith runs the detection on a result of the Deployment.
 func reconcileWith(s *Syncer, mem *Memory, want *Desired, result *outcome.Result) {
-	set := s.newSet(fixture.App(), want, mem)
+	set := s.newSet(t.Context(), fixture.App(), want, mem)
 	c := set.byID(desired.DeploymentID)
 	c.result = result
 	set.detectDrift(c)

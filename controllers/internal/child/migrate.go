@@ -24,7 +24,7 @@ import (
 // patch changes only managedFields, under an optimistic lock.
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
-		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims} {
+		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
 			if !c.decided() && c.live != nil && c.Wanted(s.app) && !s.app.Spec.Paused {
 				c.result.Fail(migrate(ctx, c))
 			}

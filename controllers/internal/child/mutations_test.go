@@ -22,7 +22,7 @@ func TestRecoverMutationsOfService(t *testing.T) {
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "type"))
 	mutations := map[string]string{".spec.type": "LoadBalancer ClusterIP"}
 	for id, want := range map[desired.ID]map[string]string{desired.ServiceID: mutations, desired.DeploymentID: nil} {
-		set := new(Syncer).newSet(app, &Desired{}, &Memory{})
+		set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 		c := set.byID(id)
 		if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, want) {
 			t.Errorf("%s: %v, want %v", id, c.mem.mutations, want)
@@ -41,7 +41,7 @@ func TestRecoverMutationsAfterEdit(t *testing.T) {
 	}}
 	difference := ownership.UpToDate()
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
-	set := new(Syncer).newSet(app, &Desired{}, &Memory{})
+	set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)
 	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, ofPods) || c.mem.mutatedSpec != "1234" {
 		t.Errorf("recovered %v for spec %q", c.mem.mutations, c.mem.mutatedSpec)

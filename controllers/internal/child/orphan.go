@@ -17,7 +17,7 @@ import (
 // Orphan releases the children of an Application that is being deleted. It returns the names of the children that were deleted first, and
 // the first failure. A failure does not stop the other children, which the garbage collector may be about to delete.
 func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Memory) (lost []string, failed *outcome.Result) {
-	set := s.newSet(app, &Desired{}, mem)
+	set := s.newSet(ctx, app, &Desired{}, mem)
 	for _, c := range set.children {
 		isLost, err := set.orphan(ctx, c)
 		if c.result.Fail(err); err != nil && failed == nil {
@@ -35,11 +35,15 @@ func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Mem
 func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
 	// The cache may be behind, and a child that is missed is deleted with the Application.
 	live := c.Kind.New()
-	if err := s.APIReader.Get(ctx, s.key(c), live); apierrors.IsNotFound(err) {
+	if err := s.APIReader.Get(ctx, s.key(c), live); meta.IsNoMatchError(err) {
+		return false, nil
+	} else if apierrors.IsNotFound(err) {
 		// A load balancer may also respond with 404. Only the API server returns an empty list.
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(c.Kind.GroupVersionKind)
-		if err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingFields{"metadata.name": c.result.Name}); err != nil {
+		if err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingFields{"metadata.name": c.result.Name}); apierrors.IsNotFound(err) && c.IsOptional() {
+			return false, nil // its CustomResourceDefinition was deleted
+		} else if err != nil {
 			return false, err
 		}
 		if len(list.Items) > 0 {

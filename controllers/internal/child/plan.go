@@ -3,11 +3,10 @@ package child
 import (
 	"slices"
 
-	"k8s.io/utils/ptr"
-
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -23,8 +22,8 @@ func (s *Set) Plan() {
 
 func (s *Set) plan(c *child) error {
 	wanted, verdict := c.Wanted(s.app), adoption.Verdict{Decision: adoption.Own}
-	if !wanted && c.result.Live == nil {
-		c.result.Outcome = outcome.Unwanted
+	if !wanted && c.result.Live == nil || c.result.Former && !record.MayBeApplied(c.live) {
+		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
 		return nil
 	}
 	if c.live != nil {
@@ -58,7 +57,7 @@ func (s *Set) plan(c *child) error {
 	}
 	c.result.Conflicts, c.result.Difference = c.plan.Conflicts, c.plan.Difference
 	if c.live == nil {
-		return c.plan.KeepReplicas(s.Applier.Types, ptr.Deref(s.mem.replicas, 1))
+		return c.plan.KeepReplicas(s.Applier.Types, s.firstReplicas())
 	}
 	return nil
 }

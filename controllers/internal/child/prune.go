@@ -2,6 +2,7 @@ package child
 
 import (
 	"context"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,6 +22,13 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		return c.skip(outcome.Paused)
 	case s.waitsForValidSpec(c):
 		return nil
+	case slices.ContainsFunc(s.children, s.isUnreadable):
+		c.wait("is not deleted until all children can be read")
+		return nil
+	case c.Scaler != nil:
+		if wait, err := s.retire(ctx, c); wait {
+			return err
+		}
 	}
 	if err := s.admit(pace.Required, c); err != nil {
 		return err

@@ -24,7 +24,7 @@ import (
 // Read is the first stage. It reads the live children, and returns the set that the other stages work on. The only error is a
 // *pace.ThrottledError, while an oversized child waits for its turn.
 func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) (*Set, error) {
-	set := s.newSet(app, want, mem)
+	set := s.newSet(ctx, app, want, mem)
 	for _, c := range set.children {
 		live, err := set.read(ctx, c)
 		if errors.As(err, new(*pace.ThrottledError)) {
@@ -49,8 +49,14 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 // server is asked if the object existed before, and during a pause, when no rejected creation would reveal it.
 func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	key, live, foreign, wanted := s.key(c), c.Kind.New(), c.Kind.Metadata(), c.Wanted(s.app)
+	caches, err := s.cachesOf(ctx, c.Child)
+	if outcome.IsKindMissing(err) && !wanted {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
 	// The foreign cache comes first: for a child without the operator's label, the other cache would wait for a write that it never sees.
-	switch err := s.Foreign.Get(ctx, key, foreign); {
+	switch err := caches.Foreign.Get(ctx, key, foreign); {
 	case apierrors.IsNotFound(err):
 	case err != nil:
 		return nil, fmt.Errorf("reading %s %s from the cache of foreign objects: %w", c.Kind.Kind, key, err)
@@ -60,7 +66,7 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 		return s.readUncached(ctx, c)
 	}
 
-	switch err := s.Client.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
+	switch err := caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy); {
 	case err == nil && oversized.IsStub(live):
 		if !wanted && !metav1.IsControlledBy(live, s.app) {
 			return live, nil
@@ -123,8 +129,15 @@ func reportedReplicas(app *v1alpha1.Application) *int32 {
 func (s *Syncer) Remaining(ctx context.Context, app *v1alpha1.Application) ([]ownership.Object, error) {
 	var children []ownership.Object
 	for _, row := range desired.Table {
+		if row.IsOptional() && !s.isCached(ctx, app, row) {
+			continue
+		}
+		caches, err := s.cachesOf(ctx, row)
+		if err != nil {
+			return nil, err
+		}
 		live := row.Kind.New()
-		switch err := s.Client.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, live); {
+		switch err := caches.Own.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, live); {
 		case apierrors.IsNotFound(err):
 		case err != nil:
 			return nil, fmt.Errorf("reading %s %s from the cache: %w", row.Kind.Kind, row.Name(app), err)

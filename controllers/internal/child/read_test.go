@@ -28,7 +28,7 @@ func TestReplicasBefore(t *testing.T) {
 		{"the same, at zero", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionTrue, 0},
 	} {
 		app, live, mem := fixture.App(), fixture.Deployment(), &Memory{}
-		set := new(Syncer).newSet(app, &Desired{}, mem)
+		set := new(Syncer).newSet(t.Context(), app, &Desired{}, mem)
 		deployment := set.byID(desired.DeploymentID)
 		app.Status.DeploymentStatus = c.told
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: c.ready}}
@@ -48,7 +48,7 @@ func TestReplicasBefore(t *testing.T) {
 
 // A child that existed is read from the API server when the caches lack it. That must end once it is gone.
 func TestChildExistsUntilGone(t *testing.T) {
-	set := new(Syncer).newSet(fixture.App(), &Desired{}, &Memory{})
+	set := new(Syncer).newSet(t.Context(), fixture.App(), &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)
 	if set.observe(c, fixture.Deployment()); !c.mem.exists {
 		t.Error("the child is not recorded")

@@ -3,6 +3,7 @@
 package child
 
 import (
+	"context"
 	"time"
 
 	"k8s.io/utils/clock"
@@ -24,6 +25,10 @@ type Syncer struct {
 	Client client.Client
 	// Foreign reads the metadata of objects that the cache of Client omits.
 	Foreign client.Reader
+	// Optional has the caches of the optional kinds, which Client only writes.
+	Optional OptionalKinds
+	// FormerName returns the name of a child that the Application has besides the one that the spec names, or nothing.
+	FormerName func(context.Context, *v1alpha1.Application, *desired.Child) string
 	// APIReader reads from the API server.
 	APIReader client.Reader
 	// Applier applies as the operator's field manager.
@@ -72,16 +77,6 @@ type child struct {
 
 func (c *child) decided() bool { return c.result.Outcome != "" }
 
-func (s *Syncer) newSet(app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
-	mem.setSpec(want)
-	set := &Set{Syncer: s, app: app, want: want, mem: mem}
-	for i, row := range desired.Table {
-		result := &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Difference: ownership.UpToDate()}
-		set.children = append(set.children, &child{Child: row, mem: &mem.children[i], result: result})
-	}
-	return set
-}
-
 // byID returns a child of the table.
 func (s *Set) byID(id desired.ID) *child {
 	for _, c := range s.children {
@@ -107,8 +102,8 @@ type Memory struct {
 	replicas *int32
 	// serving are the newest pods that were seen available, which the Service must keep reaching during a rollout.
 	serving *reach.Pods
-	// children has an element for each row of desired.Table.
-	children []childMemory
+	// children has an element for each row of desired.Table, and one for a child with a former name. It is nil for an unused one.
+	children []*childMemory
 }
 
 type childMemory struct {
@@ -127,6 +122,9 @@ type childMemory struct {
 	baseline []string
 	// final is that of the last reconcile in which the child was in sync.
 	final *ownership.Intent
+	// pinned is when a retired autoscaler was pinned, and pinnedTo its count.
+	pinned   time.Time
+	pinnedTo int64
 	// reorders counts how often the order of a list was restored for the current spec.
 	reorders int
 }
@@ -135,14 +133,16 @@ type childMemory struct {
 // all the time.
 func (m *Memory) setSpec(want *Desired) {
 	if m.children == nil {
-		m.children = make([]childMemory, len(desired.Table))
+		m.children = make([]*childMemory, len(desired.Table)+1)
 	}
 	if m.spec == want.spec {
 		return
 	}
-	for i := range m.children {
-		c := &m.children[i]
-		c.baseline = nil
+	for _, c := range m.children {
+		if c == nil {
+			continue
+		}
+		c.baseline, c.pinnedTo = nil, 0
 		c.retry.ForgetError()
 		if m.unscaled != want.unscaled {
 			c.retry, c.reorders = pace.Retry{}, 0
@@ -154,8 +154,10 @@ func (m *Memory) setSpec(want *Desired) {
 // Retries returns the scheduled retry of each child; zero means none.
 func (m *Memory) Retries() []time.Time {
 	times := make([]time.Time, len(m.children))
-	for i := range m.children {
-		times[i] = m.children[i].retry.At()
+	for i, c := range m.children {
+		if c != nil {
+			times[i] = c.retry.At()
+		}
 	}
 	return times
 }

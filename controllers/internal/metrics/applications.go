@@ -11,6 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -126,7 +127,13 @@ func countConflicts(applications *v1alpha1.ApplicationList) map[series]float64 {
 }
 
 // knownKinds are those that the operator writes. A status may name others: whoever may write it may write anything there.
-var knownKinds = []string{v1alpha1.Kind, "Deployment", "Service"}
+var knownKinds = func() []string {
+	kinds := []string{v1alpha1.Kind}
+	for _, child := range desired.Table {
+		kinds = append(kinds, child.Kind.Kind)
+	}
+	return kinds
+}()
 
 // knownManagers get a label value of their own. A manager's name is free text that anyone may choose, so all others
 // share one.

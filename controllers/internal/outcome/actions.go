@@ -78,6 +78,10 @@ var ConditionReasons = []string{
 	v1alpha1.ReasonPortWithoutTarget,
 	v1alpha1.ReasonLoadBalancerPending,
 	v1alpha1.ReasonReachabilityUnknown,
+	v1alpha1.ReasonKindMissing,
+	v1alpha1.ReasonRouteMissing,
+	v1alpha1.ReasonRoutePending,
+	v1alpha1.ReasonRouteRejected,
 	"MinimumReplicasAvailable",
 	"MinimumReplicasUnavailable",
 }

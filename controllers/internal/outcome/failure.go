@@ -35,6 +35,8 @@ const (
 	FailureInvalid Failure = "Invalid"
 	// FailureForbidden is a missing right, a quota or a policy. Those change without an event.
 	FailureForbidden Failure = "Forbidden"
+	// FailureKindMissing is a kind that the cluster does not serve.
+	FailureKindMissing Failure = "KindMissing"
 	// FailureTerminating is a namespace that is being deleted.
 	FailureTerminating Failure = "Terminating"
 )
@@ -42,6 +44,8 @@ const (
 var (
 	// ErrStale means that the Application has changed or is gone, and that the cache does not show it yet.
 	ErrStale = errors.New("the Application has changed since it was read")
+	// ErrKindMissing means that the cluster does not serve the kind of an optional child.
+	ErrKindMissing = errors.New("the cluster does not serve the kind")
 	// ErrPanicked means that the reconcile panicked.
 	ErrPanicked = errors.New("the operator has a bug")
 )
@@ -53,6 +57,8 @@ func (f Failure) Reason() string {
 		return v1alpha1.ReasonInvalid
 	case FailureForbidden:
 		return v1alpha1.ReasonForbidden
+	case FailureKindMissing:
+		return v1alpha1.ReasonKindMissing
 	case FailureTerminating:
 		return v1alpha1.ReasonTerminating
 	default:
@@ -68,6 +74,8 @@ func Classify(err error) Failure {
 	switch status := StatusOf(err); {
 	case IsLocal(err):
 		return FailureInvalid
+	case IsKindMissing(err):
+		return FailureKindMissing
 	case errors.Is(err, ErrPanicked), errors.As(err, new(*managedfields.TooLargeError)):
 		return FailureServer
 	case errors.Is(err, context.DeadlineExceeded), isOfReplacedObject(err):
@@ -97,6 +105,9 @@ func IsTooLarge(err error) bool {
 	status := StatusOf(err)
 	return status.Code == http.StatusRequestEntityTooLarge || tooLarge.MatchString(status.Message)
 }
+
+// IsKindMissing reports whether the cluster does not serve the kind of a child.
+func IsKindMissing(err error) bool { return errors.Is(err, ErrKindMissing) }
 
 // IsLocal reports whether the operator itself found the spec invalid. Only a change of the spec ends such an error.
 func IsLocal(err error) bool {

@@ -3,9 +3,11 @@ package outcome
 import (
 	"crypto/sha256"
 	"errors"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
@@ -19,6 +21,8 @@ type Result struct {
 	Outcome Action
 	// Live is the latest known state of the object. It is nil if there is none that the Application controls or may adopt.
 	Live ownership.Object
+	// Former is set for a child with a former name, which is only pruned.
+	Former bool
 	// ReadFailed is set if it is unknown whether the object exists.
 	ReadFailed bool
 	// Intent is the desired state. It is nil if the spec is invalid, the object is not wanted, or it matches exactly.
@@ -57,6 +61,11 @@ func (r *Result) InSync() bool {
 
 // Yielded reports whether the object is in sync and has yielded fields.
 func (r *Result) Yielded() bool { return r.InSync() && len(r.Conflicts) > 0 }
+
+// HasConflict reports whether a field conflicts.
+func (r *Result) HasConflict(path fieldpath.Path) bool {
+	return slices.ContainsFunc(r.Conflicts, func(c ownership.Conflict) bool { return c.Path.Equals(path) })
+}
 
 // Describe names the object in messages.
 func (r *Result) Describe() string { return r.Kind + " " + r.Name }

@@ -27,7 +27,8 @@ func IsStub(object client.Object) bool {
 	return marked
 }
 
-// Stub returns an object of the same type that only identifies the given one. That of an Application also has the status for the metrics.
+// Stub returns an object of the same type that only identifies the given one. That of an Application also has the name of its
+// Service for the index, and the status for the metrics.
 func Stub(object client.Object) client.Object {
 	stub, _ := reflect.New(reflect.TypeOf(object).Elem()).Interface().(client.Object)
 	stub.SetNamespace(object.GetNamespace())
@@ -41,8 +42,9 @@ func Stub(object client.Object) client.Object {
 		stub.SetOwnerReferences([]metav1.OwnerReference{*owner})
 	}
 	if app, isApplication := object.(*v1alpha1.Application); isApplication {
-		summary := &stub.(*v1alpha1.Application).Status
-		summary.Phase = app.Status.Phase
+		small, _ := stub.(*v1alpha1.Application)
+		summary := &small.Status
+		small.Spec.ServiceName, summary.Phase = app.Spec.ServiceName, app.Status.Phase
 		for _, c := range app.Status.Conditions {
 			if slices.Contains(v1alpha1.OwnConditions, c.Type) {
 				summary.Conditions = append(summary.Conditions, metav1.Condition{Type: c.Type, Status: c.Status, Reason: c.Reason})

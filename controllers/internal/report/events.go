@@ -113,23 +113,17 @@ func contestedObject(app *v1alpha1.Application, reported *v1alpha1.ApplicationSt
 
 // fieldsOf returns a reference to fields of an Application, or of its child of that kind.
 func fieldsOf(app *v1alpha1.Application, kind string, fields []string) *corev1.ObjectReference {
-	return &corev1.ObjectReference{
-		APIVersion: apiVersionOf(kind),
+	reference := &corev1.ObjectReference{
+		APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		Kind:       kind,
 		Namespace:  app.Namespace,
 		Name:       app.Name,
 		FieldPath:  printable.Line(strings.Join(fields, ";"), maxNote),
 	}
-}
-
-// apiVersionOf returns the API version of an object that may have contested fields.
-func apiVersionOf(kind string) string {
-	for _, child := range desired.Kinds {
-		if child.Kind == kind {
-			return child.GroupVersion().String()
-		}
+	if row := desired.RowOf(kind); row != nil {
+		reference.APIVersion, reference.Name = row.Kind.GroupVersion().String(), row.Name(app)
 	}
-	return v1alpha1.SchemeGroupVersion.String()
+	return reference
 }
 
 // AnnounceApplies writes Events about the side effects of the applies of one reconcile.

@@ -88,8 +88,7 @@ func eventual(result *outcome.Result) ownership.Object {
 		}
 		object = merged.Object()
 	}
-	kind := desired.Kinds[slices.IndexFunc(desired.Kinds, func(k *desired.Kind) bool { return k.Kind == result.Kind })]
-	child := kind.New()
+	child := desired.RowOf(result.Kind).Kind.New()
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, child); err != nil {
 		return nil // the API server reports the error
 	}
@@ -210,17 +209,17 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 			if !isOfPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed it
 				remedy = "set spec.portName to the name that the port has"
 			}
-			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s", port.Port, app.Name, protocol, port.TargetPort.StrVal, remedy)
+			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s", port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
 		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isOfPartial(sources, port)):
 			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
 			if isMain && main != nil && number == *main {
 				remedy = fmt.Sprintf("set spec.servicePort to %d", number)
 			}
-			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", app.Name, number, port.Port, remedy)
+			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", service.Name, number, port.Port, remedy)
 		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP && app.Spec.ServicePort == nil && isOfPartial(sources, port):
 			h.add("Ports %d and %d of Service %s both lead to spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
-				port.Port, *main, app.Name)
+				port.Port, *main, service.Name)
 		}
 	}
 }

@@ -25,7 +25,7 @@ func reachableState(pods, ports *outcome.Result) state {
 	case pods.ReadFailed || ports.ReadFailed:
 		return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: "A child cannot be read: the condition Synced says why"}
 	case service == nil:
-		return is(v1alpha1.ReasonServiceMissing, "does not exist, or does not belong to this Application: the condition Synced says why")
+		return is(v1alpha1.ReasonServiceMissing, isMissing)
 	case deployment == nil:
 		return is(v1alpha1.ReasonDeploymentMissing, "reaches no pods, because this Application has no Deployment: the condition Synced says why")
 	}
@@ -42,6 +42,8 @@ func reachableState(pods, ports *outcome.Result) state {
 	}
 	return state{status: trueStatus, reason: v1alpha1.ReasonReachable, message: ports.Describe() + " leads to the pods on each of its ports"}
 }
+
+const isMissing = "does not exist, or does not belong to this Application: the condition Synced says why"
 
 // missedBy returns why a Service misses the pods of a template, or nothing.
 func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) (reason, message string) {

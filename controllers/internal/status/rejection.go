@@ -23,6 +23,8 @@ import (
 func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 	named, tooLarge := fieldNames(sources, result), (*managedfields.TooLargeError)(nil)
 	switch failure := outcome.Classify(result.Err); {
+	case unavailableKind(result) != "":
+		return unavailableKind(result)
 	case outcome.IsLocal(result.Err) && result.Intent == nil:
 		return InvalidSpec(result.Err)
 	case outcome.IsLocal(result.Err):

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -28,6 +29,9 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	}
 	work := observeRollout(nil)
 	for _, child := range children {
+		if child.Former {
+			continue
+		}
 		addConflicts(&status, child.Kind, child.Name, child.Conflicts)
 		switch live := child.Live.(type) {
 		case *appsv1.Deployment:
@@ -44,13 +48,14 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		}
 	}
 
-	sync := overlay(throttling, syncedState(app, children...))
+	sync, optional := overlay(throttling, syncedState(app, children...)), observeOptional(app, children)
+	status.Address = cmp.Or(optional.address, status.Address)
 	if !work.progress.isTrue() { // the hint may be the cause
 		work.progress.message = sentences(work.progress.message, sync.hint)
 	}
 	ready := readyState(sync, work)
 	if sync.isTrue() && !sync.stalled {
-		ready.message = sentences(ready.message, yieldedImage(app, children))
+		ready.message = sentences(ready.message, yieldedImage(app, children), optional.warnings)
 	}
 	status.Phase = phase(sync, work)
 	if work.unknown && app.Status.Phase != "" {
@@ -67,7 +72,10 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
 	if app.Spec.Expose != "" {
-		reachable := reachableState(resultOf(children, desired.DeploymentKind, app.Name), resultOf(children, desired.ServiceKind, app.Name))
+		reachable := reachableState(resultOf(children, desired.DeploymentKind, app.Name), resultOf(children, desired.ServiceKind, app.ServiceName()))
+		if reachable.isTrue() && optional.unreachable.reason != "" {
+			reachable = optional.unreachable
+		}
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionReachable, reachable, now))
 		if ready.isTrue() && !reachable.isTrue() {
 			status.Message = printable.Line(sentences(reachable.message, ready.message), maxMessage)
@@ -149,10 +157,11 @@ func matches(results []*outcome.Result) string {
 			names = append(names, result.Describe())
 		}
 	}
-	if len(names) == 1 {
-		return names[0] + " matches the spec"
+	if len(names) <= 1 {
+		return strings.Join(names, "") + " matches the spec"
 	}
-	return strings.Join(names, " and ") + " match the spec"
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " and " + names[last] + " match the spec"
 }
 
 var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
@@ -162,7 +171,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	synced := state{status: trueStatus, reason: v1alpha1.ReasonSynced}
 	sources := desired.SourcesOf(app)
 	var scaled, paused string
-	if app.Spec.Replicas == nil {
+	if app.Spec.Replicas == nil && app.Spec.Autoscaling == nil {
 		if count, _ := sources.Of(desired.DeploymentKind.Kind, replicasPath); count.Partial == "" {
 			// The API server's error for scaling such an Application does not explain this.
 			scaled = fmt.Sprintf("Without spec.replicas, autoscalers and kubectl scale work on %s %s, not on the Application", desired.DeploymentKind.Kind, app.Name)
@@ -212,6 +221,7 @@ var bySeverity = []string{
 	v1alpha1.ReasonOwnershipLost,
 	v1alpha1.ReasonOrderContested,
 	v1alpha1.ReasonThrottled,
+	v1alpha1.ReasonKindMissing,
 	v1alpha1.ReasonApplyFailed,
 	v1alpha1.ReasonInvalid,
 	v1alpha1.ReasonForbidden,

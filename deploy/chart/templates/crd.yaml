@@ -75,7 +75,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          Application describes a program that runs as a Deployment and can be exposed by a Service. Both have the Application's name.
+          Application describes a program that runs as a Deployment and can have a Service, an autoscaler, a disruption budget and a route.
           The operator owns only the fields that the spec sets.
         properties:
           apiVersion:
@@ -106,6 +106,760 @@ spec:
                 nullable: true
                 type: array
                 x-kubernetes-list-type: atomic
+              autoscaling:
+                description: autoscaling creates a HorizontalPodAutoscaler for the Deployment. It excludes replicas.
+                nullable: true
+                properties:
+                  behavior:
+                    description: behavior limits how fast the autoscaler scales, as in an autoscaling/v2 HorizontalPodAutoscaler.
+                    nullable: true
+                    properties:
+                      scaleDown:
+                        description: |-
+                          scaleDown is scaling policy for scaling Down.
+                          If not set, the default value is to allow to scale down to minReplicas pods, with a
+                          300 second stabilization window (i.e., the highest recommendation for
+                          the last 300sec is used).
+                        nullable: true
+                        properties:
+                          policies:
+                            description: |-
+                              policies is a list of potential scaling polices which can be used during scaling.
+                              If not set, use the default values:
+                              - For scale up: allow doubling the number of pods, or an absolute change of 4 pods in a 15s window.
+                              - For scale down: allow all pods to be removed in a 15s window.
+                            items:
+                              description: HPAScalingPolicy is a single policy which must hold true for a specified past interval.
+                              properties:
+                                periodSeconds:
+                                  description: |-
+                                    periodSeconds specifies the window of time for which the policy should hold true.
+                                    PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                                type:
+                                  description: type is used to specify the scaling policy.
+                                  type: string
+                                value:
+                                  description: |-
+                                    value contains the amount of change which is permitted by the policy.
+                                    It must be greater than zero
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                              required:
+                              - periodSeconds
+                              - type
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          selectPolicy:
+                            description: |-
+                              selectPolicy is used to specify which policy should be used.
+                              If not set, the default value Max is used.
+                            nullable: true
+                            type: string
+                          stabilizationWindowSeconds:
+                            description: |-
+                              stabilizationWindowSeconds is the number of seconds for which past recommendations should be
+                              considered while scaling up or scaling down.
+                              StabilizationWindowSeconds must be greater than or equal to zero and less than or equal to 3600 (one hour).
+                              If not set, use the default values:
+                              - For scale up: 0 (i.e. no stabilization is done).
+                              - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            nullable: true
+                            type: integer
+                          tolerance:
+                            description: |-
+                              tolerance is the tolerance on the ratio between the current and desired
+                              metric value under which no updates are made to the desired number of
+                              replicas (e.g. 0.01 for 1%). Must be greater than or equal to zero. If not
+                              set, the default cluster-wide tolerance is applied (by default 10%).
+                            
+                              For example, if autoscaling is configured with a memory consumption target of 100Mi,
+                              and scale-down and scale-up tolerances of 5% and 1% respectively, scaling will be
+                              triggered when the actual consumption falls below 95Mi or exceeds 101Mi.
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                      scaleUp:
+                        description: |-
+                          scaleUp is scaling policy for scaling Up.
+                          If not set, the default value is the higher of:
+                            * increase no more than 4 pods per 60 seconds
+                            * double the number of pods per 60 seconds
+                          No stabilization is used.
+                        nullable: true
+                        properties:
+                          policies:
+                            description: |-
+                              policies is a list of potential scaling polices which can be used during scaling.
+                              If not set, use the default values:
+                              - For scale up: allow doubling the number of pods, or an absolute change of 4 pods in a 15s window.
+                              - For scale down: allow all pods to be removed in a 15s window.
+                            items:
+                              description: HPAScalingPolicy is a single policy which must hold true for a specified past interval.
+                              properties:
+                                periodSeconds:
+                                  description: |-
+                                    periodSeconds specifies the window of time for which the policy should hold true.
+                                    PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                                type:
+                                  description: type is used to specify the scaling policy.
+                                  type: string
+                                value:
+                                  description: |-
+                                    value contains the amount of change which is permitted by the policy.
+                                    It must be greater than zero
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                              required:
+                              - periodSeconds
+                              - type
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          selectPolicy:
+                            description: |-
+                              selectPolicy is used to specify which policy should be used.
+                              If not set, the default value Max is used.
+                            nullable: true
+                            type: string
+                          stabilizationWindowSeconds:
+                            description: |-
+                              stabilizationWindowSeconds is the number of seconds for which past recommendations should be
+                              considered while scaling up or scaling down.
+                              StabilizationWindowSeconds must be greater than or equal to zero and less than or equal to 3600 (one hour).
+                              If not set, use the default values:
+                              - For scale up: 0 (i.e. no stabilization is done).
+                              - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            nullable: true
+                            type: integer
+                          tolerance:
+                            description: |-
+                              tolerance is the tolerance on the ratio between the current and desired
+                              metric value under which no updates are made to the desired number of
+                              replicas (e.g. 0.01 for 1%). Must be greater than or equal to zero. If not
+                              set, the default cluster-wide tolerance is applied (by default 10%).
+                            
+                              For example, if autoscaling is configured with a memory consumption target of 100Mi,
+                              and scale-down and scale-up tolerances of 5% and 1% respectively, scaling will be
+                              triggered when the actual consumption falls below 95Mi or exceeds 101Mi.
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                    type: object
+                  maxReplicas:
+                    description: maxReplicas is the highest number of pods.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  metrics:
+                    description: metrics are those of an autoscaling/v2 HorizontalPodAutoscaler.
+                    items:
+                      description: |-
+                        MetricSpec specifies how to scale based on a single metric
+                        (only `type` and one other matching field should be set at once).
+                      properties:
+                        containerResource:
+                          description: |-
+                            containerResource refers to a resource metric (such as those specified in
+                            requests and limits) known to Kubernetes describing a single container in
+                            each pod of the current scale target (e.g. CPU or memory). Such metrics are
+                            built in to Kubernetes, and have special scaling options on top of those
+                            available to normal per-pod metrics using the "pods" source.
+                          nullable: true
+                          properties:
+                            container:
+                              description: container is the name of the container in the pods of the scaling target
+                              type: string
+                            name:
+                              description: name is the name of the resource in question.
+                              type: string
+                            target:
+                              description: target specifies the target value for the given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - container
+                          - name
+                          - target
+                          type: object
+                        external:
+                          description: |-
+                            external refers to a global metric that is not associated
+                            with any Kubernetes object. It allows autoscaling based on information
+                            coming from components running outside of cluster
+                            (for example length of queue in cloud messaging service, or
+                            QPS from loadbalancer running outside of cluster).
+                          nullable: true
+                          properties:
+                            metric:
+                              description: metric identifies the target metric by name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label selector requirements. The requirements are ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - metric
+                          - target
+                          type: object
+                        object:
+                          description: |-
+                            object refers to a metric describing a single kubernetes object
+                            (for example, hits-per-second on an Ingress object).
+                          nullable: true
+                          properties:
+                            describedObject:
+                              description: describedObject specifies the descriptions of a object,such as kind,name apiVersion
+                              properties:
+                                apiVersion:
+                                  description: apiVersion is the API version of the referent
+                                  nullable: true
+                                  type: string
+                                kind:
+                                  description: 'kind is the kind of the referent; More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+                                  type: string
+                                name:
+                                  description: 'name is the name of the referent; More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names'
+                                  type: string
+                              required:
+                              - kind
+                              - name
+                              type: object
+                            metric:
+                              description: metric identifies the target metric by name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label selector requirements. The requirements are ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - describedObject
+                          - metric
+                          - target
+                          type: object
+                        pods:
+                          description: |-
+                            pods refers to a metric describing each pod in the current scale target
+                            (for example, transactions-processed-per-second).  The values will be
+                            averaged together before being compared to the target value.
+                          nullable: true
+                          properties:
+                            metric:
+                              description: metric identifies the target metric by name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label selector requirements. The requirements are ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - metric
+                          - target
+                          type: object
+                        resource:
+                          description: |-
+                            resource refers to a resource metric (such as those specified in
+                            requests and limits) known to Kubernetes describing each pod in the
+                            current scale target (e.g. CPU or memory). Such metrics are built in to
+                            Kubernetes, and have special scaling options on top of those available
+                            to normal per-pod metrics using the "pods" source.
+                          nullable: true
+                          properties:
+                            name:
+                              description: name is the name of the resource in question.
+                              type: string
+                            target:
+                              description: target specifies the target value for the given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - name
+                          - target
+                          type: object
+                        type:
+                          description: |-
+                            type is the type of metric source.  It should be one of "ContainerResource", "External",
+                            "Object", "Pods" or "Resource", each mapping to a matching field in the object.
+                          type: string
+                      required:
+                      - type
+                      type: object
+                    maxItems: 100
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  minReplicas:
+                    description: 'minReplicas is the lowest number of pods, with which a new Deployment starts. Absent:
+                      1.'
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    nullable: true
+                    type: integer
+                  targetCPUUtilizationPercentage:
+                    description: |-
+                      targetCPUUtilizationPercentage is the average CPU usage to aim for, in percent of the pods' requests. Absent, and without
+                      metrics: 80.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    nullable: true
+                    type: integer
+                required:
+                - maxReplicas
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second'
+                  rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
+                - message: 'spec.autoscaling has both targetCPUUtilizationPercentage and metrics: keep one of
+                    the two'
+                  rule: '!has(self.targetCPUUtilizationPercentage) || !has(self.metrics)'
               command:
                 description: command replaces the image's entry point. $(NAME) is replaced by the variable of that
                   name.
@@ -116,7 +870,7 @@ spec:
                 x-kubernetes-list-type: atomic
               conflictPolicy:
                 description: |-
-                  conflictPolicy says what happens while another field manager owns a field of the Deployment or the Service with a value
+                  conflictPolicy says what happens while another field manager owns a field of a child with a value
                   that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
                   others, and takes each field back, without force, as soon as its owner releases it; but where an old
                   container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
@@ -138,7 +892,7 @@ spec:
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
               deletionPolicy:
                 description: |-
-                  deletionPolicy says what happens to the Deployment and the Service when the Application is deleted. Delete deletes them.
+                  deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
                   Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
                 nullable: true
                 type: string
@@ -503,6 +1257,49 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              disruptionBudget:
+                description: disruptionBudget creates a PodDisruptionBudget for the pods. {} allows one eviction
+                  at a time.
+                nullable: true
+                properties:
+                  maxUnavailable:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: 'maxUnavailable is the number or percentage of pods that evictions may make unavailable.
+                      Absent, and without minAvailable: 1.'
+                    nullable: true
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from
+                        0% to 100%
+                      rule: 'type(self) == int ? int(self) >= 0 : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                  minAvailable:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: minAvailable is the number or percentage of pods that must stay available during evictions.
+                    nullable: true
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from
+                        0% to 100%
+                      rule: 'type(self) == int ? int(self) >= 0 : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                  unhealthyPodEvictionPolicy:
+                    description: |-
+                      unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
+                      block the drain of its node. Empty: not set, which Kubernetes treats as IfHealthyBudget.
+                    nullable: true
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.unhealthyPodEvictionPolicy must be one of "AlwaysAllow", "IfHealthyBudget",
+                        ""
+                      rule: self in ["AlwaysAllow", "IfHealthyBudget", ""]
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: 'spec.disruptionBudget has both minAvailable and maxUnavailable: keep one of the two'
+                  rule: '!has(self.minAvailable) || !has(self.maxUnavailable)'
               env:
                 description: env lists environment variables. Names must be unique.
                 items:
@@ -976,8 +1773,7 @@ spec:
                   rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in [''HTTP'',
                     ''HTTPS'', '''']'
               paused:
-                description: paused stops the operator from writing to the Deployment and the Service. It still
-                  reports the status.
+                description: paused stops the operator from writing to the children. It still reports the status.
                 nullable: true
                 type: boolean
               port:
@@ -991,8 +1787,8 @@ spec:
                 type: integer
               portName:
                 description: |-
-                  portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. When you change it, the
-                  Service reaches no pod until the first new one is ready, unless its targetPort in service is a number meanwhile.
+                  portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
+                  out, the Service targets the number.
                 maxLength: 15
                 nullable: true
                 type: string
@@ -1327,6 +2123,78 @@ spec:
                 - message: 'spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment,
                     beside the resourceClaims of its pods'
                   rule: '!has(self.claims) || self.claims.size() == 0'
+              route:
+                description: route creates a Gateway API HTTPRoute to the Service. Requires expose and port.
+                nullable: true
+                properties:
+                  hostnames:
+                    description: 'hostnames are those of the requests to route. Absent: all hostnames of the Gateway''s
+                      listener.'
+                    items:
+                      maxLength: 253
+                      pattern: ^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      type: string
+                    maxItems: 16
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  parentRefs:
+                    description: parentRefs are the Gateways that the route attaches to.
+                    items:
+                      description: |-
+                        ParentReference names a Gateway, as in an HTTPRoute. Unlike the Gateway API's type it has no defaults, so the stored spec equals the
+                        applied one.
+                      properties:
+                        group:
+                          description: 'group of the parent. Absent: gateway.networking.k8s.io.'
+                          maxLength: 253
+                          nullable: true
+                          type: string
+                        kind:
+                          description: 'kind of the parent. Absent: Gateway.'
+                          maxLength: 63
+                          nullable: true
+                          type: string
+                        name:
+                          description: name of the parent.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: 'namespace of the parent. Absent: that of the Application.'
+                          maxLength: 63
+                          nullable: true
+                          type: string
+                        port:
+                          description: port selects the listeners with this port.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          nullable: true
+                          type: integer
+                        sectionName:
+                          description: sectionName selects one listener by its name.
+                          maxLength: 253
+                          nullable: true
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 32
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  pathPrefix:
+                    description: 'pathPrefix limits the route to the paths with this prefix. Absent: /.'
+                    maxLength: 1024
+                    nullable: true
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.route.pathPrefix must begin with /
+                      rule: self.startsWith('/')
+                required:
+                - parentRefs
+                type: object
               selector:
                 description: |-
                   selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
@@ -1431,6 +2299,16 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
+              serviceName:
+                description: 'serviceName is the name of the Service. Absent: the Application''s name. It cannot
+                  be changed while expose is set.'
+                maxLength: 63
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.serviceName must be lower case letters, digits or '-', begin with a letter and
+                    end with a letter or digit
+                  rule: self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
               servicePort:
                 description: 'servicePort is the port of the Service that forwards to port. Absent: the same number
                   as port.'
@@ -1671,6 +2549,12 @@ spec:
               rule: '!has(self.servicePort) || has(self.expose) && has(self.port)'
             - message: 'spec.portName needs spec.port: set the port that has this name, or remove spec.portName'
               rule: '!has(self.portName) || has(self.port)'
+            - message: 'spec.autoscaling and spec.replicas both decide the number of pods: keep one of the
+                two'
+              rule: '!has(self.autoscaling) || !has(self.replicas)'
+            - message: 'spec.route needs spec.expose and spec.port: it leads to that port of the Service;
+                set both, or remove spec.route'
+              rule: '!has(self.route) || has(self.expose) && has(self.port)'
           status:
             default:
               observedGeneration: -1
@@ -1679,8 +2563,8 @@ spec:
             properties:
               address:
                 description: |-
-                  address is where clients reach the Service: the host name or IP address of its load balancer, otherwise its cluster IP or, if it
-                  is headless, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+                  address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
+                  balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
                 type: string
               conditions:
                 description: conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only
@@ -1764,7 +2648,7 @@ spec:
                       description: field is the path of the field, in the API server's notation.
                       type: string
                     kind:
-                      description: 'kind of the object: Deployment, Service, or Application for a field of the status.'
+                      description: 'kind of the object: that of a child, or Application for a field of the status.'
                       type: string
                     manager:
                       description: |-
@@ -1886,6 +2770,13 @@ spec:
                   has been observed yet.'
                 format: int64
                 type: integer
+              optionalChildren:
+                description: optionalChildren lists the kinds of the existing children besides the Deployment and
+                  the Service.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               phase:
                 description: 'phase summarizes the state: Pending, Running or Failed. The conditions say why.'
                 enum:
@@ -2023,6 +2914,11 @@ spec:
           rule: '!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) || has(oldSelf.spec.selector)
             == has(self.spec.selector) && (!has(self.spec.selector) || self.spec.selector ==
             oldSelf.spec.selector)'
+        - message: 'spec.serviceName cannot be changed while spec.expose is set, because a Service cannot
+            be renamed: keep it, or first remove spec.expose, which deletes the Service'
+          rule: '!has(oldSelf.spec.expose) || !has(self.spec.expose) || (has(self.spec.serviceName)
+            ? self.spec.serviceName : self.metadata.name) == (has(oldSelf.spec.serviceName)
+            ? oldSelf.spec.serviceName : self.metadata.name)'
         - message: 'metadata.name becomes the name of a Service and the value of a label: use at most
             63 lower case letters, digits or ''-'', beginning with a letter and ending with
             a letter or digit'

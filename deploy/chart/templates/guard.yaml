@@ -98,7 +98,7 @@ metadata:
 spec:
   failurePolicy: Ignore
   matchConditions:
-  - expression: oldObject.metadata.name == params.metadata.name
+  - expression: oldObject.metadata.name == params.spec.?serviceName.orValue(params.metadata.name)
     name: of-this-application
   - expression: |-
       !request.userInfo.username.startsWith("system:kube-") &&

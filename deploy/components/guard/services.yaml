@@ -24,7 +24,7 @@ spec:
   # The API server goes through the policy for each Application of the namespace, however many and large they are. Only for the
   # child's own does it work out the variables and messages below.
   - name: of-this-application
-    expression: oldObject.metadata.name == params.metadata.name
+    expression: oldObject.metadata.name == params.spec.?serviceName.orValue(params.metadata.name)
   # The control plane and its controllers, and an operator, in whichever namespace it runs and with whichever suffix. Its name alone
   # would not do, which anybody may give a ServiceAccount: only an operator's may write the status of Applications.
   - name: by-a-person-or-a-tool

@@ -27,6 +27,6 @@ data:
       return {status = "Degraded", message = message}
     end
     if is.Ready and unreachable ~= nil then
-      return {status = unreachable == "LoadBalancerPending" and "Progressing" or "Degraded", message = message}
+      return {status = (unreachable == "LoadBalancerPending" or unreachable == "RoutePending") and "Progressing" or "Degraded", message = message}
     end
     return {status = is.Ready and "Healthy" or "Progressing", message = message}

@@ -14,6 +14,7 @@ var parts = []part{
 	{component: "webhook-cert-manager", condition: "and .Values.webhook.enabled (not .Values.webhook.caBundle)", on: []string{"webhook"}},
 	{component: "guard", condition: `ne .Values.guard "None"`},
 	{component: "monitoring", condition: "and .Values.monitoring.enabled .Values.metrics.enabled"},
+	{component: "routes", condition: ".Values.routes.enabled"},
 	{component: "network-policy", condition: ".Values.networkPolicy.enabled"},
 }
 

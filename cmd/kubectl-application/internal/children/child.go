@@ -26,7 +26,7 @@ import (
 )
 
 // Objects are the children that an Application can have, in the order in which the operator applies them.
-var Objects = []cli.Object{cli.DeploymentObject, cli.ServiceObject}
+var Objects = cli.Children
 
 // Child is one child of an Application: as the spec wants it, and as it is.
 type Child struct {
@@ -84,6 +84,9 @@ func New(app *v1alpha1.Application, object cli.Object, live *unstructured.Unstru
 	if err != nil {
 		return nil, err
 	}
+	if intent == nil && live != nil && object.Row().IsOptional() && !metav1.IsControlledBy(live, app) {
+		live = nil // the user's own
+	}
 	return &Child{Object: object, App: app, Intent: intent, Live: live}, nil
 }
 
@@ -91,6 +94,9 @@ func New(app *v1alpha1.Application, object cli.Object, live *unstructured.Unstru
 func Wanted(app *v1alpha1.Application, object cli.Object) (*ownership.Intent, error) {
 	if !slices.Contains(Objects, object) {
 		return nil, fmt.Errorf("%s is not a child of an Application", object)
+	}
+	if row := object.Row(); row.IsOptional() && !row.Wanted(app) {
+		return nil, nil
 	}
 	wanted, err := desired.Intents(cli.TypesOf(object), app)
 	if invalid := (*partial.InvalidError)(nil); errors.As(err, &invalid) {
@@ -101,7 +107,7 @@ func Wanted(app *v1alpha1.Application, object cli.Object) (*ownership.Intent, er
 
 // Plan plans how the operator would get the child to what is wanted, under the Application's conflict policy.
 func (c *Child) Plan() (*plan.Plan, error) {
-	planned, err := plan.For(cli.TypesOf(c.Object), c.Intent, asObject(c.Live), c.App.Spec.ConflictPolicy)
+	planned, err := plan.For(cli.TypesOf(c.Object), c.Intent, asObject(c.Migrated().Live), c.App.Spec.ConflictPolicy)
 	if err != nil || c.Live == nil || len(planned.Steps) == 0 {
 		return planned, err // without an apply, none meets anything
 	}
@@ -112,6 +118,27 @@ func (c *Child) Plan() (*plan.Plan, error) {
 		}
 	}
 	return planned, nil
+}
+
+// Migrated returns the child without the claim of a retired autoscaler, which the operator drops before it applies. Otherwise it returns
+// the child itself.
+func (c *Child) Migrated() *Child {
+	if c.Live != nil && desired.HasRetiredScaler(c.App) {
+		if entries, isClaimed := desired.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
+			return c.WithRecord(entries)
+		}
+	}
+	return c
+}
+
+// Observe describes a live child whose row can do so. The Deployment may be nil.
+func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
+	row := c.Object.Row()
+	live := row.Kind.New()
+	if row.Observe == nil || c.Live == nil || runtime.DefaultUnstructuredConverter.FromUnstructured(c.Live.Object, live) != nil {
+		return desired.Observation{}
+	}
+	return row.Observe(live, deployment)
 }
 
 // During returns the child with the interim state that the operator applies during the rollout of a Deployment.
@@ -146,7 +173,7 @@ func (c *Child) Reference() string {
 	if !c.Object.IsChild() {
 		return cli.ApplicationResource.String() + "/" + c.App.Name
 	}
-	return string(c.Object) + "/" + c.App.Name
+	return string(c.Object) + "/" + c.Object.Name(c.App)
 }
 
 // Hindrance says why the operator leaves an existing object alone, or nothing if it applies to it.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -63,12 +64,22 @@ func AsApplication(object *unstructured.Unstructured) (*v1alpha1.Application, er
 }
 
 // Object reads one object of an Application. For ApplicationObject and StatusObject that is the Application as it was
-// given, so that all parts of an answer stem from one read.
+// given, so that all parts of an answer stem from one read. An optional child that is not in use, or whose kind the cluster lacks, is not
+// found.
 func (c *Client) Object(ctx context.Context, application *unstructured.Unstructured, which Object) (*unstructured.Unstructured, error) {
 	if !which.IsChild() {
 		return application, nil
 	}
-	return c.read(ctx, which.GroupVersionKind(), application.GetName())
+	app, err := AsApplication(application)
+	if err != nil {
+		return nil, err
+	}
+	if which.Row().InUse(app) {
+		if live, err := c.read(ctx, which.GroupVersionKind(), which.Name(app)); !meta.IsNoMatchError(err) {
+			return live, err
+		}
+	}
+	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(which)}, which.Name(app))
 }
 
 // Controls reports whether the Application controls the object. One of a child's name that it does not control is

@@ -5,11 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
 // Object names one of the objects of an Application. It is the value of the flag --object.
@@ -23,25 +22,45 @@ const (
 	StatusObject      Object = "status"
 )
 
-// Objects lists all objects of an Application, those that the operator applies first.
-var Objects = []Object{DeploymentObject, ServiceObject, ApplicationObject, StatusObject}
+// Children are the objects that the operator makes, in the order in which it applies them.
+var Children = func() (objects []Object) {
+	for _, row := range desired.Table {
+		objects = append(objects, Object(row.ID))
+	}
+	return objects
+}()
+
+// Objects lists all objects of an Application.
+var Objects = append(slices.Clone(Children), ApplicationObject, StatusObject)
 
 // ApplicationResource is the resource of Applications by its full name.
 var ApplicationResource = schema.GroupResource{Group: v1alpha1.GroupName, Resource: v1alpha1.Resource}
 
-// IsChild reports whether the object is one that the operator makes.
-func (o Object) IsChild() bool { return o == DeploymentObject || o == ServiceObject }
-
-// GroupVersionKind returns the kind that the operator speaks of.
-func (o Object) GroupVersionKind() schema.GroupVersionKind {
-	switch o {
-	case DeploymentObject:
-		return appsv1.SchemeGroupVersion.WithKind("Deployment")
-	case ServiceObject:
-		return corev1.SchemeGroupVersion.WithKind("Service")
-	default:
-		return v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)
+// Row returns the row of a child in desired.Table, and nil for another object.
+func (o Object) Row() *desired.Child {
+	if n := slices.Index(Children, o); n >= 0 {
+		return desired.Table[n]
 	}
+	return nil
+}
+
+// IsChild reports whether the object is one that the operator makes.
+func (o Object) IsChild() bool { return o.Row() != nil }
+
+// GroupVersionKind returns the kind of the object.
+func (o Object) GroupVersionKind() schema.GroupVersionKind {
+	if o.IsChild() {
+		return o.Row().Kind.GroupVersionKind
+	}
+	return v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)
+}
+
+// Name returns the name of the object.
+func (o Object) Name(app *v1alpha1.Application) string {
+	if o.IsChild() {
+		return o.Row().Name(app)
+	}
+	return app.Name
 }
 
 // String returns the name. With Set and Type it makes an Object the value of a flag.

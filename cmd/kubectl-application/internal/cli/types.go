@@ -32,7 +32,7 @@ func SchemaOf(gvk schema.GroupVersionKind) *typed.TypedValue {
 }
 
 func typesOf(gvk schema.GroupVersionKind) apimanagedfields.TypeConverter {
-	if gvk.Group == v1alpha1.GroupName || slices.ContainsFunc(desired.Kinds, func(k *desired.Kind) bool { return k.GroupVersionKind == gvk }) {
+	if gvk.Group == v1alpha1.GroupName || slices.ContainsFunc(desired.Table, func(c *desired.Child) bool { return c.Kind.GroupVersionKind == gvk }) {
 		return ourTypes()
 	}
 	return allTypes()

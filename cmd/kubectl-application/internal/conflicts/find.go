@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -97,7 +98,7 @@ func describe(child *children.Child, managed managedfields.Entries, field owners
 		Application: child.App.Name,
 		Policy:      words.Policy(child.App),
 		Kind:        child.Object.GroupVersionKind().Kind,
-		Name:        child.App.Name,
+		Name:        child.Object.Name(child.App),
 		Field:       field.Field,
 		Excludes:    first.Against,
 		Object:      child.Object,
@@ -127,7 +128,7 @@ func reportedSince(app *v1alpha1.Application, kind string, c ownership.Conflict)
 		return nil
 	}
 	reported := v1alpha1.FieldConflict{
-		Kind: kind, Name: app.Name, Field: c.Field,
+		Kind: kind, Name: cli.Object(strings.ToLower(kind)).Name(app), Field: c.Field,
 		Manager: c.Manager, Operation: c.Operation, Subresource: c.Subresource, APIVersion: c.APIVersion,
 	}
 	if !slices.Contains(app.Status.Conflicts, reported) {

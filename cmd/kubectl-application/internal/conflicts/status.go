@@ -32,7 +32,7 @@ func reported(s *state.State) []Conflict {
 			continue
 		}
 		conflict := Conflict{
-			Namespace: s.App.Namespace, Application: s.App.Name, Policy: words.Policy(s.App), Kind: reported.Kind, Name: s.App.Name,
+			Namespace: s.App.Namespace, Application: s.App.Name, Policy: words.Policy(s.App), Kind: reported.Kind, Name: object.Name(s.App),
 			Field: reported.Field, Owners: []Owner{newOwner(owner, timeOf(managed, owner))}, Object: object, Path: path,
 		}
 		if !object.IsChild() {

@@ -69,6 +69,9 @@ func (c *converter) base() (*v1alpha1.Application, error) {
 	if c.service != nil {
 		kind, _, _ := unstructured.NestedString(c.service.Object, "spec", "type")
 		app.Spec.Expose = v1alpha1.ExposeType(kind)
+		if c.service.GetName() != app.Name {
+			app.Spec.ServiceName = c.service.GetName()
+		}
 	}
 	return app, nil
 }

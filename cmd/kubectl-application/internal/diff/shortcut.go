@@ -38,10 +38,11 @@ func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
 			s.handedOver = s.handedOver.Union(step.Fields())
 		}
 	}
-	if s.intent == nil || claimed.Empty() && s.handedOver.Empty() {
+	migrated := child.Migrated()
+	if s.intent == nil || claimed.Empty() && s.handedOver.Empty() && migrated == child {
 		return s, nil
 	}
-	recorded, err := s.recorded(child, claimed)
+	recorded, err := s.recorded(migrated, claimed)
 	if err != nil {
 		return nil, err
 	}

@@ -164,7 +164,7 @@ func (p *plan) create(ctx context.Context, c client.Client, manager string) (*un
 			return nil, err
 		}
 		if !p.sameSpec(live, annotated) {
-			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), p.name)
+			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), live.GetName())
 		}
 	}
 	created := p.application.DeepCopy()

@@ -29,10 +29,13 @@ func (s *source) convert(ctx context.Context, create defaults.Create) (*conversi
 	if err != nil {
 		return nil, err
 	}
+	if err := s.addOptional(result); err != nil {
+		return nil, err
+	}
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})
-	if s.isScaled {
+	if s.isScaled && result.App.Spec.Autoscaling == nil {
 		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because an autoscaler controls the replica count."})
 	}
 	for _, other := range s.others {
@@ -63,7 +66,7 @@ func (s *source) withoutDefaults(ctx context.Context, object *unstructured.Unstr
 // trackerNotes warn of the tools that would delete the objects.
 func (s *source) trackerNotes() []conversion.Note {
 	var notes []conversion.Note
-	for _, object := range []*unstructured.Unstructured{s.deployment, s.service} {
+	for _, object := range append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...) {
 		if object == nil {
 			continue
 		}

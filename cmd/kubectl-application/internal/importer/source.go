@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
@@ -22,6 +25,8 @@ type source struct {
 	// service becomes part of the Application, and may be nil. others select the same pods.
 	service *unstructured.Unstructured
 	others  []*unstructured.Unstructured
+	// optional are the objects of the optional kinds in its namespace, and joined those of them that become part of the Application.
+	optional, joined []*unstructured.Unstructured
 	// isScaled is set if an autoscaler controls the replica count.
 	isScaled bool
 	// warning explains why the Application may contain server defaults.
@@ -38,9 +43,18 @@ func (o *options) sources(ctx context.Context, c *cli.Client, args []string) ([]
 		return o.fromFiles(ctx, c)
 	}
 	sources, err := o.fromCluster(ctx, c, args)
-	inCluster := o.autoscalers(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	inCluster, optional := o.autoscalers(ctx, c), o.optionalInCluster(ctx, c)
+	deployments := sync.OnceValue(func() []*unstructured.Unstructured {
+		all, _ := c.All(ctx, cli.DeploymentObject.GroupVersionKind()) // without them, a Service with another name is left out
+		return all
+	})
 	for _, s := range sources {
 		if s.err == nil {
+			s.optional = optional
+			s.findRenamedService(deployments)
 			s.deployment, s.isScaled = conversion.WithoutScale(s.deployment, inCluster(s.deployment))
 		}
 	}
@@ -100,7 +114,7 @@ func readDeployment(ctx context.Context, c *cli.Client, arg string) (*unstructur
 
 // fromFiles reads the Deployments in the files. The client may be nil.
 func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, error) {
-	var deployments, services, autoscalers []*unstructured.Unstructured
+	var deployments, services, autoscalers, optional []*unstructured.Unstructured
 	for _, file := range o.files {
 		objects, err := manifest.Objects(file, o.factory.In)
 		if err != nil {
@@ -124,7 +138,11 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 				if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales { // a HorizontalPodAutoscaler, or KEDA's ScaledObject
 					autoscalers = append(autoscalers, object.Unstructured)
 				}
-				fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
+				if isOptional(object.Unstructured) {
+					optional = append(optional, object.Unstructured)
+				} else {
+					fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
+				}
 			}
 		}
 	}
@@ -134,6 +152,8 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 	sources, inCluster := make([]*source, 0, len(deployments)), o.autoscalers(ctx, c)
 	for _, deployment := range deployments {
 		s := newSource(deployment, services)
+		s.optional = optional
+		s.findRenamedService(func() []*unstructured.Unstructured { return deployments })
 		s.deployment, s.isScaled = conversion.WithoutScale(deployment, slices.Concat(autoscalers, inCluster(deployment)))
 		sources = append(sources, s)
 	}
@@ -166,7 +186,7 @@ func namespaceOf(c *cli.Client, object *unstructured.Unstructured) *cli.Client {
 	return c.In(cmp.Or(object.GetNamespace(), c.Namespace))
 }
 
-// newSource finds the Services that select a Deployment's pods. Only one with the Deployment's name can join the Application.
+// newSource finds the Services that select a Deployment's pods. The one with the Deployment's name joins the Application.
 func newSource(deployment *unstructured.Unstructured, services []*unstructured.Unstructured) *source {
 	s := &source{name: deployment.GetName(), deployment: deployment}
 	pods := labelsAt(deployment, "spec", "template", "metadata", "labels")
@@ -182,6 +202,25 @@ func newSource(deployment *unstructured.Unstructured, services []*unstructured.U
 		}
 	}
 	return s
+}
+
+// findRenamedService lets a Service with another name join the Application if it is the only one of these pods, and selects no others.
+func (s *source) findRenamedService(deployments func() []*unstructured.Unstructured) {
+	if s.service != nil || len(s.others) != 1 {
+		return
+	}
+	if owner := metav1.GetControllerOf(s.others[0]); owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.name) {
+		return
+	}
+	selected := 0
+	for _, deployment := range deployments() {
+		if other := newSource(deployment, s.others); other.service != nil || len(other.others) > 0 {
+			selected++
+		}
+	}
+	if selected == 1 {
+		s.service, s.others = s.others[0], nil
+	}
 }
 
 // labelsAt reads labels as the API server does: a null value is the empty string.

@@ -87,7 +87,7 @@ func newCommand(o *options) *cobra.Command {
 		ValidArgsFunction: o.factory.CompleteNames,
 	}
 	flags := command.Flags()
-	flags.Var(&o.object, "object", "The object of the Application to show. Without it, the Deployment and the Service.")
+	flags.Var(&o.object, "object", "The object of the Application to show. Without it, all children.")
 	flags.StringSliceVarP(&o.filenames, "filename", "f", nil, "Read objects from these files or folders, YAML or JSON, instead of the cluster; - is the standard input.")
 	flags.StringVarP(&o.output, "output", "o", "", "Print data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
 	flags.StringVar(&o.manager, "manager", "", "Show only fields of managers of this name.")
@@ -98,7 +98,7 @@ func newCommand(o *options) *cobra.Command {
 		if o.object != "" {
 			return []cli.Object{o.object}
 		}
-		return []cli.Object{cli.DeploymentObject, cli.ServiceObject}
+		return cli.Children
 	}
 	utilruntime.Must(command.RegisterFlagCompletionFunc("object", cli.CompleteObjects))
 	utilruntime.Must(command.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{outputHTML, outputJSON, outputYAML}, cobra.ShellCompDirectiveNoFileComp)))

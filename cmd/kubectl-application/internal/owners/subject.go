@@ -113,7 +113,7 @@ func (o *options) oneOf(ctx context.Context, c *cli.Client, name string) ([]*sub
 	}
 	object, err := c.Object(ctx, application, o.object)
 	if err != nil {
-		return nil, withoutService(err, o.object, app)
+		return nil, withoutChild(err, o.object, app)
 	}
 	s := newSubject(object, notesAbout(application, object, o.object)...)
 	s.application = app
@@ -144,9 +144,9 @@ func notesAbout(application, object *unstructured.Unstructured, which cli.Object
 	return []string{fmt.Sprintf("Application %s does not control it, so the operator leaves it alone.", application.GetName())}
 }
 
-func withoutService(err error, which cli.Object, app *v1alpha1.Application) error {
-	if which == cli.ServiceObject && apierrors.IsNotFound(err) && app.Spec.Expose == "" {
-		return fmt.Errorf("there is no Service of Application %s, because its spec does not set expose: %w", app.Name, err)
+func withoutChild(err error, which cli.Object, app *v1alpha1.Application) error {
+	if row := which.Row(); row != nil && apierrors.IsNotFound(err) && !row.Wanted(app) {
+		return fmt.Errorf("there is no %s of Application %s, because its spec does not set %s: %w", row.Kind.Kind, app.Name, row.Field, err)
 	}
 	return err
 }

@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,7 +31,7 @@ func (s *State) readAutoscaler(ctx context.Context, c *cli.Client) {
 	autoscalers, _ := c.All(ctx, cli.AutoscalerKind)
 	for _, autoscaler := range autoscalers {
 		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
-		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name {
+		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name && !metav1.IsControlledBy(autoscaler, s.App) {
 			s.Autoscaler = autoscaler.GetName()
 		}
 	}

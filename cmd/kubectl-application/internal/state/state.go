@@ -11,6 +11,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -91,12 +92,23 @@ func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error)
 		return nil, err
 	}
 	live, failed := map[cli.Object]map[client.ObjectKey]*unstructured.Unstructured{}, map[cli.Object]error{}
-	for _, object := range children.Objects {
-		live[object], failed[object] = listObjects(ctx, c, object)
-	}
 	all := make([]*State, 0, len(applications))
 	for key, application := range applications {
-		s, err := Of(application, func(object cli.Object) (*unstructured.Unstructured, error) { return live[object][key], failed[object] })
+		app, err := cli.AsApplication(application)
+		if err != nil {
+			return nil, err
+		}
+		s, err := Of(application, func(object cli.Object) (*unstructured.Unstructured, error) {
+			if !object.Row().InUse(app) {
+				return nil, nil
+			}
+			if _, listed := live[object]; !listed {
+				if live[object], failed[object] = listObjects(ctx, c, object); meta.IsNoMatchError(failed[object]) {
+					failed[object] = nil
+				}
+			}
+			return live[object][client.ObjectKey{Namespace: key.Namespace, Name: object.Name(app)}], failed[object]
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -173,9 +185,11 @@ func (s *State) convert(live *unstructured.Unstructured) error {
 	case live.GetKind() == "Service":
 		s.Service = &corev1.Service{}
 		return runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, s.Service)
-	default:
+	case live.GetKind() == "Deployment":
 		s.Deployment = &appsv1.Deployment{}
 		return runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, s.Deployment)
+	default:
+		return nil
 	}
 }
 
@@ -257,16 +271,19 @@ func ControlledBy[T any, P interface {
 	return slices.DeleteFunc(slices.Clone(all), func(object T) bool { return !metav1.IsControlledBy(P(&object), owner) })
 }
 
-// ReadEvents reads the Events of the Application and its children. These have its name, so one request finds all.
-func (s *State) ReadEvents(ctx context.Context, c *cli.Client) error {
-	found := &corev1.EventList{}
-	err := c.List(ctx, found, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": s.App.Name})
-	ours := []types.UID{s.App.UID}
+// ReadEvents reads the Events of the Application and its children, in one request for each of their names.
+func (s *State) ReadEvents(ctx context.Context, c *cli.Client) (err error) {
+	names, ours := []string{s.App.Name}, []types.UID{s.App.UID}
 	for _, child := range s.Children {
 		if child.Live != nil {
-			ours = append(ours, child.Live.GetUID())
+			names, ours = append(names, child.Live.GetName()), append(ours, child.Live.GetUID())
 		}
 	}
-	s.Events = slices.DeleteFunc(found.Items, func(event corev1.Event) bool { return !slices.Contains(ours, event.InvolvedObject.UID) })
+	s.Events = nil
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		found := &corev1.EventList{}
+		err = cmp.Or(err, c.List(ctx, found, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": name}))
+		s.Events = append(s.Events, slices.DeleteFunc(found.Items, func(event corev1.Event) bool { return !slices.Contains(ours, event.InvolvedObject.UID) })...)
+	}
 	return err
 }

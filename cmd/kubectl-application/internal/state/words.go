@@ -110,8 +110,13 @@ func Colour(word string) int {
 	case Available, "Running", "Succeeded", v1alpha1.ReasonSynced, v1alpha1.ReasonReachable:
 		return cli.Green
 	case RollingOut, Paused, Terminating, "Pending", "ContainerCreating", "PodInitializing", notSeen, v1alpha1.ReasonPaused,
-		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated, v1alpha1.ReasonLoadBalancerPending:
+		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated, v1alpha1.ReasonLoadBalancerPending, v1alpha1.ReasonRoutePending:
 		return cli.Yellow
 	}
 	return cli.Red
+}
+
+// IsOfRoute reports whether the condition Reachable, which may be nil, has a reason of the route.
+func IsOfRoute(reachable *metav1.Condition) bool {
+	return reachable != nil && slices.Contains([]string{v1alpha1.ReasonRouteMissing, v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected}, reachable.Reason)
 }

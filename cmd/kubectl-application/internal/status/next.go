@@ -63,8 +63,10 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
 		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
+	case state.IsOfRoute(r.Reachable):
+		return do("see the Gateway's answer to the route", "describe", "httproute/"+name)
 	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
-		return do("see why the load balancer has no address", "describe", "service/"+name)
+		return do("see why the load balancer has no address", "describe", "service/"+s.App.ServiceName())
 	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue && slices.ContainsFunc(r.Conflicts, isOfService):
 		return do("decide which values of the Service stay", "application", "resolve", name)
 	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue:
@@ -76,7 +78,7 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 	case r.Waiting != "":
 		return do("wait for the pods", "application", "wait", name)
 	case r.hasNoEndpoints(s):
-		return do("see why the Service has no ready endpoint", "describe", "service/"+name)
+		return do("see why the Service has no ready endpoint", "describe", "service/"+s.App.ServiceName())
 	}
 	return nil
 }

@@ -34,6 +34,12 @@ func warnings(target shell.Target, s *state.State, contested []conflicts.Conflic
 		}
 	}
 	for _, child := range s.Children {
+		if o := child.Observe(s.Deployment); o.Warning != "" && o.Unreachable == "" {
+			all = append(all, Warning{
+				Message: child.Reference() + " " + o.Warning + ".",
+				Remedy:  Next{Why: "see its state", Command: target.Kubectl("describe", child.Reference())},
+			})
+		}
 		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
 			return slices.ContainsFunc(contested, func(c conflicts.Conflict) bool { return c.Object == child.Object && children.Within(c.Path, part) })
 		})

@@ -207,15 +207,20 @@ func (o *options) which() (cli.Object, error) {
 	var fitting []cli.Object
 	var reason error
 	for _, object := range children.Objects {
+		if object.Row().IsOptional() && len(fitting) > 0 {
+			break
+		}
 		err := o.fits(object)
 		if err == nil {
 			fitting = append(fitting, object)
 		}
-		reason = errors.Join(reason, err)
+		if !object.Row().IsOptional() { // five similar errors would not help
+			reason = errors.Join(reason, err)
+		}
 	}
 	switch len(fitting) {
 	case 0:
-		return "", fmt.Errorf("neither a Deployment nor a Service has such a field: %w", reason)
+		return "", fmt.Errorf("no child of an Application has such a field: %w", reason)
 	case 1:
 		return fitting[0], nil
 	}

@@ -29,6 +29,12 @@ func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 	managed := record(child)
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
 	for _, entry := range managed {
+		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" {
+			// Such as the CPU target of an autoscaling/v1 manifest. It has another path in this version, and would conflict there.
+			t.fields = t.fields.Union(entry.Fields.Difference(fieldsIn(entry.Fields, child.Live)))
+		}
+	}
+	for _, entry := range managed {
 		if !isOperator(entry.Manager) && !spare(entry.Manager) && sharesField(entry.Fields, t.fields) {
 			t.From = append(t.From, entry.Manager)
 		}
@@ -61,6 +67,11 @@ func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstruc
 		}
 	})
 	return matching
+}
+
+// fieldsIn returns the fields that an object has.
+func fieldsIn(fields *fieldpath.Set, object *unstructured.Unstructured) *fieldpath.Set {
+	return matchingFields(fields, object, object)
 }
 
 // sharesField reports whether a manager owns any of the fields, other than the parents and list keys of its remaining fields.

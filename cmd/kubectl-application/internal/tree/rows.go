@@ -44,7 +44,7 @@ func Of(found *state.State, contested []conflicts.Conflict) Row {
 		Colour:    state.Colour(state.OfSynced(app)),
 		Contested: strconv.Itoa(len(contested)),
 		Created:   app.CreationTimestamp.Time,
-		Children:  slices.Concat(deploymentRow(found, contested), serviceRow(found, contested)),
+		Children:  slices.Concat(deploymentRow(found, contested), serviceRow(found, contested), observedRows(found, contested)),
 	}
 }
 
@@ -104,13 +104,36 @@ func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 	if found.Endpoints != nil {
 		row.Ready = fmt.Sprintf("%d/%d", found.Endpoints.Ready, found.Endpoints.Total)
 	}
-	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP {
+	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP && found.App.Spec.Route == nil {
 		row.Status += ", at " + address
 	}
-	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue {
+	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue && !state.IsOfRoute(reachable) {
 		row.Status, row.Colour = row.Status+", "+reachable.Reason, state.Colour(reachable.Reason)
 	}
 	return []Row{row}
+}
+
+// observedRows returns the rows of the children that describe themselves.
+func observedRows(found *state.State, contested []conflicts.Conflict) (rows []Row) {
+	for _, object := range cli.Children {
+		child, err := found.Child(object)
+		if object.Row().Observe == nil {
+			continue
+		}
+		if err != nil || child.Live == nil {
+			rows = append(rows, absentRow(found, contested, object, object.Row().Wanted(found.App))...)
+			continue
+		}
+		o, kind := child.Observe(found.Deployment), child.Live.GetKind()
+		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: count(contested, kind), Created: child.Live.GetCreationTimestamp().Time}
+		if o.Warning != "" {
+			problem, _, _ := strings.Cut(o.Warning, ":")
+			row.Status, row.Colour = row.Status+", "+cmp.Or(o.Unreachable, problem), cli.Yellow
+		}
+		row.Status = strange(found.App, child.Live, row.Status)
+		rows = append(rows, row)
+	}
+	return rows
 }
 
 func serviceStatus(service *corev1.Service) string {
@@ -127,7 +150,7 @@ func serviceStatus(service *corev1.Service) string {
 // absentRow tells why there is nothing to be seen of a child, if there should be something.
 func absentRow(found *state.State, contested []conflicts.Conflict, object cli.Object, wanted bool) []Row {
 	kind := object.GroupVersionKind().Kind
-	r := Row{Name: kind + "/" + found.App.Name, Contested: count(contested, kind)}
+	r := Row{Name: kind + "/" + object.Name(found.App), Contested: count(contested, kind)}
 	switch {
 	case found.Unreadable[object] != nil:
 		r.Status = "not readable"

@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -30,17 +32,21 @@ func left(ctx context.Context, c *cli.Client, there []*state.State) ([]loss, err
 	for _, object := range children.Objects {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(object.GroupVersionKind())
-		if err := c.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
+		if err := c.List(ctx, list, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
+			continue
+		} else if err != nil {
 			return nil, err
 		}
 		for _, child := range list.Items {
-			if owner := metav1.GetControllerOfNoCopy(&child); owner == nil || !isApplication(owner) || owners[owner.UID] {
+			owner := metav1.GetControllerOfNoCopy(&child)
+			if owner == nil || !isApplication(owner) || owners[owner.UID] {
 				continue
 			}
-			l := found[client.ObjectKeyFromObject(&child)]
-			l.namespace, l.name, l.waits = child.Namespace, child.Name, []string{collector}
+			key := client.ObjectKey{Namespace: child.Namespace, Name: owner.Name}
+			l := found[key]
+			l.namespace, l.name, l.waits = key.Namespace, key.Name, []string{collector}
 			l.children = append(l.children, string(object)+"/"+child.Name)
-			found[client.ObjectKeyFromObject(&child)] = l
+			found[key] = l
 		}
 	}
 	all := make([]loss, 0, len(found))

@@ -1,0 +1,85 @@
+package desired
+
+import (
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+)
+
+// Observation describes a live child for the status and the plugin.
+type Observation struct {
+	// Summary is a few words for a table.
+	Summary string
+	// Warning says why the child does not do its job. It continues a sentence that begins with the child.
+	Warning string
+	// Address and Unreachable are for an entrance: where clients reach it, and the reason for Reachable=False.
+	Address, Unreachable string
+}
+
+// maxReason bounds a quoted reason of a child's condition, in bytes.
+const maxReason = 128
+
+// observer and importer adapt the functions of a row to objects of any kind.
+func observer[T ownership.Object](observe func(T, *appsv1.Deployment) Observation) func(ownership.Object, *appsv1.Deployment) Observation {
+	return func(live ownership.Object, deployment *appsv1.Deployment) Observation {
+		typed, _ := live.(T)
+		return observe(typed, deployment)
+	}
+}
+
+type importFunc[T ownership.Object] = func(*v1alpha1.Application, *appsv1.Deployment, T) (belongs bool, obstacle string)
+
+func importer[T ownership.Object](adopt importFunc[T]) importFunc[ownership.Object] {
+	return func(app *v1alpha1.Application, deployment *appsv1.Deployment, live ownership.Object) (bool, string) {
+		typed, _ := live.(T)
+		return adopt(app, deployment, typed)
+	}
+}
+
+// Scaler describes a child whose controller sets the replicas of the Deployment.
+type Scaler struct {
+	// Minimum returns the count with which a new Deployment starts.
+	Minimum func(*v1alpha1.Application) int32
+
+	// pin changes a spec so that the child keeps one count.
+	pin func(spec *v1alpha1.ApplicationSpec, replicas int32)
+}
+
+// ReplicasPath is the path of the replica count in a Deployment.
+var ReplicasPath = fieldpath.MakePathOrDie("spec", "replicas")
+
+// Pinned returns the intent for a scaler that keeps one count.
+func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Application, replicas int32) (*ownership.Intent, error) {
+	pinned := &v1alpha1.Application{ObjectMeta: app.ObjectMeta}
+	c.Scaler.pin(&pinned.Spec, replicas)
+	config, err := c.build(pinned, nil)
+	if err != nil {
+		return nil, err
+	}
+	_, defaults := byDefault(app, c.Kind.Kind)
+	return intentOf(types, config, defaults)
+}
+
+// HasRetiredScaler reports whether the status names a scaler that the spec no longer asks for. The operator drops its claim on the replicas.
+func HasRetiredScaler(app *v1alpha1.Application) bool {
+	return slices.ContainsFunc(Table, func(c *Child) bool { return c.Scaler != nil && c.InUse(app) && !c.Wanted(app) })
+}
+
+// WithoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It returns false if there is
+// no such claim, or if the intent does not set the replicas.
+func WithoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
+	rewrite, err := ownership.NewRewrite(live)
+	isAutoscaler := func(m managedfields.Manager) bool { return m == managedfields.Autoscaler }
+	if err != nil || !intent.Fields().Has(ReplicasPath) || len(rewrite.Drop(fieldpath.NewSet(ReplicasPath), isAutoscaler)) == 0 {
+		return nil, false
+	}
+	entries, err := rewrite.Entries()
+	return entries, err == nil
+}

@@ -1,0 +1,91 @@
+package desired
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	gatewayv1ac "sigs.k8s.io/gateway-api/applyconfiguration/apis/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
+)
+
+var routeRow = &Child{
+	ID: "httproute", Field: "route", Name: (*v1alpha1.Application).GetName,
+	Kind: &Kind{
+		GroupVersionKind: gatewayv1.SchemeGroupVersion.WithKind("HTTPRoute"),
+		New:              func() ownership.Object { return &gatewayv1.HTTPRoute{} },
+	},
+	Wanted: func(app *v1alpha1.Application) bool { return app.Spec.Route != nil },
+	Rights: "install the operator with the component routes, or the chart value routes.enabled", addToScheme: gatewayv1.Install,
+	build: buildRoute, Observe: observer(observeRoute), IsEntrance: true,
+	copied: func(*v1alpha1.Application) []string { return []string{"parentRefs", "hostnames"} },
+}
+
+// buildRoute states the API server's defaults inside the lists. These are atomic, so they would otherwise never equal the live ones.
+func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
+	wanted := app.Spec.Route
+	spec, err := convert[gatewayv1ac.HTTPRouteSpecApplyConfiguration](wanted)
+	if err != nil {
+		return nil, err
+	}
+	for i := range spec.ParentRefs {
+		parent := &spec.ParentRefs[i]
+		parent.WithGroup(ptr.Deref(parent.Group, gatewayv1.GroupName)).WithKind(ptr.Deref(parent.Kind, "Gateway"))
+	}
+	spec.WithRules(gatewayv1ac.HTTPRouteRule().
+		WithMatches(gatewayv1ac.HTTPRouteMatch().
+			WithPath(gatewayv1ac.HTTPPathMatch().WithType(gatewayv1.PathMatchPathPrefix).WithValue(cmp.Or(wanted.PathPrefix, "/")))).
+		WithBackendRefs(gatewayv1ac.HTTPBackendRef().
+			WithGroup("").WithKind("Service").WithName(gatewayv1.ObjectName(app.ServiceName())).WithPort(ptr.Deref(app.ServicePort(), 0)).WithWeight(1)))
+	return gatewayv1ac.HTTPRoute(app.Name, app.Namespace).WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(spec), nil
+}
+
+// observeRoute requires the conditions Accepted and ResolvedRefs of each parent, for the current generation.
+func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
+	o := Observation{Summary: "any hostname"}
+	if len(live.Spec.Hostnames) > 0 {
+		o.Summary = string(live.Spec.Hostnames[0])
+	}
+	if n := slices.IndexFunc(live.Spec.Hostnames, func(h gatewayv1.Hostname) bool { return !strings.HasPrefix(string(h), "*") }); n >= 0 {
+		o.Address = string(live.Spec.Hostnames[n])
+	}
+	for _, parent := range live.Spec.ParentRefs {
+		var conditions []metav1.Condition
+		for _, reported := range live.Status.Parents {
+			if isSameParent(reported.ParentRef, parent, live.Namespace) {
+				conditions = reported.Conditions
+			}
+		}
+		name := string(ptr.Deref(parent.Kind, "Gateway")) + " " + string(parent.Name)
+		for _, needed := range []gatewayv1.RouteConditionType{gatewayv1.RouteConditionAccepted, gatewayv1.RouteConditionResolvedRefs} {
+			switch c := meta.FindStatusCondition(conditions, string(needed)); {
+			case c == nil || c.Status == metav1.ConditionUnknown || c.ObservedGeneration != 0 && c.ObservedGeneration != live.Generation:
+				if o.Unreachable == "" {
+					o.Unreachable, o.Warning = v1alpha1.ReasonRoutePending, "has no answer from "+name+" yet: check that it exists, and that its controller runs"
+				}
+			case c.Status == metav1.ConditionFalse:
+				o.Unreachable = v1alpha1.ReasonRouteRejected
+				o.Warning = fmt.Sprintf("has the condition %s=False (%s) for %s: its status has the details", needed, printable.Line(c.Reason, maxReason), name)
+				return o
+			}
+		}
+	}
+	return o
+}
+
+// isSameParent allows a controller to report the namespace that the spec leaves out.
+func isSameParent(a, b gatewayv1.ParentReference, namespace string) bool {
+	own := new(gatewayv1.Namespace(namespace))
+	a.Namespace, b.Namespace = cmp.Or(a.Namespace, own), cmp.Or(b.Namespace, own)
+	return equality.Semantic.DeepEqual(a, b)
+}

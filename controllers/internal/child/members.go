@@ -1,0 +1,103 @@
+package child
+
+import (
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// Caches hold the objects of a kind: Own those with the operator's label, and Foreign the metadata of the others.
+type Caches struct{ Own, Foreign client.Reader }
+
+// OptionalKinds provides the caches of the kinds that the cluster may lack, or that the operator may have no right to.
+type OptionalKinds interface {
+	// Running returns the caches of a kind, or nil if they have not been started.
+	Running(kind *desired.Kind) *Caches
+	// Start returns the caches of a kind, and tries to start them if they are not running.
+	Start(ctx context.Context, kind *desired.Kind) (*Caches, error)
+}
+
+// newSet returns the children that an Application has or asks for. An optional kind that it does not use costs no memory.
+func (s *Syncer) newSet(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
+	mem.setSpec(want)
+	set := &Set{Syncer: s, app: app, want: want, mem: mem}
+	add := func(row *desired.Child, slot int) *child {
+		if mem.children[slot] == nil {
+			mem.children[slot] = &childMemory{}
+		}
+		result := &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Difference: ownership.UpToDate()}
+		set.children = append(set.children, &child{Child: row, mem: mem.children[slot], result: result})
+		return set.children[len(set.children)-1]
+	}
+	for slot, row := range desired.Table {
+		if row.InUse(app) || s.isCached(ctx, app, row) {
+			add(row, slot)
+		} else {
+			mem.children[slot] = nil
+		}
+	}
+	// A child with a former name is pruned last. If there are several, its deletion triggers the next reconcile.
+	for _, row := range desired.Table {
+		if name := s.formerName(ctx, app, row); name != "" {
+			add(row.Former(name), len(desired.Table)).result.Former = true
+			return set
+		}
+	}
+	mem.children[len(desired.Table)] = nil
+	return set
+}
+
+func (s *Syncer) formerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
+	if !row.Renamable || s.FormerName == nil {
+		return ""
+	}
+	return s.FormerName(ctx, app, row)
+}
+
+// isCached reports whether the caches of an optional kind have a child of an Application. The status lacks it after a crash or a restore.
+func (s *Syncer) isCached(ctx context.Context, app *v1alpha1.Application, row *desired.Child) bool {
+	if s.Optional == nil {
+		return false
+	}
+	caches := s.Optional.Running(row.Kind)
+	if caches == nil {
+		return false
+	}
+	key, live := client.ObjectKey{Namespace: app.Namespace, Name: row.Name(app)}, client.Object(row.Kind.New())
+	err := caches.Own.Get(ctx, key, live, client.UnsafeDisableDeepCopy)
+	if apierrors.IsNotFound(err) {
+		live = row.Kind.Metadata()
+		err = caches.Foreign.Get(ctx, key, live)
+	}
+	return err == nil && metav1.IsControlledBy(live, app)
+}
+
+func (s *Syncer) cachesOf(ctx context.Context, row *desired.Child) (*Caches, error) {
+	if row.IsOptional() {
+		return s.Optional.Start(ctx, row.Kind)
+	}
+	return &Caches{Own: s.Client, Foreign: s.Foreign}, nil
+}
+
+// OptionalChildren returns the value of status.optionalChildren. A kind that cannot be read keeps its entry.
+func (s *Set) OptionalChildren() (kinds []string) {
+	for _, c := range s.children {
+		if c.IsOptional() && (c.result.Live != nil || s.isUnreadable(c)) {
+			kinds = append(kinds, c.Kind.Kind)
+		}
+	}
+	return kinds
+}
+
+// isUnreadable reports whether an optional child was last known to exist, and cannot be read.
+func (s *Set) isUnreadable(c *child) bool {
+	return c.result.ReadFailed && !outcome.IsKindMissing(c.result.Err) && slices.Contains(s.app.Status.OptionalChildren, c.Kind.Kind)
+}

@@ -1,0 +1,103 @@
+package child
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+	"mycompany.io/application-operator/controllers/internal/pace"
+)
+
+// All autoscalers write under one field manager, so a claim on the replicas is known to be that of the Application's own autoscaler only
+// while this exists. A switch from spec.autoscaling to spec.replicas therefore has these steps, each of which can be repeated: drop the
+// claim, apply the count, pin the autoscaler to it, and delete the autoscaler last.
+
+// lateScale is how long the autoscaler's controller may still write a count that it computed before the pin.
+const lateScale = 2 * time.Second
+
+func (s *Set) isRetiredScaler(c *child) bool {
+	return c.Scaler != nil && c.result.Live != nil && !c.Wanted(s.app)
+}
+
+// dropScalerClaim removes the claim of a retired autoscaler from the Deployment.
+func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
+	if c.ID != desired.DeploymentID || c.result.Live == nil || !slices.ContainsFunc(s.children, s.isRetiredScaler) {
+		return nil
+	}
+	intents, err := s.want.intents()
+	if err != nil {
+		return err
+	}
+	entries, isClaimed := desired.WithoutScalerClaim(intents[c.ID], c.live)
+	if !isClaimed {
+		return nil
+	}
+	patch, err := record.Replace(c.live, entries)
+	if err != nil {
+		return err
+	}
+	patched, err := s.patchOwnership(ctx, c, patch)
+	if err == nil {
+		s.observe(c, patched)
+	}
+	return err
+}
+
+// retire pins an autoscaler that is about to be pruned, and reports whether its deletion has to wait.
+func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
+	intents, err := s.want.intents()
+	if err != nil {
+		return true, err
+	}
+	value, _ := intents[desired.DeploymentID].Value(desired.ReplicasPath)
+	replicas, isSet := value.(int64)
+	switch deployment := s.byID(desired.DeploymentID).result; {
+	case isSet && !deployment.InSync():
+		return c.wait("is not deleted until the Deployment is updated"), nil
+	case replicas == 0: // an autoscaler does not scale from zero
+		return false, nil
+	case deployment.Yielded() && deployment.HasConflict(desired.ReplicasPath): // the pin would overwrite another manager's count
+		return false, nil
+	}
+	pinned, err := c.Pinned(s.Applier.Types, s.app, int32(replicas))
+	if err != nil {
+		return true, err
+	}
+	plan, err := s.Applier.Plan(pinned, c.live, ssa.Abort)
+	if err != nil {
+		return true, err
+	}
+	if len(plan.Steps) > 0 && c.mem.pinnedTo != replicas {
+		if err := s.admit(pace.Required, c); err != nil {
+			return true, err
+		}
+		result, err := s.Applier.Execute(ctx, plan, ssa.Options{})
+		if s.observe(c, result.Object); err != nil {
+			return true, err
+		}
+		c.mem.pinned, c.mem.pinnedTo = s.Clock.Now(), replicas
+	}
+	if until := c.mem.pinned.Add(lateScale); until.After(s.Clock.Now()) {
+		c.result.Outcome, c.result.Message, c.recheckAt = outcome.Terminating, c.result.Describe()+" is about to be deleted", until
+		return true, nil
+	}
+	c.mem.pinnedTo = 0
+	return false, nil
+}
+
+// firstReplicas returns the count with which a Deployment is created if the spec sets none.
+func (s *Set) firstReplicas() int32 {
+	if s.mem.replicas != nil {
+		return *s.mem.replicas
+	}
+	for _, c := range s.children {
+		if c.Scaler != nil && c.Wanted(s.app) {
+			return c.Scaler.Minimum(s.app)
+		}
+	}
+	return 1
+}

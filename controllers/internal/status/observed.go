@@ -1,0 +1,60 @@
+package status
+
+import (
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+// observed is the state of the optional children.
+type observed struct {
+	warnings string
+	// address replaces that of the Service, and unreachable the condition Reachable, unless they are empty.
+	address     string
+	unreachable state
+}
+
+func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all observed) {
+	for _, row := range desired.Table {
+		if row.Observe == nil || !row.Wanted(app) {
+			continue
+		}
+		result := resultOf(results, row.Kind, row.Name(app))
+		if result.Live == nil {
+			if row.IsEntrance {
+				all.unreachable = state{status: falseStatus, reason: v1alpha1.ReasonRouteMissing, message: result.Describe() + " " + isMissing}
+			}
+			continue
+		}
+		deployment, _ := resultOf(results, desired.DeploymentKind, app.Name).Live.(*appsv1.Deployment)
+		o := row.Observe(result.Live, deployment)
+		switch {
+		case o.Unreachable != "":
+			all.unreachable = state{status: falseStatus, reason: o.Unreachable, message: result.Describe() + " " + o.Warning}
+		case o.Warning != "":
+			all.warnings = sentences(all.warnings, result.Describe()+" "+o.Warning)
+		}
+		if row.IsEntrance {
+			all.address = o.Address
+		}
+	}
+	return all
+}
+
+// unavailableKind explains a failure for an optional child whose kind or right is missing. It is empty for other failures.
+func unavailableKind(result *outcome.Result) string {
+	switch row := desired.RowOf(result.Kind); {
+	case outcome.IsKindMissing(result.Err):
+		return fmt.Sprintf("%s is not created, because the cluster does not serve %s: install its CustomResourceDefinition, or remove spec.%s",
+			result.Describe(), row.Kind.GroupVersion(), row.Field)
+	case row != nil && row.IsOptional() && result.ReadFailed && apierrors.IsForbidden(result.Err):
+		return fmt.Sprintf("Reading %s is forbidden%s: %s", result.Describe(), cause(result.Err), row.Rights)
+	default:
+		return ""
+	}
+}

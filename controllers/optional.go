@@ -1,0 +1,201 @@
+package controllers
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	toolscache "k8s.io/client-go/tools/cache"
+	"k8s.io/client-go/util/workqueue"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/controllers/internal/child"
+	"mycompany.io/application-operator/controllers/internal/outcome"
+)
+
+const (
+	// startTimeout bounds the first list of an optional kind.
+	startTimeout = 30 * time.Second
+	// attemptInterval is how long Applications share the result of a failed start.
+	attemptInterval = time.Second
+)
+
+type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
+
+// optionalKinds gives each optional kind caches of its own. In the manager's cache, one informer that cannot list would block all others,
+// and readiness.
+//
+// Each kind is tried once when the controller starts. After that, only the retries of the Applications that use it try again, so a kind that
+// nobody uses causes no requests.
+type optionalKinds struct {
+	mgr        ctrl.Manager
+	namespaces []string
+	kinds      map[*desired.Kind]*optionalKind
+	// lifetime and queue are those of the controller. They are set before the first reconcile.
+	lifetime context.Context //nolint:containedctx // caches that a reconcile starts must outlive it
+	queue    queue
+}
+
+type optionalKind struct {
+	*desired.Child
+
+	running atomic.Pointer[child.Caches]
+	// starting guards the attempts, and their last result.
+	starting sync.Mutex
+	failure  error
+	failedAt time.Time
+}
+
+func newOptionalKinds(mgr ctrl.Manager, namespaces []string) *optionalKinds {
+	o := &optionalKinds{mgr: mgr, namespaces: namespaces, kinds: map[*desired.Kind]*optionalKind{}}
+	for _, row := range desired.Table {
+		if row.IsOptional() {
+			o.kinds[row.Kind] = &optionalKind{Child: row}
+		}
+	}
+	return o
+}
+
+// watch is the controller's source of events for these kinds.
+func (o *optionalKinds) watch(ctx context.Context, q queue) error {
+	o.lifetime, o.queue = ctx, q
+	for kind := range o.kinds {
+		go func() {
+			if _, err := o.Start(ctx, kind); err != nil {
+				o.mgr.GetLogger().Info("Not watching an optional kind until an Application uses it", "kind", kind.Kind, "cause", err.Error())
+			}
+		}()
+	}
+	return nil
+}
+
+// Running implements child.OptionalKinds.
+func (o *optionalKinds) Running(kind *desired.Kind) *child.Caches {
+	return o.kinds[kind].running.Load()
+}
+
+// Start implements child.OptionalKinds.
+func (o *optionalKinds) Start(ctx context.Context, kind *desired.Kind) (*child.Caches, error) {
+	k := o.kinds[kind]
+	k.starting.Lock()
+	defer k.starting.Unlock()
+	if caches := k.running.Load(); caches != nil {
+		return caches, nil
+	}
+	if time.Since(k.failedAt) >= attemptInterval {
+		ctx, cancel := context.WithTimeout(ctx, startTimeout)
+		defer cancel()
+		if k.failure = o.probe(ctx, kind); k.failure == nil {
+			k.failure = o.run(ctx, k)
+		}
+		k.failedAt = time.Now()
+	}
+	if caches := k.running.Load(); caches != nil || k.failure != nil {
+		return caches, k.failure
+	}
+	return nil, errStopped
+}
+
+var errStopped = errors.New("the watch has ended")
+
+// probe checks that the API server serves a kind, and that the operator may list it.
+func (o *optionalKinds) probe(ctx context.Context, kind *desired.Kind) error {
+	namespaces := o.namespaces
+	if len(namespaces) == 0 {
+		namespaces = []string{metav1.NamespaceAll}
+	}
+	for _, namespace := range namespaces {
+		list := &metav1.PartialObjectMetadataList{}
+		list.SetGroupVersionKind(kind.GroupVersionKind)
+		switch err := o.mgr.GetAPIReader().List(ctx, list, client.InNamespace(namespace), client.Limit(1)); {
+		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
+			return outcome.ErrKindMissing
+		case err != nil:
+			return err
+		}
+	}
+	return nil
+}
+
+// run starts the caches of a kind and waits for them. They stop if the kind or the right to watch it is removed.
+func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
+	lifetime, stop := context.WithCancelCause(o.lifetime)
+	ctx, abort := context.WithCancel(ctx)
+	defer abort()
+	context.AfterFunc(lifetime, abort)
+	defer func() {
+		if err != nil {
+			stop(err)
+			err = context.Cause(lifetime)
+		}
+	}()
+	onError := func(ctx context.Context, reflector *toolscache.Reflector, err error) {
+		if apierrors.IsForbidden(err) || apierrors.IsNotFound(err) {
+			stop(err)
+		} else {
+			toolscache.DefaultWatchErrorHandler(ctx, reflector, err)
+		}
+	}
+	start := func(object client.Object, by cache.ByObject) (cache.Cache, error) {
+		c, err := cache.New(o.mgr.GetConfig(), cache.Options{
+			Scheme: o.mgr.GetScheme(), Mapper: o.mgr.GetRESTMapper(), HTTPClient: o.mgr.GetHTTPClient(), DefaultNamespaces: NamespaceCaches(o.namespaces),
+			DefaultLabelSelector: by.Label, DefaultTransform: by.Transform, DefaultWatchErrorHandler: onError,
+		})
+		if err == nil {
+			_, err = c.GetInformer(ctx, object, cache.BlockUntilSynced(false))
+		}
+		if err != nil {
+			return nil, err
+		}
+		go func() { stop(c.Start(lifetime)) }()
+		if !c.WaitForCacheSync(ctx) {
+			return nil, fmt.Errorf("filling the cache of %s: %w", k.Kind.Kind, ctx.Err())
+		}
+		return c, nil
+	}
+	own, err := start(k.Kind.New(), cache.ByObject{Label: ownSelector(), Transform: StubOversized})
+	if err != nil {
+		return err
+	}
+	foreign, err := start(k.Kind.Metadata(), foreignObjects())
+	if err != nil {
+		return err
+	}
+	caches, byName := &child.Caches{Own: own, Foreign: foreign}, &handler.EnqueueRequestForObject{}
+	k.running.Store(caches)
+	context.AfterFunc(lifetime, func() {
+		k.running.CompareAndSwap(caches, nil)
+		o.wakeUsers(k)
+	})
+	o.wakeUsers(k)
+	return errors.Join(
+		source.Kind(own, client.Object(k.Kind.New()), byName).Start(lifetime, o.queue),
+		source.Kind(foreign, client.Object(k.Kind.Metadata()), byName, changedHands()).Start(lifetime, o.queue),
+	)
+}
+
+// wakeUsers enqueues the Applications that use a kind, so that they report its new state.
+func (o *optionalKinds) wakeUsers(k *optionalKind) {
+	apps := &v1alpha1.ApplicationList{}
+	if o.mgr.GetCache().List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
+		return // the controller is stopping
+	}
+	for i := range apps.Items {
+		if app := &apps.Items[i]; k.InUse(app) {
+			o.queue.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(app)})
+		}
+	}
+}

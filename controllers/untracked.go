@@ -1,0 +1,48 @@
+package controllers
+
+import (
+	"context"
+
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+)
+
+// untracked writes the optional kinds without read-your-writes consistency, for which the client would start an informer in the manager's
+// cache. A stale read of such a child costs a request that its resourceVersion rejects.
+type untracked struct{ client.Client }
+
+func (c untracked) isOptional(object runtime.Object) bool {
+	kind, err := c.GroupVersionKindFor(object)
+	return err == nil && isOptional(kind.Kind)
+}
+
+func isOptional(kind string) bool {
+	row := desired.RowOf(kind)
+	return row != nil && row.IsOptional()
+}
+
+// Apply implements client.Writer.
+func (c untracked) Apply(ctx context.Context, config runtime.ApplyConfiguration, options ...client.ApplyOption) error {
+	if typed, hasKind := config.(interface{ GetKind() *string }); hasKind && isOptional(*typed.GetKind()) {
+		options = append(options, client.DisableReadYourWritesConsistency)
+	}
+	return c.Client.Apply(ctx, config, options...)
+}
+
+// Patch implements client.Writer.
+func (c untracked) Patch(ctx context.Context, object client.Object, patch client.Patch, options ...client.PatchOption) error {
+	if c.isOptional(object) {
+		options = append(options, client.DisableReadYourWritesConsistency)
+	}
+	return c.Client.Patch(ctx, object, patch, options...) //nolint:forbidigo // it passes the caller's patch on
+}
+
+// Delete implements client.Writer.
+func (c untracked) Delete(ctx context.Context, object client.Object, options ...client.DeleteOption) error {
+	if c.isOptional(object) {
+		options = append(options, client.DisableReadYourWritesConsistency)
+	}
+	return c.Client.Delete(ctx, object, options...)
+}

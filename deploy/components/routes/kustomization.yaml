@@ -1,0 +1,9 @@
+# Lets the operator create the HTTPRoutes of spec.route. Whoever may create an Application can then publish a hostname on each
+# Gateway that admits routes from its namespace.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+- target:
+    kind: (Cluster)?Role
+    name: ^application-operator$
+  path: rule.yaml

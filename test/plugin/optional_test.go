@@ -1,0 +1,66 @@
+package plugin
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	policyv1 "k8s.io/api/policy/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+var _ = Describe("The optional children and a named Service", withControllers, func() {
+	const rest = "port: 80, expose: ClusterIP, serviceName: front, "
+	apply := func(ctx context.Context, manifest string) {
+		GinkgoHelper()
+		mustKubectl(ctx, "apply", "--filename="+writeFile(manifest))
+	}
+
+	It("are shown, and their conflicts end with keep and take", func(ctx SpecContext) {
+		given(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
+		succeeds(ctx, "wait", "web")
+		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"), MatchRegexp(`HorizontalPodAutoscaler/web +2 to 4 replicas`), ContainSubstring("PodDisruptionBudget/web")))
+		Expect(succeeds(ctx, "owners", "web", "--object=horizontalpodautoscaler")).To(ContainSubstring("maxReplicas: 4"))
+		Expect(succeeds(ctx, "export", "web")).To(And(ContainSubstring("kind: HorizontalPodAutoscaler"), ContainSubstring("name: front")))
+
+		mustKubectl(ctx, "patch", "hpa/web", "--patch={spec: {maxReplicas: 9}}")
+		mustKubectl(ctx, "patch", "pdb/web", "--patch={spec: {maxUnavailable: 2}}")
+		mustKubectl(ctx, "patch", "service/front", "--patch={spec: {type: NodePort}}")
+		Eventually(ctx, theApplication).Should(HaveField("Status.Conflicts", HaveLen(3)))
+		Expect(plugin(ctx, "conflicts", "web").stdout).To(And(ContainSubstring("horizontalpodautoscaler/web"), ContainSubstring("service/front")))
+		succeeds(ctx, "take", "web", "--field=.spec.type", "--yes")
+		succeeds(ctx, "keep", "web", "--all", "--yes")
+		spec := theApplication(ctx).Spec
+		Expect(spec.Autoscaling.MaxReplicas).To(BeEquivalentTo(9))
+		Expect(spec.DisruptionBudget.MaxUnavailable.IntVal).To(BeEquivalentTo(2))
+		released(ctx, rest+"autoscaling: {maxReplicas: 5}, disruptionBudget: {minAvailable: 100%}")
+		Eventually(ctx, statusText).Should(And(ContainSubstring("poddisruptionbudget/web never allows the eviction"), Not(ContainSubstring("nothing to do"))))
+
+		By("predicting the switch to spec.replicas")
+		scale(ctx, "kube-controller-manager", 4)
+		predicted := plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3", `+rest+`replicas: 3}`)))
+		Expect(predicted.stdout).To(And(ContainSubstring("+  replicas: 3"), ContainSubstring("horizontalpodautoscaler/web in namespace "+namespace+" would be deleted")), predicted.stderr)
+	})
+
+	It("come along in an import, after which each can change", func(ctx SpecContext) {
+		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=80")
+		mustKubectl(ctx, "expose", "deployment/web", "--name=front")
+		apply(ctx, `{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {maxReplicas: 4, targetCPUUtilizationPercentage: 60,
+			scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}`)
+		for _, name := range []string{"web", "second"} {
+			mustKubectl(ctx, "create", "pdb", name, "--selector=app=web", "--max-unavailable=1")
+		}
+		imported := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		Expect(imported).To(And(ContainSubstring("serviceName: front"), ContainSubstring("targetCPUUtilizationPercentage: 60"),
+			ContainSubstring("disruptionBudget:"), ContainSubstring("PodDisruptionBudget second is not part of the Application")))
+
+		mustKubectl(ctx, "patch", "appl/web", "--type=merge",
+			"--patch={spec: {image: 'a:2', expose: NodePort, autoscaling: {maxReplicas: 5, targetCPUUtilizationPercentage: 70}, disruptionBudget: {maxUnavailable: 2}}}")
+		succeeds(ctx, "wait", "web")
+		Expect(theApplication(ctx).Status.Conditions).To(ContainElement(HaveField("Reason", v1alpha1.ReasonSynced)))
+		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.Metrics[0].Resource.Target.AverageUtilization).To(HaveValue(BeEquivalentTo(70)))
+		Expect(get(ctx, &policyv1.PodDisruptionBudget{}).Spec.MaxUnavailable.IntVal).To(BeEquivalentTo(2))
+	})
+})
