@@ -51,10 +51,12 @@ func requestsOfAnyone(m cluster.Mark, filters ...cluster.Filter) cluster.Events 
 func expectPoliteWrites(since cluster.Mark) {
 	GinkgoHelper()
 	managers := map[string][]string{
-		"deployments":         {v1alpha1.FieldManager, v1alpha1.FieldManagerHandover},
-		"services":            {v1alpha1.FieldManager},
-		"applications":        {v1alpha1.FieldManagerFinalizer, v1alpha1.FieldManagerStatus},
-		"applications/status": {v1alpha1.FieldManagerStatus},
+		"deployments":              {v1alpha1.FieldManager, v1alpha1.FieldManagerHandover},
+		"services":                 {v1alpha1.FieldManager},
+		"horizontalpodautoscalers": {v1alpha1.FieldManager},
+		"poddisruptionbudgets":     {v1alpha1.FieldManager},
+		"applications":             {v1alpha1.FieldManagerFinalizer, v1alpha1.FieldManagerStatus},
+		"applications/status":      {v1alpha1.FieldManagerStatus},
 	}
 	Expect(requestsOfAnyone(since, cluster.ByUser(harness.OperatorUser), cluster.Forced())).To(BeEmpty(), "forced")
 	// Of an operator that is killed, half a request may arrive.
@@ -80,7 +82,7 @@ func expectPoliteWrites(since cluster.Mark) {
 			Expect(patch.Kind).NotTo(BeEmpty(), e.String())
 			Expect(patch.APIVersion).NotTo(BeEmpty(), e.String())
 		case "delete":
-			Expect(resource).To(Equal("services"), e.String())
+			Expect(resource).To(BeElementOf("services", "horizontalpodautoscalers", "poddisruptionbudgets"), e.String())
 			options := decode[metav1.DeleteOptions](e.RequestBody())
 			Expect(options.Preconditions).NotTo(BeNil(), e.String())
 			Expect(options.Preconditions.UID).NotTo(BeNil(), e.String())

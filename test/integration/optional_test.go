@@ -97,13 +97,16 @@ var _ = DescribeTable("An optional kind is a full child:", expectFullChild,
 )
 
 var _ = Describe("spec.route", func() {
+	const routeCRD = "crd/httproutes.gateway.networking.k8s.io"
 	const routed = "{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP, serviceName: front, " +
 		"route: {parentRefs: [{name: public}], hostnames: ['*.example', shop.example], pathPrefix: /cart}}"
 	grantRoutes := func(ctx context.Context) {
 		kubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../deploy/components/routes/rule.yaml")
 		DeferCleanup(func(ctx context.Context) {
-			kubectl(ctx, "delete", "crd/httproutes.gateway.networking.k8s.io")
-			kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--filename=../../deploy/rbac/role.yaml")
+			whileOperatorIsDown(ctx, func() {
+				kubectl(ctx, "delete", "--ignore-not-found", routeCRD)
+				kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--filename=../../deploy/rbac/role.yaml")
+			})
 		})
 	}
 	answer := func(ctx context.Context, accepted, reason string) {
@@ -132,6 +135,11 @@ var _ = Describe("spec.route", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected, ContainSubstring("NotAllowedByListeners")))
 		answer(ctx, "True", "Accepted")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
+
+		By("removing the CRD again, and then the route from the spec")
+		kubectl(ctx, "delete", routeCRD)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing))
+		given(ctx, "{image: registry.example/web:1}")
 	})
 
 	It("is a full child", func(ctx SpecContext) {
