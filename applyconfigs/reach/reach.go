@@ -66,7 +66,7 @@ const (
 // verdict for the Service reflects the one for the Deployment. A missing entry is a child that is not wanted.
 func Check(id desired.ID, children map[desired.ID]*Child) (verdict Verdict, err error) {
 	deployment, service := children[desired.DeploymentID], children[desired.ServiceID]
-	if deployment == nil || service == nil || len(children[id].Steps) == 0 {
+	if deployment == nil || service == nil || children[id] == nil || len(children[id].Steps) == 0 {
 		return Proceed, nil
 	}
 	switch id {

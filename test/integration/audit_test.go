@@ -131,8 +131,8 @@ func expectApply(patch cluster.Event) {
 	manager := patch.FieldManager()
 	Expect(managers[resource]).To(HaveKey(manager), patch.String())
 	if patch.RequestBody() == "" {
-		// The authorizer said no before anybody read it, or its sender was killed.
-		Expect(patch.Code()).To(Or(BeEquivalentTo(403), BeZero(), BeNumerically(">=", 500)), patch.String())
+		// The authorizer said no before anybody read it, its kind is gone, or its sender was killed.
+		Expect(patch.Code()).To(Or(BeEquivalentTo(403), BeEquivalentTo(404), BeZero(), BeNumerically(">=", 500)), patch.String())
 		return
 	}
 	if strings.HasPrefix(patch.RequestBody(), "[") {

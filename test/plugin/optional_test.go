@@ -25,9 +25,9 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(succeeds(ctx, "owners", "web", "--object=horizontalpodautoscaler")).To(ContainSubstring("maxReplicas: 4"))
 		Expect(succeeds(ctx, "export", "web")).To(And(ContainSubstring("kind: HorizontalPodAutoscaler"), ContainSubstring("name: front")))
 
-		mustKubectl(ctx, "patch", "hpa/web", "--patch={spec: {maxReplicas: 9}}")
-		mustKubectl(ctx, "patch", "pdb/web", "--patch={spec: {maxUnavailable: 2}}")
-		mustKubectl(ctx, "patch", "service/front", "--patch={spec: {type: NodePort}}")
+		mustKubectl(ctx, "patch", "hpa/web", `--patch={"spec": {"maxReplicas": 9}}`)
+		mustKubectl(ctx, "patch", "pdb/web", `--patch={"spec": {"maxUnavailable": 2}}`)
+		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
 		Eventually(ctx, theApplication).Should(HaveField("Status.Conflicts", HaveLen(3)))
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(And(ContainSubstring("horizontalpodautoscaler/web"), ContainSubstring("service/front")))
 		succeeds(ctx, "take", "web", "--field=.spec.type", "--yes")
@@ -57,7 +57,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 			ContainSubstring("disruptionBudget:"), ContainSubstring("PodDisruptionBudget second is not part of the Application")))
 
 		mustKubectl(ctx, "patch", "appl/web", "--type=merge",
-			"--patch={spec: {image: 'a:2', expose: NodePort, autoscaling: {maxReplicas: 5, targetCPUUtilizationPercentage: 70}, disruptionBudget: {maxUnavailable: 2}}}")
+			`--patch={"spec": {"image": "a:2", "expose": "NodePort", "autoscaling": {"maxReplicas": 5, "targetCPUUtilizationPercentage": 70}, "disruptionBudget": {"maxUnavailable": 2}}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(theApplication(ctx).Status.Conditions).To(ContainElement(HaveField("Reason", v1alpha1.ReasonSynced)))
 		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.Metrics[0].Resource.Target.AverageUtilization).To(HaveValue(BeEquivalentTo(70)))

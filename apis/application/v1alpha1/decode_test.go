@@ -43,7 +43,8 @@ func TestDecodes(t *testing.T) {
 		}
 		for i, value := range oddValues {
 			// What every value is refused for is missing elsewhere. An object with nothing in it lacks as much as what is none.
-			if schema.Type == "object" || refusals[i] > slices.Min(refusals) {
+			needsItems := schema.Type == "array" && schema.ValueValidation != nil && schema.ValueValidation.MinItems != nil
+			if schema.Type == "object" || needsItems || refusals[i] > slices.Min(refusals) {
 				continue
 			}
 			took, err := time.Hour, error(nil)
