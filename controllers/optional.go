@@ -11,6 +11,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/metadata"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -95,11 +96,14 @@ func (o *optionalKinds) Start(ctx context.Context, kind *desired.Kind) (*child.C
 	if caches := k.running.Load(); caches != nil {
 		return caches, nil
 	}
-	if time.Since(k.failedAt) >= attemptInterval {
+	if k.failure == nil || time.Since(k.failedAt) >= attemptInterval {
 		ctx, cancel := context.WithTimeout(ctx, startTimeout)
 		defer cancel()
 		if k.failure = o.probe(ctx, kind); k.failure == nil {
 			k.failure = o.run(ctx, k)
+		}
+		if meta.IsNoMatchError(k.failure) || apierrors.IsNotFound(k.failure) {
+			k.failure = outcome.ErrKindMissing
 		}
 		k.failedAt = time.Now()
 	}
@@ -111,21 +115,31 @@ func (o *optionalKinds) Start(ctx context.Context, kind *desired.Kind) (*child.C
 
 var errStopped = errors.New("the watch has ended")
 
-// probe checks that the API server serves a kind, and that the operator may list it.
+// probe checks that the API server serves a kind, and that the operator may list and watch it.
 func (o *optionalKinds) probe(ctx context.Context, kind *desired.Kind) error {
 	namespaces := o.namespaces
 	if len(namespaces) == 0 {
 		namespaces = []string{metav1.NamespaceAll}
 	}
+	mapping, err := o.mgr.GetRESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
+	if err != nil {
+		return err
+	}
+	objects, err := metadata.NewForConfigAndClient(o.mgr.GetConfig(), o.mgr.GetHTTPClient())
+	if err != nil {
+		return err
+	}
 	for _, namespace := range namespaces {
-		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(kind.GroupVersionKind)
-		switch err := o.mgr.GetAPIReader().List(ctx, list, client.InNamespace(namespace), client.Limit(1)); {
-		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
-			return outcome.ErrKindMissing
-		case err != nil:
+		resource := objects.Resource(mapping.Resource).Namespace(namespace)
+		list, err := resource.List(ctx, metav1.ListOptions{Limit: 1})
+		if err != nil {
 			return err
 		}
+		watcher, err := resource.Watch(ctx, metav1.ListOptions{ResourceVersion: list.ResourceVersion})
+		if err != nil {
+			return err
+		}
+		watcher.Stop()
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 )
 
 var autoscalerRow = &Child{
-	ID: "horizontalpodautoscaler", Field: "autoscaling", Name: (*v1alpha1.Application).GetName,
+	ID: "horizontalpodautoscaler", Field: "autoscaling", Needs: DeploymentID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: autoscalingv2.SchemeGroupVersion.WithKind("HorizontalPodAutoscaler"),
 		New:              func() ownership.Object { return &autoscalingv2.HorizontalPodAutoscaler{} },

@@ -17,7 +17,7 @@ import (
 )
 
 var budgetRow = &Child{
-	ID: "poddisruptionbudget", Field: "disruptionBudget", Name: (*v1alpha1.Application).GetName,
+	ID: "poddisruptionbudget", Field: "disruptionBudget", Needs: DeploymentID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget"),
 		New:              func() ownership.Object { return &policyv1.PodDisruptionBudget{} },

@@ -21,6 +21,8 @@ type Observation struct {
 	Warning string
 	// Address and Unreachable are for an entrance: where clients reach it, and the reason for Reachable=False.
 	Address, Unreachable string
+	// ServicePorts are the ports that an entrance leads to.
+	ServicePorts []int32
 }
 
 // maxReason bounds a quoted reason of a child's condition, in bytes.

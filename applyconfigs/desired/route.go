@@ -20,7 +20,7 @@ import (
 )
 
 var routeRow = &Child{
-	ID: "httproute", Field: "route", Name: (*v1alpha1.Application).GetName,
+	ID: "httproute", Field: "route", Needs: ServiceID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
 		GroupVersionKind: gatewayv1.SchemeGroupVersion.WithKind("HTTPRoute"),
 		New:              func() ownership.Object { return &gatewayv1.HTTPRoute{} },
@@ -58,6 +58,11 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 	}
 	if n := slices.IndexFunc(live.Spec.Hostnames, func(h gatewayv1.Hostname) bool { return !strings.HasPrefix(string(h), "*") }); n >= 0 {
 		o.Address = string(live.Spec.Hostnames[n])
+	}
+	for _, rule := range live.Spec.Rules {
+		for _, backend := range rule.BackendRefs {
+			o.ServicePorts = append(o.ServicePorts, ptr.Deref(backend.Port, 0))
+		}
 	}
 	for _, parent := range live.Spec.ParentRefs {
 		var conditions []metav1.Condition

@@ -38,6 +38,8 @@ type Child struct {
 	Rights string
 	// Observe, if set, describes the live object, which has its Go type. The Deployment may be nil.
 	Observe func(live ownership.Object, deployment *appsv1.Deployment) Observation
+	// Needs is the child that the object refers to. Unless the Application controls that one, the object would act on somebody else's.
+	Needs ID
 	// IsEntrance is set if clients reach the Service through the object.
 	IsEntrance bool
 	// Scaler is set if the object's controller scales the Deployment.

@@ -142,6 +142,34 @@ var _ = Describe("spec.route", func() {
 		given(ctx, "{image: registry.example/web:1}")
 	})
 
+	It("changes its port only together with the Service", func(ctx SpecContext) {
+		mayBeDenied = true
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		grantRoutes(ctx)
+		spec := func(port int, hostname, expose string) string {
+			return fmt.Sprintf("{image: a, port: 8080, servicePort: %d, expose: %s, route: {parentRefs: [{name: public}], hostnames: [%s]}}", port, expose, hostname)
+		}
+		expectPort := func(port int) {
+			GinkgoHelper()
+			Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("Port", BeEquivalentTo(port))))
+			Expect(the(ctx, route).Spec.Rules[0].BackendRefs[0].Port).To(HaveValue(BeEquivalentTo(port)))
+		}
+		given(ctx, spec(80, "a.example", "ClusterIP"))
+		edit(ctx, "ops", theService(), "{spec: {type: NodePort}}")
+		write(ctx, spec(81, "a.example", "ClusterIP"))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("HTTPRoute web is not applied")))
+		expectPort(80)
+		given(ctx, spec(81, "a.example", "NodePort"))
+
+		Expect(env.MergeYAML(ctx, "ops", stub(&gatewayv1.HTTPRoute{}), "{spec: {hostnames: [b.example]}}")).To(Succeed())
+		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(1)))
+		write(ctx, spec(82, "a.example", "NodePort"))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("until HTTPRoute web can follow")))
+		expectPort(81)
+		given(ctx, spec(82, "b.example", "NodePort"))
+		expectPort(82)
+	})
+
 	It("is a full child", func(ctx SpecContext) {
 		mayBeDenied = true // the authorizer takes a moment to see the right
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
@@ -166,6 +194,13 @@ var _ = Describe("spec.autoscaling", func() {
 		kubectl(ctx, "patch", "hpa/web", "--subresource=status", "--type=merge",
 			`--patch={"status": {"desiredReplicas": 0, "conditions": [{"type": "ScalingActive", "status": "False", "reason": "FailedGetResourceMetric"}]}}`)
 		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("HorizontalPodAutoscaler web cannot scale (FailedGetResourceMetric)")))
+	})
+
+	It("creates no autoscaler for a Deployment of somebody else", func(ctx SpecContext) {
+		applyDeployment(ctx, "somebody", fittingSpec)
+		write(ctx, autoscaled)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
+		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
 	})
 
 	DescribeTable("gives the count to spec.replicas and takes it back, although the operator ends", func(ctx SpecContext, verb, group, resource string) {

@@ -42,6 +42,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		scale(ctx, "kube-controller-manager", 4)
 		predicted := plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3", `+rest+`replicas: 3}`)))
 		Expect(predicted.stdout).To(And(ContainSubstring("+  replicas: 3"), ContainSubstring("horizontalpodautoscaler/web in namespace "+namespace+" would be deleted")), predicted.stderr)
+		Expect(plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3"}`))).stdout).To(ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
 	})
 
 	It("come along in an import, after which each can change", func(ctx SpecContext) {

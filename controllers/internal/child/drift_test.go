@@ -1,6 +1,7 @@
 package child
 
 import (
+	"context"
 	"testing"
 
 	"k8s.io/client-go/applyconfigurations"
@@ -16,7 +17,7 @@ import (
 
 // reconcileWith runs the detection on a result of the Deployment.
 func reconcileWith(s *Syncer, mem *Memory, want *Desired, result *outcome.Result) {
-	set := s.newSet(t.Context(), fixture.App(), want, mem)
+	set := s.newSet(context.Background(), fixture.App(), want, mem)
 	c := set.byID(desired.DeploymentID)
 	c.result = result
 	set.detectDrift(c)

@@ -6,7 +6,6 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
@@ -22,8 +21,8 @@ func (s *Set) Plan() {
 
 func (s *Set) plan(c *child) error {
 	wanted, verdict := c.Wanted(s.app), adoption.Verdict{Decision: adoption.Own}
-	if !wanted && c.result.Live == nil || c.result.Former && !record.MayBeApplied(c.live) {
-		c.result.Outcome, c.result.Live = outcome.Unwanted, nil
+	if !wanted && c.result.Live == nil {
+		c.result.Outcome = outcome.Unwanted
 		return nil
 	}
 	if c.live != nil {

@@ -20,15 +20,17 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		return c.skip(outcome.Unwanted)
 	case s.app.Spec.Paused:
 		return c.skip(outcome.Paused)
+	case c.Scaler != nil: // it is pinned even if its deletion has to wait
+		if wait, err := s.retire(ctx, c); wait {
+			return err
+		}
+	}
+	switch {
 	case s.waitsForValidSpec(c):
 		return nil
 	case slices.ContainsFunc(s.children, s.isUnreadable):
 		c.wait("is not deleted until all children can be read")
 		return nil
-	case c.Scaler != nil:
-		if wait, err := s.retire(ctx, c); wait {
-			return err
-		}
 	}
 	if err := s.admit(pace.Required, c); err != nil {
 		return err

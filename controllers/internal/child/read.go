@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/pace"
@@ -36,6 +37,9 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 		if err != nil {
 			c.result.Fail(err).ReadFailed = true
 			continue
+		}
+		if live != nil && (c.result.Former || c.IsOptional()) && !c.Wanted(app) && !record.MayBeApplied(live) {
+			live = nil // a user has tied it to the Application for garbage collection
 		}
 		set.observe(c, live)
 	}

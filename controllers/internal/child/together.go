@@ -22,6 +22,9 @@ type follower struct {
 
 // checkTogether checks the pending write of a child against the other children. Unless the child has to wait, it returns its followers.
 func (s *Set) checkTogether(c *child) (followers []follower, wait bool, err error) {
+	if s.waitsForNeeded(c) || s.waitsForEntrance(c) {
+		return nil, true, nil
+	}
 	planned := s.forReach()
 	verdict, err := reach.Check(c.ID, planned)
 	if err != nil {

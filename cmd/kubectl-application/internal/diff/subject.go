@@ -26,6 +26,8 @@ import (
 type subject struct {
 	app         *v1alpha1.Application
 	application *unstructured.Unstructured
+	// stored is the Application in the cluster, if the subject comes from a file.
+	stored *v1alpha1.Application
 	// isNew: it is not in the cluster yet, and its uid is of a dry run.
 	isNew bool
 	// warning is empty as a rule.
@@ -42,8 +44,8 @@ func written(ctx context.Context, c *cli.Client, fromFile *manifest.Application,
 	for _, field := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation"} {
 		unstructured.RemoveNestedField(config.Object, "metadata", field)
 	}
-	_, live, err := c.Application(ctx, config.GetName())
-	s := &subject{isNew: apierrors.IsNotFound(err), isChosen: chosen.mode != "", way: way{manager: cmp.Or(chosen.manager, cli.KubectlManager)}}
+	stored, live, err := c.Application(ctx, config.GetName())
+	s := &subject{stored: stored, isNew: apierrors.IsNotFound(err), isChosen: chosen.mode != "", way: way{manager: cmp.Or(chosen.manager, cli.KubectlManager)}}
 	if err != nil && !s.isNew {
 		return nil, err
 	}

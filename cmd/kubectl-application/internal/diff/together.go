@@ -2,6 +2,10 @@ package diff
 
 import (
 	"context"
+	"errors"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/reach"
@@ -34,8 +38,28 @@ func outcomesOf(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Out
 			o.Effect, o.Reason = LeftAlone, "it "+planned[row.ID].Reason
 			o.After, o.GivenUp = o.Before, nil
 		}
+		if o, needed := byID[row.ID], byID[row.Needs]; o != nil && o.plan != nil && needed != nil && needed.Child.Hindrance() != "" {
+			o.Effect, o.Reason, o.After, o.GivenUp = LeftAlone, "it needs "+needed.Child.Reference(), o.Before, nil
+		}
 	}
-	return outcomes, failure
+	former, err := formerChildren(ctx, c, s)
+	return append(outcomes, former...), errors.Join(failure, err)
+}
+
+// formerChildren returns the deletions of the children that have another name in the stored spec.
+func formerChildren(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Outcome, err error) {
+	for _, object := range children.Objects {
+		if s.stored == nil || object.Name(s.stored) == object.Name(s.app) {
+			continue
+		}
+		live, err := c.Read(ctx, cli.Reference{Kind: object.GroupVersionKind(), Name: object.Name(s.stored)})
+		if err == nil && metav1.IsControlledBy(live, s.stored) {
+			outcomes = append(outcomes, &Outcome{Child: &children.Child{Object: object, App: s.stored, Live: live}, Effect: Deleted, Before: live})
+		} else if err != nil && !apierrors.IsNotFound(err) {
+			return outcomes, err
+		}
+	}
+	return outcomes, nil
 }
 
 func (o *Outcome) forReach() *reach.Child {

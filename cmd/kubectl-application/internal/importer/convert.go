@@ -29,9 +29,7 @@ func (s *source) convert(ctx context.Context, create defaults.Create) (*conversi
 	if err != nil {
 		return nil, err
 	}
-	if err := s.addOptional(result); err != nil {
-		return nil, err
-	}
+	s.addOptional(result)
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})

@@ -35,24 +35,35 @@ func isOptional(object *unstructured.Unstructured) bool {
 	return row != nil && row.Import != nil && row.Kind.GroupVersionKind == object.GroupVersionKind()
 }
 
-// addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
-func (s *source) addOptional(result *conversion.Result) error {
-	deployment := &appsv1.Deployment{}
+// tryImport is the Import of an object's row.
+func (s *source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
+	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
+	live := row.Kind.New()
 	deployment.Spec.Template.Labels = labelsAt(s.deployment, "spec", "template", "metadata", "labels")
+	if !conversion.SameNamespace(object, s.deployment) || runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live) != nil {
+		return false, ""
+	}
+	return row.Import(app, deployment, live)
+}
+
+// has reports whether an object of an optional kind belongs to the Deployment.
+func (s *source) has(object *unstructured.Unstructured) bool {
+	belongs, _ := s.tryImport(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: s.name}}, object)
+	return belongs
+}
+
+// addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
+func (s *source) addOptional(result *conversion.Result) {
 	s.joined = nil
 	for _, object := range s.optional {
-		row := desired.RowOf(object.GetKind())
-		live, app := row.Kind.New(), result.App.DeepCopy()
-		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live); err != nil {
-			return fmt.Errorf("reading %s %s: %w", object.GetKind(), object.GetName(), err)
-		}
-		belongs, obstacle := row.Import(app, deployment, live)
+		app := result.App.DeepCopy()
+		belongs, obstacle := s.tryImport(app, object)
 		switch owner := metav1.GetControllerOf(object); {
-		case !belongs || !conversion.SameNamespace(object, s.deployment):
+		case !belongs:
 			continue
 		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.name):
 			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
-		case object.GetName() != row.Name(app):
+		case object.GetName() != s.name:
 			obstacle = "its name differs from the Deployment's"
 		}
 		if obstacle == "" {
@@ -62,5 +73,4 @@ func (s *source) addOptional(result *conversion.Result) error {
 		text := fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.", object.GetKind(), object.GetName(), obstacle)
 		result.Notes = append(result.Notes, conversion.Note{Text: text})
 	}
-	return nil
 }

@@ -157,6 +157,11 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 		s.deployment, s.isScaled = conversion.WithoutScale(deployment, slices.Concat(autoscalers, inCluster(deployment)))
 		sources = append(sources, s)
 	}
+	for _, object := range optional {
+		if !slices.ContainsFunc(sources, func(s *source) bool { return s.has(object) }) {
+			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s belongs to no imported Deployment.\n", manifest.Object{Unstructured: object})
+		}
+	}
 	for _, service := range services {
 		if !slices.ContainsFunc(sources, func(s *source) bool { return s.service == service || slices.Contains(s.others, service) }) {
 			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s selects the pods of no imported Deployment.\n", manifest.Object{Unstructured: service})
