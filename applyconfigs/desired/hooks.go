@@ -4,12 +4,10 @@ import (
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
@@ -72,16 +70,4 @@ func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Appli
 // HasRetiredScaler reports whether the status names a scaler that the spec no longer asks for. The operator drops its claim on the replicas.
 func HasRetiredScaler(app *v1alpha1.Application) bool {
 	return slices.ContainsFunc(Table, func(c *Child) bool { return c.Scaler != nil && c.InUse(app) && !c.Wanted(app) })
-}
-
-// WithoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It returns false if there is
-// no such claim, or if the intent does not set the replicas.
-func WithoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
-	rewrite, err := ownership.NewRewrite(live)
-	isAutoscaler := func(m managedfields.Manager) bool { return m == managedfields.Autoscaler }
-	if err != nil || !intent.Fields().Has(ReplicasPath) || len(rewrite.Drop(fieldpath.NewSet(ReplicasPath), isAutoscaler)) == 0 {
-		return nil, false
-	}
-	entries, err := rewrite.Entries()
-	return entries, err == nil
 }

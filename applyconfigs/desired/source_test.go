@@ -140,6 +140,7 @@ func TestMaximalIsMaximal(t *testing.T) {
 	for i := range spec.NumField() {
 		switch name := spec.Type().Field(i).Name; name {
 		case "ConflictPolicy", "DeletionPolicy", "Paused": // no field of a child comes from these
+		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestSourcesOfOptionalChildren has them
 		default:
 			if spec.Field(i).IsZero() {
 				t.Errorf("spec has no %s", name)

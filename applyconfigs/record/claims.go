@@ -82,3 +82,17 @@ func Move(intent *ownership.Intent, live metav1.Object, claims managedfields.Ent
 func Replace(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {
 	return patch(live, operation{"op": "add", "path": "/metadata/managedFields", "value": entries})
 }
+
+// WithoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It returns false if there is
+// no such claim, or if the intent does not set the replicas.
+func WithoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
+	rewrite, err := ownership.NewRewrite(live)
+	isAutoscaler := func(m managedfields.Manager) bool { return m == managedfields.Autoscaler }
+	if err != nil || !intent.Fields().Has(replicasPath) || len(rewrite.Drop(fieldpath.NewSet(replicasPath), isAutoscaler)) == 0 {
+		return nil, false
+	}
+	entries, err := rewrite.Entries()
+	return entries, err == nil
+}
+
+var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")

@@ -110,7 +110,7 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 	case adoption.Leave:
 		return admission.Warnings{result.Describe() + " " + verdict.Reason}, nil, nil
 	}
-	if entries, isClaimed := desired.WithoutScalerClaim(result.Intent, live); isClaimed && desired.HasRetiredScaler(app) {
+	if entries, isClaimed := record.WithoutScalerClaim(result.Intent, live); isClaimed && desired.HasRetiredScaler(app) {
 		live.SetManagedFields(entries)
 	}
 	result.Live = live

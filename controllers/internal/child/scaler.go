@@ -32,7 +32,7 @@ func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
-	entries, isClaimed := desired.WithoutScalerClaim(intents[c.ID], c.live)
+	entries, isClaimed := record.WithoutScalerClaim(intents[c.ID], c.live)
 	if !isClaimed {
 		return nil
 	}

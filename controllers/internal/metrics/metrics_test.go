@@ -183,7 +183,11 @@ func TestKnownManagers(t *testing.T) {
 // TestDriftBeginsAtZero: rate() would miss the first event of a series that was not there before. Only children drift.
 func TestDriftBeginsAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().DriftRepaired)
-	if diff := cmp.Diff(map[string]float64{driftMetric.Name + " Deployment": 0, driftMetric.Name + " Service": 0}, got); diff != "" {
+	want := map[string]float64{}
+	for _, kind := range []string{"Deployment", "Service", "HorizontalPodAutoscaler", "PodDisruptionBudget", "HTTPRoute"} {
+		want[driftMetric.Name+" "+kind] = 0
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("series (-want +got):\n%s", diff)
 	}
 }

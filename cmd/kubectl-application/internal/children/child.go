@@ -22,6 +22,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
@@ -124,7 +125,7 @@ func (c *Child) Plan() (*plan.Plan, error) {
 // the child itself.
 func (c *Child) Migrated() *Child {
 	if c.Live != nil && desired.HasRetiredScaler(c.App) {
-		if entries, isClaimed := desired.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
+		if entries, isClaimed := record.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
 			return c.WithRecord(entries)
 		}
 	}

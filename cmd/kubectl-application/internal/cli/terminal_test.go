@@ -145,7 +145,7 @@ func TestObjectFlag(t *testing.T) {
 		}
 	}
 	var object Object
-	if err := object.Set("pod"); err == nil || err.Error() != "must be one of deployment, service, application, status" {
+	if err := object.Set("pod"); err == nil || err.Error() != "must be one of deployment, service, horizontalpodautoscaler, poddisruptionbudget, httproute, application, status" {
 		t.Errorf("pod: %v", err)
 	}
 }

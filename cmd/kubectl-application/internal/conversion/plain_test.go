@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/test/golden"
 )
 
@@ -28,7 +29,7 @@ func TestPlain(t *testing.T) {
 			}
 			var plain []*unstructured.Unstructured
 			printed := ""
-			for _, object := range children.Objects {
+			for _, object := range []cli.Object{cli.DeploymentObject, cli.ServiceObject} {
 				intent, err := children.Wanted(app, object)
 				if err != nil {
 					t.Fatal(err)

@@ -1,5 +1,3 @@
-# Service wordpress-frontend is left out, as an Application's Service has its name, wordpress. Keep it, and
-# its manifest: it leads to the same pods.
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:
@@ -16,8 +14,8 @@ spec:
         key: password
         name: mysql-pass
   - name: WORDPRESS_DEBUG
-  port: 80
-  portName: wordpress
+  expose: NodePort
+  serviceName: wordpress-frontend
   selector:
     matchLabels:
       app: wordpress
@@ -30,6 +28,10 @@ spec:
         spec:
           containers:
           - name: wordpress
+            ports:
+            - containerPort: 80
+              name: wordpress
+              protocol: TCP
             volumeMounts:
             - mountPath: /var/www/html
               name: wordpress-persistent-storage
@@ -37,3 +39,10 @@ spec:
           - name: wordpress-persistent-storage
             persistentVolumeClaim:
               claimName: wp-pv-claim
+  service:
+    spec:
+      ports:
+      - nodePort: 30081
+        port: 80
+        protocol: TCP
+        targetPort: 80

@@ -1,0 +1,38 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app: web
+    app.kubernetes.io/instance: web
+    app.kubernetes.io/managed-by: application-operator
+    app.kubernetes.io/name: web
+    owner: application-operator
+  name: web
+  namespace: shop
+  ownerReferences:
+  - apiVersion: application.mycompany.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: Application
+    name: web
+    uid: 0b5c0a4e-7d3f-4c58-9d0e-6f1a2b3c4d5e
+spec:
+  selector:
+    matchLabels:
+      app: web
+      owner: application-operator
+  template:
+    metadata:
+      labels:
+        app: web
+        app.kubernetes.io/instance: web
+        app.kubernetes.io/managed-by: application-operator
+        app.kubernetes.io/name: web
+        owner: application-operator
+    spec:
+      containers:
+      - image: nginx:1.29
+        name: app
+        ports:
+        - containerPort: 8080
+          name: app
