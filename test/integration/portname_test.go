@@ -23,9 +23,10 @@ var _ = Describe("The name of spec.port", func() {
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, portName: ''}")
 		Eventually(ctx, application).Should(haveConflicts(conflict))
 
-		By("yielding: the port keeps its name, and the rest of the Service is applied")
+		By("yielding: the port keeps its name and target, so the pods keep theirs, and the rest of the Service is applied")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, portName: '', conflictPolicy: Yield}")
-		Eventually(ctx, application).Should(haveYielded(conflict))
+		Eventually(ctx, application).Should(HaveField("Status.Message",
+			And(ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("that conflictPolicy Yield leaves"))))
 		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
 
