@@ -260,6 +260,7 @@ generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations
 	$(TOOLS)/controller-gen object paths=./apis/...
 	$(TOOLS)/controller-gen crd paths=./apis/... output:crd:dir=deploy/crd
 	$(TOOLS)/crdpartial deploy/crd/application.mycompany.io_applications.yaml apis/application/v1alpha1/partial_schemas.yaml
+	cp deploy/crd/application.mycompany.io_applications.yaml cmd/kubectl-application/internal/manifest/zz_generated.crd.yaml
 	$(TOOLS)/controller-gen rbac:roleName=application-operator paths=./controllers/... output:rbac:dir=deploy/rbac
 	$(TOOLS)/controller-gen rbac:roleName=application-operator-cluster,fileName=cluster_role.yaml paths=./cmd/application-operator/... output:rbac:dir=deploy/rbac
 	$(GO) run ./test/metricstable > deploy/components/monitoring/metrics.md

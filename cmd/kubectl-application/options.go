@@ -14,9 +14,9 @@ const usageTemplate = `Usage:{{if .Runnable}}
 
 Examples:
 {{.Example}}{{end}}
-{{- if .HasAvailableSubCommands}}
+{{- range $group := .Groups}}
 
-Commands:{{range .Commands}}{{if .IsAvailableCommand}}
+{{.Title}}:{{range $.Commands}}{{if and .IsAvailableCommand (eq .GroupID $group.ID)}}
   {{rpad .Name .NamePadding}} {{.Short}}{{end}}{{end}}{{end}}
 {{- if and .HasParent .HasAvailableLocalFlags}}
 

@@ -28,8 +28,8 @@ func newRootCommand(f *cli.Factory) *cobra.Command {
 	root := &cobra.Command{
 		Use:         "kubectl-application",
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl application"},
-		Short:       "See who owns which field of an Application and its children",
-		Long: `See who owns which field of an Application and its children, which fields are contested, and what an apply would change.
+		Short:       "Release Applications, and see and move the ownership of fields",
+		Long: `Release Applications, see who owns which field of any object, and predict and end the conflicts of Server-Side Apply.
 
 The API server records in metadata.managedFields which field manager owns which field of an object. These commands read that
 record with your own rights.`,
@@ -48,27 +48,20 @@ record with your own rights.`,
 	f.AddFlags(root.PersistentFlags())
 	utilruntime.Must(root.RegisterFlagCompletionFunc("namespace", f.CompleteNamespaces))
 
-	root.AddCommand(
-		status.NewCommand(f),
-		owners.NewCommand(f),
-		tree.NewCommand(f),
-		ui.NewCommand(f),
-		conflicts.NewCommand(f),
-		diff.NewCommand(f),
-		render.NewCommand(f),
-		wait.NewCommand(f),
-		rollback.NewCommand(f),
-		importer.NewCommand(f),
-		adopt.NewCommand(f),
-		exporter.NewCommand(f),
-		transfer.NewResolveCommand(f),
-		transfer.NewKeepCommand(f),
-		transfer.NewTakeCommand(f),
-		transfer.NewReleaseCommand(f),
-		uninstall.NewCommand(f),
-		newOptionsCommand(),
-		newVersionCommand(f),
-	)
+	group := func(title string, commands ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title})
+		for _, command := range commands {
+			command.GroupID = title
+		}
+		root.AddCommand(commands...)
+	}
+	group("Inspect Applications", status.NewCommand(f), tree.NewCommand(f), ui.NewCommand(f))
+	group("Release", render.NewCommand(f), diff.NewCommand(f), wait.NewCommand(f), rollback.NewCommand(f))
+	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), transfer.NewTransferCommand(f))
+	group("End the conflicts of an Application",
+		transfer.NewResolveCommand(f), transfer.NewKeepCommand(f), transfer.NewTakeCommand(f), transfer.NewReleaseCommand(f))
+	group("Adopt and leave", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
+	group("Other", newOptionsCommand(), newVersionCommand(f))
 	return root
 }
 

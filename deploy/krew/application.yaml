@@ -12,7 +12,7 @@ spec:
     application.mycompany.io, and of the Deployment and Service that
     application-operator makes of it by Server-Side Apply: as YAML with the owners
     beside each line, as data, or as a page. It shows the state of an Application
-    and what to do next, settles what is contested either way, shows what an apply
+    and what to do next, resolves conflicts either way, shows what an apply
     would change before it does, and hands single fields over. It also shows the
     owners of any other object.
   caveats: |

@@ -3,6 +3,7 @@ package browser
 import (
 	"context"
 	_ "embed" // the audit
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -60,6 +61,35 @@ func TestPages(t *testing.T) {
 	}
 	t.Run("keyboard", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
 	t.Run("changes", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
+	t.Run("300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
+}
+
+// filters finds Applications in a long list, whose colours follow the severity. The filter outlasts an update.
+func filters(t *testing.T, w *world, tab context.Context, address string) {
+	t.Helper()
+	apply := func(name, spec string) {
+		if err := w.ApplyYAML(t.Context(), "author", namespace, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i := range 300 {
+		apply(fmt.Sprint("many-", i), "{image: registry.example/many, paused: true}")
+	}
+	apply("invalid", "{image: registry.example/odd, deployment: {spec: {strategy: {type: Sometimes}}}}")
+	do(t, tab, chromedp.EmulateViewport(1280, 1000), chromedp.Navigate(address), chromedp.WaitVisible(`//a[.="many-299"]`),
+		chromedp.WaitVisible(`//tr[.//a[.="invalid"]][td[.="Failed"][@class="bad"]]//summary[contains(., "Sometimes")]`),
+		chromedp.WaitVisible(`//tr[.//a[.="many-0"]]/td[.="Paused"][@class="passing"]`))
+	picture(t, tab, "list-300")
+	if cluster := evaluate[string](t, tab, `document.getElementById("cluster").textContent`); cluster == "" {
+		t.Error("the page does not name the cluster")
+	}
+	do(t, tab, chromedp.SendKeys(chromedp.CSS("#search"), "ODD"))
+	apply("added", "{image: registry.example/odd, paused: true}")
+	do(t, tab, chromedp.WaitVisible(`//a[.="added"]`))
+	shown := evaluate[[]string](t, tab, `[...document.querySelectorAll("#list a")].filter((e) => e.checkVisibility()).map((e) => e.textContent).sort()`)
+	if !slices.Equal(shown, []string{"added", "invalid"}) {
+		t.Errorf("the filter shows %q", shown)
+	}
 }
 
 // reachesAll goes through the page by the tabulator alone, and comes by everything that can be used.
@@ -79,7 +109,7 @@ func reachesAll(t *testing.T, tab context.Context, address string) {
 // keepsUp chooses a filter and copies a command. A change then shows by itself, and the filter stays.
 func keepsUp(t *testing.T, w *world, tab context.Context, address string) {
 	t.Helper()
-	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")), chromedp.Click(`//label[contains(., "contested")]`))
+	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")), chromedp.Click(`//label[contains(., "in conflict")]`))
 	// The button says so for a moment only, in which this test may not be running.
 	evaluate[bool](t, tab, `new MutationObserver((changes) => {
 		if (changes.some((c) => c.target.textContent === "Copied")) document.documentElement.dataset.copied = "";
@@ -91,7 +121,7 @@ func keepsUp(t *testing.T, w *world, tab context.Context, address string) {
 	t.Logf("the change was shown %s after kubectl began", time.Since(began))
 	lines := evaluate[[]string](t, tab, `[...document.querySelectorAll(".line")].filter((e) => e.checkVisibility()).map((e) => e.querySelector("code").firstChild.data.trim())`)
 	if want := []string{"spec:", "replicas: 4", "template:", "spec:", "containers:", "- name: app", "image: nginx:1.30"}; !slices.Equal(lines, want) {
-		t.Errorf("the filter of what is contested shows %q, not %q", lines, want)
+		t.Errorf("the filter for conflicts shows %q, not %q", lines, want)
 	}
 }
 

@@ -72,6 +72,7 @@ var _ = Describe("By the README's commands", Ordered, Label(onSite), SpecPriorit
 	})
 	Describe("U1: uninstalling", func() { uninstalling(&s) })
 	Describe("A program that Helm ships as an Application", func() { releasing(&s) })
+	Describe("A Helm release without the operator", func() { upgradingAfterEdits(&s) })
 	Describe("With Helm", func() { charting(&s) })
 })
 

@@ -44,7 +44,7 @@ var _ = AfterEach(func() {
 				continue
 			}
 			fallthrough
-		case "deployments", "services", "horizontalpodautoscalers", "poddisruptionbudgets":
+		case "deployments", "services", "horizontalpodautoscalers", "poddisruptionbudgets", "configmaps", "widgets":
 			Expect(e.Verb).To(Equal("patch"), e.String())
 			Expect(e.FieldManager()).To(Equal("kubectl-application"), e.String())
 			var operations []struct{ Op, Path string }

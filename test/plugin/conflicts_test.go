@@ -74,7 +74,7 @@ var _ = Describe("conflicts", func() {
 		r := plugin(ctx, "conflicts", "web")
 		Expect(r.code).To(BeZero())
 		Expect(r.stdout).To(BeEmpty())
-		Expect(r.stderr).To(Equal("Nothing is contested.\n"))
+		Expect(r.stderr).To(Equal("No conflicts.\n"))
 	})
 
 	It("says that there is nothing that could be contested", func(ctx SpecContext) {

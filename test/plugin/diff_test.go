@@ -121,8 +121,8 @@ var _ = Describe("diff", func() {
 			if when == applied {
 				how = "# Application web in namespace " + namespace + " after \"kubectl apply --server-side --field-manager=author\"\n"
 			}
-			Expect(r.stdout).To(Equal(how + "# deployment/web in namespace " + namespace + " would be left as it is, because fields of it are contested, under conflictPolicy Abort\n" +
-				"#   contested: .spec.replicas is 5, wanted 2, owned by \"kubectl\" (Update, subresource scale)\n" +
+			Expect(r.stdout).To(Equal(how + "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
+				"#   conflict: .spec.replicas is 5, wanted 2, owned by \"kubectl\" (Update, subresource scale)\n" +
 				"#   what would end that" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
 		}
 	})
@@ -149,7 +149,7 @@ var _ = Describe("diff", func() {
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, imagePullPolicy: Always, conflictPolicy: Yield", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("# deployment/web in namespace "+namespace+" would be changed\n"),
-			ContainSubstring(`#   contested: .spec.replicas is 5, wanted 3, owned by "kubectl" (Update, subresource scale), and is left to that, under conflictPolicy Yield`),
+			ContainSubstring(`#   conflict: .spec.replicas is 5, wanted 3, owned by "kubectl" (Update, subresource scale), and is left to that, under conflictPolicy Yield`),
 			ContainSubstring("\n+        imagePullPolicy: Always\n"), Not(ContainSubstring("\n-  replicas"))))
 	})
 

@@ -70,7 +70,7 @@ var _ = Describe("kubectl application ui", func() {
 		body, err := io.ReadAll(response.Body)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(response.Body.Close()).To(Succeed())
-		Expect(string(body)).To(And(ContainSubstring("Nothing is contested."), ContainSubstring("registry.example/web:1"), ContainSubstring("ReplicaSet")))
+		Expect(string(body)).To(And(ContainSubstring("No conflicts."), ContainSubstring("registry.example/web:1"), ContainSubstring("ReplicaSet")))
 
 		pages := follow(context.WithoutCancel(ctx), address)
 		Eventually(pages).Should(Receive())

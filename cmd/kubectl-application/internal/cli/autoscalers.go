@@ -22,15 +22,7 @@ func (f *Factory) Autoscalers(ctx context.Context, c *Client) []*unstructured.Un
 }
 
 // All returns the objects of a kind in the client's namespace.
-func (c *Client) All(ctx context.Context, kind schema.GroupVersionKind) ([]*unstructured.Unstructured, error) {
-	list := &unstructured.UnstructuredList{}
-	list.SetGroupVersionKind(kind)
-	if err := c.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
-		return nil, err
-	}
-	all := make([]*unstructured.Unstructured, 0, len(list.Items))
-	for i := range list.Items {
-		all = append(all, &list.Items[i])
-	}
-	return all, nil
+func (c *Client) All(ctx context.Context, kind schema.GroupVersionKind) (all []*unstructured.Unstructured, err error) {
+	err = c.Each(ctx, kind, func(object *unstructured.Unstructured) error { all = append(all, object); return nil }, client.InNamespace(c.Namespace))
+	return all, err
 }

@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -26,6 +28,9 @@ type Client struct {
 	Namespace string
 	// flags choose the cluster and the user, for commands that are suggested.
 	flags []string
+	// discovery reads the schemas, and types has those that were read.
+	discovery func() (discovery.CachedDiscoveryInterface, error)
+	types     map[schema.GroupVersion]apimanagedfields.TypeConverter
 }
 
 // In returns the client for another namespace, or for all if it is empty.

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -49,18 +50,15 @@ func CompleteObjects(*cobra.Command, []string, string) ([]string, cobra.ShellCom
 	return strings.Split(joinObjects(" "), " "), cobra.ShellCompDirectiveNoFileComp
 }
 
-// Names returns the names of all objects of the kind in the client's namespace. Only metadata is fetched.
-func (c *Client) Names(ctx context.Context, gvk schema.GroupVersionKind) ([]string, error) {
-	list := &metav1.PartialObjectMetadataList{}
-	list.SetGroupVersionKind(gvk)
-	if err := c.List(ctx, list, client.InNamespace(c.Namespace)); err != nil {
-		return nil, err
-	}
-	names := make([]string, 0, len(list.Items))
-	for i := range list.Items {
-		names = append(names, list.Items[i].Name)
-	}
-	return names, nil
+// Names returns the names of the objects of a kind in the client's namespace.
+func (c *Client) Names(ctx context.Context, gvk schema.GroupVersionKind) (names []string, err error) {
+	err = Pages(ctx, c, gvk, func(page *metav1.PartialObjectMetadataList) error {
+		for i := range page.Items {
+			names = append(names, page.Items[i].Name)
+		}
+		return nil
+	}, client.InNamespace(c.Namespace))
+	return names, err
 }
 
 func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates func(context.Context, *Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
@@ -84,4 +82,16 @@ func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates fun
 	found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsText(s) })
 	slices.Sort(found)
 	return slices.Compact(found), cobra.ShellCompDirectiveNoFileComp
+}
+
+// CompleteChoices completes a flag with fixed values.
+func CompleteChoices(cmd *cobra.Command, flag string, values []string) {
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp)))
+}
+
+// CompleteNothing keeps the shell from offering files for some flags.
+func CompleteNothing(cmd *cobra.Command, flags ...string) {
+	for _, flag := range flags {
+		CompleteChoices(cmd, flag, nil)
+	}
 }

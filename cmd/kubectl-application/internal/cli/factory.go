@@ -2,11 +2,14 @@ package cli
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
@@ -72,6 +75,19 @@ func (f *Factory) Namespace() (string, error) {
 // ChosenNamespace returns the namespace that the flag chooses, or nothing. The context's is only a default, which files may override.
 func (f *Factory) ChosenNamespace() string { return ptr.Deref(f.Config.Namespace, "") }
 
+// Cluster returns the name that the kubeconfig has for the chosen cluster, or else its address.
+func (f *Factory) Cluster() string {
+	if server := ptr.Deref(f.Config.APIServer, ""); server != "" {
+		return withoutSecret("server", server)
+	}
+	name := ptr.Deref(f.Config.ClusterName, "")
+	config, _ := f.Config.ToRawKubeConfigLoader().RawConfig() // Client reports the error
+	if chosen := config.Contexts[cmp.Or(ptr.Deref(f.Config.Context, ""), config.CurrentContext)]; name == "" && chosen != nil {
+		return chosen.Cluster
+	}
+	return name
+}
+
 // Client returns a client with the user's rights, which reads without any cache.
 func (f *Factory) Client() (*Client, error) {
 	namespace, err := f.Namespace()
@@ -90,7 +106,7 @@ func (f *Factory) Client() (*Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("creating a client: %w", err)
 	}
-	c := &Client{Namespace: namespace, flags: f.Target("").Flags}
+	c := &Client{Namespace: namespace, flags: f.Target("").Flags, discovery: f.Config.ToDiscoveryClient, types: map[schema.GroupVersion]apimanagedfields.TypeConverter{}}
 	c.WithWatch = c.explaining(kubernetes)
 	return c, nil
 }

@@ -104,10 +104,10 @@ func TestWatchShowsWhatDiffers(t *testing.T) {
 		err := f.Watch(ctx, c, Summarized[:1], "---\n", func() error {
 			shown++
 			fmt.Fprintf(f.Out, "a: %d\n", shown/4)
-			fmt.Fprintln(f.ErrOut, "Nothing is contested.")
+			fmt.Fprintln(f.ErrOut, "No conflicts.")
 			return nil
 		})
-		if err != nil || out.String() != "a: 0\n---\na: 1\n---\na: 2\n" || errOut.String() != "Nothing is contested.\n" || shown < 8 {
+		if err != nil || out.String() != "a: 0\n---\na: 1\n---\na: 2\n" || errOut.String() != "No conflicts.\n" || shown < 8 {
 			t.Errorf("%v, shown %d times: %q, %q", err, shown, out, errOut)
 		}
 	})

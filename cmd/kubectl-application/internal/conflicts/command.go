@@ -4,69 +4,91 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 )
 
 // options are the flags of the command.
-type options struct{ cli.Question }
+type options struct {
+	cli.Question
+
+	input   manifest.Input
+	manager string
+}
 
 var formats = []string{string(Wide), string(Table), string(JSON), string(YAML)}
 
 // NewCommand returns "kubectl application conflicts".
 func NewCommand(f *cli.Factory) *cobra.Command {
-	o := &options{cli.Question{Factory: f, Formats: formats, Format: string(Wide)}}
-	return cli.AnswersByExitCode(o.Ask(&cobra.Command{
-		Use:   "conflicts [NAME]",
-		Short: "Show contested fields, and the commands that end each conflict",
-		Long: `Show each field of the Deployment and the Service that another field manager owns with a value that differs from the Application's
-spec: both values, the owner, since when, and the commands that end the conflict either way.
+	o := &options{Question: cli.Question{Factory: f, Formats: formats, Format: string(Wide)}}
+	cmd := o.Ask(&cobra.Command{
+		Use:   "conflicts [NAME | --filename=FILE --field-manager=MANAGER]",
+		Short: "Show or predict field conflicts, and the commands that end them",
+		Long: `Show each field of an Application's children that another field manager owns with a different value: both values, the owner, since when,
+and the commands that end the conflict. Without NAME, all Applications of the namespace are checked.
 
-The result is computed from the objects, with the operator's own code, so it is also correct while the operator is down or has not
-reported yet. Two kinds of conflicts are listed only if the operator has reported them, and for as long as the manager owns the field:
-those about the Application's own status, and those that show only when the API server refuses what the spec wants beside the field, for
-instance a memory request above the limit that another manager has set. Without NAME, all Applications of the namespace are checked.
+The result is computed from the objects with the operator's own code, so it is also correct while the operator is down. Two kinds of
+conflicts are listed only if the operator has reported them: those in the Application's status, and those that only a rejection by the API
+server reveals, such as a memory request above another manager's limit.
 
-The exit code is 0 if nothing is contested, 1 if something is, and 2 if that could not be found out.`,
-		Example: `  # Which fields of the Application web are contested, and what can I do about it?
+With --filename or --kustomize, it predicts a Server-Side Apply of any objects by --field-manager, and needs no operator. It lists the
+fields that would conflict, from an unforced dry run, and those that the manager stops applying but that other owners keep. Without the right
+to patch, the result is an estimate. Helm hooks are skipped, and the values of Secrets are hidden. Nothing is changed.
+
+The exit code is 0 if nothing was found, 1 if something was, and 2 if the result is unknown.`,
+		Example: `  # The conflicts of the Application web, and their remedies
   kubectl application conflicts web
 
-  # Is anything contested anywhere?
+  # The conflicts of all Applications
   kubectl application conflicts --all-namespaces --output=table
+
+  # Predict a Helm upgrade
+  helm template shop ./chart | kubectl application conflicts -f - --field-manager=helm
 
   # For scripts
   kubectl application conflicts web --output=json | jq -r '.items[].field'`,
-	}, o.show))
+	}, o.show)
+	o.input.AddFlags(cmd, "the manifests to apply")
+	cmd.Flags().StringVar(&o.manager, "field-manager", "", "The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
+	cli.CompleteNothing(cmd, "field-manager")
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		switch fromFiles := len(o.input.Names()) > 0; {
+		case fromFiles != (o.manager != ""):
+			return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
+		case fromFiles && (len(args) > 0 || o.Scope != cli.Scope{} || cmd.Flags().Changed("watch")):
+			return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
+		}
+		return nil
+	}
+	return cli.AnswersByExitCode(cmd)
 }
 
 func (o *options) show(ctx context.Context, c *cli.Client, args []string) error {
-	states, err := state.Find(ctx, c, args, o.Scope)
-	if err != nil {
+	found, err := o.find(ctx, c, args)
+	if found == nil && err != nil {
 		return err
 	}
-	err = state.Err(states...)
-	found, n := make([]Contested, 0, len(states)), 0
-	for _, s := range states {
-		o.warn(s)
-		one, settleErr := o.ofApplication(s)
-		err = errors.Join(err, settleErr)
-		found, n = append(found, one), n+len(one.Conflicts)
+	namespaces, n := o.AllNamespaces, 0
+	for _, one := range found {
+		n += len(one.Conflicts)
+		namespaces = namespaces || len(one.Conflicts) > 0 && !slices.Contains([]string{"", c.Namespace}, one.Conflicts[0].Namespace)
 	}
-	p := &printer{out: o.Factory.Out, format: Format(o.Format), namespaces: o.AllNamespaces, terminal: o.Factory.Terminal(), now: time.Now()}
-	// What could be found out is shown, whatever went wrong with the rest.
+	p := &printer{out: o.Factory.Out, format: Format(o.Format), namespaces: namespaces, terminal: o.Factory.Terminal(), now: time.Now()}
+	// A partial result is shown before its error.
 	if err := errors.Join(p.print(found), err); err != nil {
 		return err
 	}
-	if n > 0 {
-		return cli.Found()
-	}
 	switch {
-	case len(states) > 0:
-		fmt.Fprintln(o.Factory.ErrOut, "Nothing is contested.")
+	case n > 0:
+		return cli.Found()
+	case len(found) > 0, o.manager != "":
+		fmt.Fprintln(o.Factory.ErrOut, "No conflicts.")
 	case o.AllNamespaces:
 		fmt.Fprintln(o.Factory.ErrOut, "No Applications found.")
 	default:
@@ -75,7 +97,24 @@ func (o *options) show(ctx context.Context, c *cli.Client, args []string) error 
 	return nil
 }
 
-// ofApplication returns what is contested of one Application, with what the format shows of it.
+func (o *options) find(ctx context.Context, c *cli.Client, args []string) (found []Contested, err error) {
+	if o.manager != "" {
+		return o.ofFiles(ctx, c)
+	}
+	states, err := state.Find(ctx, c, args, o.Scope)
+	if err != nil {
+		return nil, err
+	}
+	err = state.Err(states...)
+	for _, s := range states {
+		o.warn(s)
+		one, settleErr := o.ofApplication(s)
+		found, err = append(found, one), errors.Join(err, settleErr)
+	}
+	return found, err
+}
+
+// ofApplication returns the conflicts of one Application.
 func (o *options) ofApplication(s *state.State) (Contested, error) {
 	found, err := Settle(o.Factory.Target(s.App.Namespace), s)
 	if o.Redact {
@@ -84,7 +123,7 @@ func (o *options) ofApplication(s *state.State) (Contested, error) {
 	return found, err
 }
 
-// warn says what keeps the operator from applying anything, so that nothing can be contested.
+// warn says why the operator applies nothing, so that no conflict can appear.
 func (o *options) warn(s *state.State) {
 	if s.Invalid != nil && s.App.DeletionTimestamp.IsZero() {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: in namespace %s, %v\n", s.App.Namespace, s.Invalid)

@@ -334,7 +334,7 @@ func FuzzFind(f *testing.F) {
 			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
 			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
 		}))
-		found, err := (&options{cli.Question{Factory: cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard())}}).ofApplication(
+		found, err := (&options{Question: cli.Question{Factory: cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard())}}).ofApplication(
 			&state.State{App: child.App, Application: application(t, ourSpec), Children: []*children.Child{child}})
 		if err != nil {
 			return
@@ -359,7 +359,7 @@ func of(t *testing.T, application *unstructured.Unstructured, all ...*children.C
 	if err != nil {
 		t.Fatal(err)
 	}
-	o := &options{cli.Question{Factory: cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard())}}
+	o := &options{Question: cli.Question{Factory: cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard())}}
 	found, err := o.ofApplication(&state.State{App: app, Application: application, Children: all})
 	if err != nil {
 		t.Fatal(err)

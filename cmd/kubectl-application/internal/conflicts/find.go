@@ -23,9 +23,9 @@ import (
 // Conflict is one field of a child that others own with a value other than the wanted one.
 type Conflict struct {
 	Namespace   string `json:"namespace"`
-	Application string `json:"application"`
+	Application string `json:"application,omitempty"`
 	// Policy is the Application's conflictPolicy.
-	Policy v1alpha1.ConflictPolicy `json:"conflictPolicy"`
+	Policy v1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
 	Kind   string                  `json:"kind"`
 	Name   string                  `json:"name"`
 	Field  string                  `json:"field"`
@@ -39,6 +39,11 @@ type Conflict struct {
 	Owners []Owner `json:"owners"`
 	// Redacted says that Wanted and Live are hidden.
 	Redacted bool `json:"redacted,omitempty"`
+	// APIVersion, Leftover and Estimate are for manifests, which have no Application. Leftover is set if the field would stay although the
+	// manifest no longer has it, and Estimate if no dry run has confirmed the result.
+	APIVersion string `json:"apiVersion,omitempty"`
+	Leftover   bool   `json:"leftover,omitempty"`
+	Estimate   bool   `json:"estimate,omitempty"`
 	// Resolutions are the ways to end the conflict, where they were asked for.
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 

@@ -66,7 +66,7 @@ func (p *printer) print(found []Contested) error {
 	}
 	for _, one := range found {
 		text := one.text()
-		if p.namespaces && text != "" {
+		if p.namespaces && text != "" && one.Conflicts[0].Application != "" {
 			text = fmt.Sprintf("\nApplication %s in namespace %s:%s", one.Conflicts[0].Application, one.Conflicts[0].Namespace, text)
 		}
 		if _, err := io.WriteString(p.out, text); err != nil {
@@ -81,7 +81,12 @@ func (p *printer) table(conflicts []Conflict) error {
 	if p.namespaces {
 		from = FromNamespace
 	}
-	return table.Write(p.out, p.terminal, Rows(conflicts, p.now, from)...)
+	rows := Rows(conflicts, p.now, from)
+	for i := 0; i < len(rows) && conflicts[0].Application == ""; i++ {
+		application := int(FromApplication - from)
+		rows[i] = slices.Delete(rows[i], application, application+1)
+	}
+	return table.Write(p.out, p.terminal, rows...)
 }
 
 // Column is where a table begins: what is the same in all its rows is left out.
@@ -127,6 +132,9 @@ func (c Contested) text() string {
 
 // Notes say what the conflicts hold up, and what their owners will do.
 func (c Contested) Notes() []string {
+	if len(c.Conflicts) > 0 && c.Conflicts[0].Application == "" {
+		return c.forecastNotes()
+	}
 	counts, firm := map[string]int{}, map[string]bool{}
 	for i := range c.Conflicts {
 		reference := c.Conflicts[i].Reference()
@@ -160,7 +168,10 @@ func (c *Conflict) Reference() string { return strings.ToLower(c.Kind) + "/" + c
 
 // wanted renders the wanted value. Of its status only the operator knows what it would say.
 func (c *Conflict) wanted() string {
-	if c.Kind == v1alpha1.Kind {
+	if c.Leftover {
+		return "<removed>"
+	}
+	if c.Kind == v1alpha1.Kind && c.Application != "" {
 		return "<the operator's>"
 	}
 	if c.Wanted == nil && c.Live == nil {

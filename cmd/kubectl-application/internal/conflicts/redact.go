@@ -16,6 +16,10 @@ func (c *Conflict) Redact() {
 		c.Wanted, c.Live = redact.Value(c.Path, c.Wanted), redact.Value(c.Path, c.Live)
 		return
 	}
+	c.hide()
+}
+
+func (c *Conflict) hide() {
 	c.Redacted = true
 	if c.Wanted != nil {
 		c.Wanted = redact.Hidden

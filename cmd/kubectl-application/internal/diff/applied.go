@@ -120,10 +120,10 @@ func foretell(ctx context.Context, c *cli.Client, child *children.Child, pinned 
 	outcome.Conflicts, outcome.plan = plan.Conflicts, plan
 	switch {
 	case plan.Blocked && slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm):
-		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is contested, and not even conflictPolicy Yield gives that up"
+		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is in conflict, and not even conflictPolicy Yield gives that up"
 		return outcome, nil
 	case plan.Blocked:
-		outcome.Effect, outcome.Reason = LeftAlone, "fields of it are contested, under conflictPolicy Abort"
+		outcome.Effect, outcome.Reason = LeftAlone, "updates are blocked by conflicts, under conflictPolicy Abort"
 		return outcome, nil
 	case len(plan.Steps) == 0:
 		outcome.Effect = Unchanged

@@ -17,7 +17,7 @@ import (
 
 type options struct {
 	factory    *cli.Factory
-	files      []string
+	input      manifest.Input
 	serverSide bool
 	// chosen is how the file is applied. What is empty is as it was for the Application so far.
 	chosen way
@@ -66,20 +66,19 @@ not be found out.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or folders with Applications, in YAML or JSON; - is the standard input.")
+	o.input.AddFlags(cmd, "Applications")
 	flags.StringVar(&o.chosen.manager, fieldManagerFlag, "", "The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
 	flags.BoolVar(&o.serverSide, serverSideFlag, false, "Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
 	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables.")
-	utilruntime.Must(cmd.MarkFlagFilename("filename", "yaml", "yml", "json"))
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc(fieldManagerFlag, cobra.NoFileCompletions))
 	return cli.AnswersByExitCode(cmd)
 }
 
 func (o *options) run(ctx context.Context, args []string) error {
-	if (len(args) == 0) == (len(o.files) == 0) {
+	if (len(args) == 0) == (len(o.input.Names()) == 0) {
 		return errors.New("name either an Application or, with --filename, a file")
 	}
-	if o.chosen.mode != "" && len(o.files) == 0 {
+	if o.chosen.mode != "" && len(o.input.Names()) == 0 {
 		return fmt.Errorf("--%s is about how a file is applied: name one with --filename", serverSideFlag)
 	}
 	c, err := o.factory.Client()
@@ -111,8 +110,8 @@ func (o *options) subjects(ctx context.Context, c *cli.Client, args []string) ([
 		return []*subject{{app: app, application: application}}, err
 	}
 	var subjects []*subject
-	for _, file := range o.files {
-		read, err := manifest.Read(file, o.factory.In, o.factory.ChosenNamespace())
+	for _, file := range o.input.Names() {
+		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
 			return nil, err
 		}
@@ -161,7 +160,7 @@ func (o *options) show(ctx context.Context, c *cli.Client, d *differ, s *subject
 			fmt.Fprintln(o.factory.Out, printable.Text(comment))
 		}
 		differs = true
-		outcome.fromFile, outcome.isNew = len(o.files) > 0, s.isNew
+		outcome.fromFile, outcome.isNew = len(o.input.Names()) > 0, s.isNew
 		before, after, err := outcome.documents(o.redact)
 		if err != nil {
 			return false, err

@@ -45,7 +45,7 @@ func TestPrinted(t *testing.T) {
 		"created":  {after: was, effect: Created},
 		"new":      {after: was, effect: Created, isNew: true},
 		"deleted":  {before: was, after: is, effect: Deleted},
-		"aborting": {before: was, after: is, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: LeftAlone, reason: "fields of it are contested, under conflictPolicy Abort"},
+		"aborting": {before: was, after: is, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
 		"yielding": {before: was, after: strings.Replace(is, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: Changed},
 		"shared":   {before: was, after: is, others: "{replicas: 3}", effect: Changed},
 		"service":  {object: cli.ServiceObject, after: "{image: ours, port: 80, expose: NodePort}", effect: Created, isNew: true},

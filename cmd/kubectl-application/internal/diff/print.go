@@ -26,7 +26,7 @@ func (o *Outcome) comments(target shell.Target, hide bool) string {
 	}
 	comment(&b, "# %s in namespace %s %s%s", o.Child.Reference(), o.Child.App.Namespace, o.Effect, because)
 	for _, field := range ownership.GroupByField(o.Conflicts) {
-		comment(&b, "#   contested: %s%s, owned by %s%s", field.Field, o.values(field.Conflicts[0].Path, hide), words.Owners(field), o.left())
+		comment(&b, "#   conflict: %s%s, owned by %s%s", field.Field, o.values(field.Conflicts[0].Path, hide), words.Owners(field), o.left())
 	}
 	if len(o.Conflicts) > 0 {
 		when := "what would end that"

@@ -7,13 +7,15 @@ import (
 
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
 )
 
-// KeepManager takes out all fields but those of managers of this name, and what leads to them. It reports whether any are left.
-func (t *Tree) KeepManager(name string) bool {
-	t.Absent = slices.DeleteFunc(t.Absent, func(c Claim) bool { return t.Entries[c.Owner].Name != name })
+// KeepManager takes out all fields but those of the managers that match a pattern, and what leads to them. It reports whether any are left.
+func (t *Tree) KeepManager(pattern string) bool {
+	t.Absent = slices.DeleteFunc(t.Absent, func(c Claim) bool { return !words.Matches(pattern, t.Entries[c.Owner].Name) })
 	return keep(t.Root, func(n *Node) bool {
-		return slices.ContainsFunc(n.Owners, func(owner int) bool { return t.Entries[owner].Name == name })
+		return slices.ContainsFunc(n.Owners, func(owner int) bool { return words.Matches(pattern, t.Entries[owner].Name) })
 	})
 }
 

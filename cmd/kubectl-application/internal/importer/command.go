@@ -27,7 +27,7 @@ const defaultTimeout = 20 * time.Second
 
 type options struct {
 	factory *cli.Factory
-	files   []string
+	input   manifest.Input
 	all     bool
 	dryRun  string
 	adopt   bool
@@ -73,14 +73,13 @@ fields: a changed value may conflict, and a removed field stays.`,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or folders with Deployments and Services, in YAML or JSON; - is the standard input.")
+	o.input.AddFlags(cmd, "Deployments and their other objects")
 	flags.BoolVar(&o.all, "all", false, "Import all Deployments of the namespace.")
 	flags.StringVar(&o.dryRun, "dry-run", "", "Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
 	flags.BoolVar(&o.adopt, "adopt", false, "Create the Application, wait until it has adopted the live objects, and take their fields from the former owners.")
 	flags.DurationVar(&o.timeout, "timeout", defaultTimeout, "With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
 	flags.StringVar(&o.fieldManager, fieldManagerFlag, "", "With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
 	flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
-	utilruntime.Must(cmd.MarkFlagFilename("filename", "yaml", "yml", "json"))
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc(fieldManagerFlag, cobra.NoFileCompletions))
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("timeout", cobra.NoFileCompletions))
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{dryRunServer, dryRunNone}, cobra.ShellCompDirectiveNoFileComp)))
@@ -102,9 +101,9 @@ func candidates(ctx context.Context, c *cli.Client, args []string) ([]string, er
 
 func (o *options) validate(args []string) error {
 	switch {
-	case o.all && len(args)+len(o.files) > 0:
+	case o.all && len(args)+len(o.input.Names()) > 0:
 		return errors.New("--all cannot be combined with a name or --filename")
-	case !o.all && (len(args) == 0) == (len(o.files) == 0):
+	case !o.all && (len(args) == 0) == (len(o.input.Names()) == 0):
 		return errors.New("name either a Deployment, as deployment/NAME, or a file, with --filename; or use --all")
 	case !slices.Contains([]string{"", dryRunNone, dryRunServer}, o.dryRun):
 		return fmt.Errorf("--dry-run=%s: must be server or none", o.dryRun)
@@ -114,7 +113,7 @@ func (o *options) validate(args []string) error {
 		return errors.New("--adopt and --dry-run exclude each other: --adopt shows its plan and asks for confirmation")
 	case o.fieldManager != "" && !o.adopt:
 		return fmt.Errorf("--%s requires --adopt", fieldManagerFlag)
-	case o.adopt && !o.yes && slices.Contains(o.files, manifest.Stdin):
+	case o.adopt && !o.yes && slices.Contains(o.input.Names(), manifest.Stdin):
 		return errors.New("--adopt reads the confirmation from the standard input: write the manifests to a file, or add --yes")
 	}
 	return nil

@@ -60,7 +60,7 @@ type plan struct {
 // prepare converts a Deployment and plans its adoption. It writes nothing.
 func (b *batch) prepare(ctx context.Context, p *plan) error {
 	if b.client != nil {
-		p.client = namespaceOf(b.client, p.deployment)
+		p.client = b.client.Around(p.deployment)
 		if b.adopt || b.all {
 			if err := b.resume(ctx, p); err != nil {
 				return err
@@ -98,7 +98,7 @@ func (b *batch) planCreation(ctx context.Context, p *plan) error {
 	if p.client == nil {
 		result.Notes = append(result.Notes, p.labelNotes(result.App)...)
 	}
-	if len(b.files) > 0 && !b.adopt {
+	if len(b.input.Names()) > 0 && !b.adopt {
 		result.Notes = append(result.Notes, p.fileNotes()...)
 	}
 	if p.document, err = result.YAML(); err != nil || p.client == nil {

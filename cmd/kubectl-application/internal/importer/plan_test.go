@@ -28,7 +28,7 @@ import (
 // adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
 func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.Outcome {
 	t.Helper()
-	objects, err := manifest.Objects(manifest.Stdin, strings.NewReader(text))
+	objects, err := new(manifest.Input).Objects(manifest.Stdin, strings.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,7 +30,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err := o.validate(args); err != nil {
 		return err
 	}
-	fromCluster := len(o.files) == 0
+	fromCluster := len(o.input.Names()) == 0
 	dryRuns := o.dryRun != dryRunNone && (fromCluster || o.dryRun == dryRunServer || o.adopt)
 	var c *cli.Client
 	var err error
@@ -96,7 +96,7 @@ func (b *batch) show(p *plan, n, total int) error {
 	if !b.brief && p.refusal != nil && p.err == nil {
 		b.say(p.refusal.Error() + ".")
 	}
-	if !b.adopt && len(b.files) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
+	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
 		for _, live := range p.live {
 			for _, warning := range tracker.Warnings(live) {
 				b.say(warning)

@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
@@ -39,7 +39,7 @@ func (s *source) reference() string { return "deployment/" + s.name }
 
 // sources reads the Deployments that the command line selects.
 func (o *options) sources(ctx context.Context, c *cli.Client, args []string) ([]*source, error) {
-	if len(o.files) > 0 {
+	if len(o.input.Names()) > 0 {
 		return o.fromFiles(ctx, c)
 	}
 	sources, err := o.fromCluster(ctx, c, args)
@@ -115,8 +115,8 @@ func readDeployment(ctx context.Context, c *cli.Client, arg string) (*unstructur
 // fromFiles reads the Deployments in the files. The client may be nil.
 func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, error) {
 	var deployments, services, autoscalers, optional []*unstructured.Unstructured
-	for _, file := range o.files {
-		objects, err := manifest.Objects(file, o.factory.In)
+	for _, file := range o.input.Names() {
+		objects, err := o.input.Objects(file, o.factory.In)
 		if err != nil {
 			return nil, err
 		}
@@ -135,6 +135,9 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 			case cli.ServiceObject.GroupVersionKind():
 				services = append(services, object.Unstructured)
 			default:
+				if object.GetKind() == desired.DeploymentKind.Kind && slices.Contains([]string{"apps", "extensions"}, object.GroupVersionKind().Group) {
+					return nil, fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector", object.Origin, object)
+				}
 				if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales { // a HorizontalPodAutoscaler, or KEDA's ScaledObject
 					autoscalers = append(autoscalers, object.Unstructured)
 				}
@@ -147,7 +150,7 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 		}
 	}
 	if len(deployments) == 0 {
-		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.files, ", "))
+		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
 	}
 	sources, inCluster := make([]*source, 0, len(deployments)), o.autoscalers(ctx, c)
 	for _, deployment := range deployments {
@@ -178,17 +181,12 @@ func (o *options) autoscalers(ctx context.Context, c *cli.Client) func(deploymen
 		if c == nil {
 			return nil
 		}
-		scoped := namespaceOf(c, deployment)
+		scoped := c.Around(deployment)
 		if _, known := listed[scoped.Namespace]; !known {
 			listed[scoped.Namespace] = o.factory.Autoscalers(ctx, scoped)
 		}
 		return listed[scoped.Namespace]
 	}
-}
-
-// namespaceOf returns the client for an object's namespace, which a manifest may omit.
-func namespaceOf(c *cli.Client, object *unstructured.Unstructured) *cli.Client {
-	return c.In(cmp.Or(object.GetNamespace(), c.Namespace))
 }
 
 // newSource finds the Services that select a Deployment's pods. The one with the Deployment's name joins the Application.

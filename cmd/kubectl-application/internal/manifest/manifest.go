@@ -1,5 +1,5 @@
-// Package manifest reads Applications from files, strictly: what the API server would refuse, or silently drop, is an error
-// that says where it is.
+// Package manifest reads objects from files, within limits. An Application that the API server would reject is an error that says where
+// it is.
 package manifest
 
 import (
@@ -9,27 +9,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
-	"k8s.io/cli-runtime/pkg/resource"
 	kjson "sigs.k8s.io/json"
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
-
-// Stdin is the file name that stands for the standard input.
-const Stdin = "-"
 
 // Application is one Application from a file.
 type Application struct {
@@ -76,8 +68,8 @@ func (o Object) Place(chosen string) error {
 
 // Read reads all Applications of a file in YAML or JSON, of one document or several, Lists included, and places them in the chosen
 // namespace. Stdin is read from in.
-func Read(file string, in io.Reader, chosen string) (*Result, error) {
-	objects, err := Objects(file, in)
+func (i *Input) Read(file string, in io.Reader, chosen string) (*Result, error) {
+	objects, err := i.Objects(file, in)
 	if err != nil {
 		return nil, err
 	}
@@ -93,45 +85,6 @@ func Read(file string, in io.Reader, chosen string) (*Result, error) {
 	return result, nil
 }
 
-func nameOf(file string) string {
-	if file == Stdin {
-		return "standard input"
-	}
-	return file
-}
-
-// Objects reads all objects of a file, as Read does, of whatever kind. Of a folder these are the files that kubectl reads.
-func Objects(file string, in io.Reader) ([]Object, error) {
-	if file != Stdin {
-		if info, err := os.Stat(file); err == nil && info.IsDir() {
-			return inFolder(file)
-		}
-		opened, err := os.Open(file)
-		if err != nil {
-			return nil, err
-		}
-		defer opened.Close()
-		in = opened
-	}
-	return parse(nameOf(file), in)
-}
-
-func inFolder(folder string) ([]Object, error) {
-	entries, err := os.ReadDir(folder)
-	var all []Object
-	for _, entry := range entries {
-		if entry.IsDir() || !slices.Contains(resource.FileExtensions, filepath.Ext(entry.Name())) {
-			continue
-		}
-		objects, err := Objects(filepath.Join(folder, entry.Name()), nil)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, objects...)
-	}
-	return all, err
-}
-
 func butOthers(skipped []string) string {
 	if len(skipped) == 0 {
 		return ""
@@ -140,32 +93,49 @@ func butOthers(skipped []string) string {
 }
 
 func parse(name string, in io.Reader) ([]Object, error) {
-	var objects []Object
-	// Windows PowerShell writes UTF-16, which kubectl reads as well. Its mark tells: all else passes as it is.
-	in = transform.NewReader(in, unicode.BOMOverride(transform.Nop))
-	reader := utilyaml.NewYAMLReader(bufio.NewReader(in))
-	number := 0
-	for {
-		documents, err := reader.Read()
-		if errors.Is(err, io.EOF) {
-			return objects, nil
-		}
-		for _, document := range stream(documents) {
-			number++
-			origin := name
-			if number > 1 {
-				origin = fmt.Sprintf("%s, document %d", name, number)
-			}
-			if err != nil {
-				return nil, fmt.Errorf("%s: %w", origin, err)
-			}
-			found, err := parseOne(origin, document)
-			if err != nil {
-				return nil, fmt.Errorf("%s: %w", origin, err)
-			}
-			objects = append(objects, found...)
-		}
+	// Windows PowerShell writes UTF-16, which kubectl reads as well. Without a byte order mark, the input passes unchanged.
+	content, err := readBounded(name, transform.NewReader(in, unicode.BOMOverride(transform.Nop)))
+	if err != nil {
+		return nil, err
 	}
+	documents, err := documentsOf(name, content)
+	if err != nil {
+		return nil, err
+	}
+	var objects []Object
+	for n, document := range documents {
+		found, err := parseOne(originOf(name, n), document)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", originOf(name, n), err)
+		}
+		objects = append(objects, found...)
+	}
+	return objects, nil
+}
+
+// documentsOf splits a file, and checks the limits of all its documents.
+func documentsOf(name string, content []byte) (documents [][]byte, err error) {
+	reader, room := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))), maxFile
+	for {
+		next, err := reader.Read()
+		if errors.Is(err, io.EOF) {
+			return documents, nil
+		}
+		if err == nil {
+			err = checkExtent(next, &room)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", originOf(name, len(documents)), err)
+		}
+		documents = append(documents, stream(next)...)
+	}
+}
+
+func originOf(name string, index int) string {
+	if index == 0 {
+		return name
+	}
+	return fmt.Sprintf("%s, document %d", name, index+1)
 }
 
 // stream returns the documents of JSON, which need nothing between them, and all else as it is.
@@ -187,6 +157,9 @@ func stream(documents []byte) [][]byte {
 
 func parseOne(origin string, document []byte) ([]Object, error) {
 	encoded, repeated, err := toJSON(document)
+	if isTooDeep(encoded) || err != nil && strings.Contains(err.Error(), "exceeded max depth") {
+		return nil, errTooDeep
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -253,49 +226,28 @@ func (r *Result) add(object Object, chosen string) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", object.Origin, err)
 	}
-	app, err := decode(encoded)
+	app, err := decode(object.Unstructured, encoded)
 	if err != nil {
-		return fmt.Errorf("%s, Application %q: %w", object.Origin, object.GetName(), err)
-	}
-	if err := check(app); err != nil {
 		return fmt.Errorf("%s, Application %q: %w", object.Origin, object.GetName(), err)
 	}
 	r.Applications = append(r.Applications, Application{Application: app, Content: object.Unstructured, Origin: object.Origin})
 	return nil
 }
 
-// decode refuses unknown and repeated fields.
-func decode(encoded []byte) (*v1alpha1.Application, error) {
-	app := &v1alpha1.Application{}
-	codec := serializer.NewCodecFactory(cli.Scheme(), serializer.EnableStrict).UniversalDeserializer()
-	if _, _, err := codec.Decode(encoded, nil, app); err != nil {
-		switch {
-		case runtime.IsNotRegisteredError(err):
-			return nil, fmt.Errorf("the version is not known: use apiVersion %s", v1alpha1.SchemeGroupVersion)
-		case runtime.IsStrictDecodingError(err):
-			return nil, fmt.Errorf("%w; if the operator knows it, update this plugin", err)
-		}
+// decode validates an Application first: the Go type of a quantity would compute any number that it is given.
+func decode(object *unstructured.Unstructured, encoded []byte) (*v1alpha1.Application, error) {
+	switch {
+	case object.GroupVersionKind().GroupVersion() != v1alpha1.SchemeGroupVersion:
+		return nil, fmt.Errorf("the version is not known: use apiVersion %s", v1alpha1.SchemeGroupVersion)
+	case object.GetName() == "":
+		return nil, errors.New("metadata.name is missing")
+	}
+	if err := applications().validate(object); err != nil {
 		return nil, err
 	}
-	return app, nil
-}
-
-// check refuses what the operator relies on the API server to refuse. All other rules are the API server's: a dry run asks it.
-func check(app *v1alpha1.Application) error {
-	switch {
-	case app.Name == "":
-		return errors.New("metadata.name is missing")
-	case app.Spec.Image == "":
-		return errors.New("spec.image is missing")
-	}
-	names := map[string]bool{}
-	for _, variable := range app.Spec.Env {
-		if names[variable.Name] {
-			return fmt.Errorf("spec.env has two entries of the name %q", variable.Name)
-		}
-		names[variable.Name] = true
-	}
-	return nil
+	app := &v1alpha1.Application{}
+	_, _, err := serializer.NewCodecFactory(cli.Scheme(), serializer.EnableStrict).UniversalDeserializer().Decode(encoded, nil, app)
+	return app, err
 }
 
 // SetNamespace puts the Application into a namespace if the file names none.

@@ -32,22 +32,27 @@ func TestRead(t *testing.T) {
 		"ends of lines as on Windows":       {file: strings.ReplaceAll("# a\n---\n"+head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b}\nspec: {image: x}\n", "\n", "\r\n"), names: "a b"},
 		"a key that overrides a merged one": {file: head + "metadata: {name: web}\nspec: {image: x, livenessProbe: &p {periodSeconds: 1}, readinessProbe: {<<: *p, periodSeconds: 2}}\n", names: "web"},
 
-		"nothing":                  {file: "", err: "file.yaml: there is no Application of application.mycompany.io/v1alpha1 in it"},
-		"Argo CD's Application":    {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
-		"an unknown field":         {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": strict decoding error: unknown field "spec.replica"; if the operator knows it, update this plugin`},
-		"an unknown field, deeper": {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
-		"two unknown fields":       {file: head + "metadata: {name: web}\nspec: {image: x, a: 1, b: 2}\n", err: `unknown field "spec.a", unknown field "spec.b"`},
-		"a field twice":            {file: head + "metadata: {name: web}\nspec: {image: x, image: y}\n", err: `key "image" already set in map`},
-		"a field twice in JSON":    {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x","image":"y"}}`, err: `duplicate field "spec.image"`},
-		"another type":             {file: head + "metadata: {name: web}\nspec: {image: x, replicas: many}\n", err: "cannot unmarshal string into Go struct field ApplicationSpec.spec.replicas of type int32"},
-		"no YAML":                  {file: head + "metadata: {name: web\n", err: "file.yaml: "},
-		"a List with a blank item": {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
-		"no kind":                  {file: "metadata: {name: web}\n", err: "Object 'Kind' is missing"},
-		"another version":          {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
-		"no name":                  {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
-		"no image":                 {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image is missing"},
-		"a variable twice":         {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env has two entries of the name "A"`},
-		"wrong in the second":      {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": spec.image is missing`},
+		"nothing":                             {file: "", err: "file.yaml: there is no Application of application.mycompany.io/v1alpha1 in it"},
+		"Argo CD's Application":               {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
+		"E4: a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean "replicas"?`},
+		"an unknown field, deeper":            {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
+		"a field of a newer release":          {file: head + "metadata: {name: web}\nspec: {image: x, somethingNew: 1}\n", err: `unknown field "spec.somethingNew"; if the operator knows it, update this plugin`},
+		"E1: a quantity with a huge exponent": {file: head + "metadata: {name: web}\nspec: {image: x, resources: {limits: {cpu: '1e-999999999'}}}\n", err: "spec.resources.limits"},
+		"E3: a port out of range":             {file: head + "metadata: {name: web}\nspec: {image: x, port: 99999}\n", err: "spec.port in body should be less than or equal to 65535"},
+		"E3: a value outside the enum":        {file: head + "metadata: {name: web}\nspec: {image: x, port: 80, expose: clusterip}\n", err: `spec.expose: Unsupported value: "clusterip"`},
+		"E3: a broken CEL rule":               {file: head + "metadata: {name: web}\nspec: {image: x, replicas: 2, autoscaling: {maxReplicas: 3}}\n", err: "autoscaling"},
+		"E4: a number for a string":           {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A, value: 123}]}\n", err: `must be of type string: "integer": quote it`},
+		"a field twice":                       {file: head + "metadata: {name: web}\nspec: {image: x, image: y}\n", err: `key "image" already set in map`},
+		"a field twice in JSON":               {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x","image":"y"}}`, err: `duplicate field "spec.image"`},
+		"another type":                        {file: head + "metadata: {name: web}\nspec: {image: x, replicas: many}\n", err: "spec.replicas in body must be of type integer"},
+		"no YAML":                             {file: head + "metadata: {name: web\n", err: "file.yaml: "},
+		"a List with a blank item":            {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
+		"no kind":                             {file: "metadata: {name: web}\n", err: "Object 'Kind' is missing"},
+		"another version":                     {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
+		"no name":                             {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
+		"no image":                            {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},
+		"a variable twice":                    {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env[1]: Duplicate value: {"name":"A"}`},
+		"wrong in the second":                 {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": spec.image: Required value`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "file.yaml")
@@ -55,7 +60,7 @@ func TestRead(t *testing.T) {
 				t.Fatal(err)
 			}
 			for _, from := range []string{file, Stdin} {
-				read, err := Read(from, strings.NewReader(tc.file), "")
+				read, err := new(Input).Read(from, strings.NewReader(tc.file), "")
 				if tc.err != "" {
 					want := tc.err
 					if from == Stdin {
@@ -82,7 +87,7 @@ func TestRead(t *testing.T) {
 			}
 		})
 	}
-	if _, err := Read(filepath.Join(t.TempDir(), "none"), nil, ""); !os.IsNotExist(err) {
+	if _, err := new(Input).Read(filepath.Join(t.TempDir(), "none"), nil, ""); !os.IsNotExist(err) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -101,7 +106,7 @@ func TestFolder(t *testing.T) {
 	if err := os.Mkdir(filepath.Join(folder, "deeper.yaml"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	objects, err := Objects(folder, nil)
+	objects, err := new(Input).Objects(folder, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,7 +120,7 @@ func TestFolder(t *testing.T) {
 }
 
 func TestSetNamespace(t *testing.T) {
-	read, err := Read(Stdin, strings.NewReader(head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b, namespace: own}\nspec: {image: x}\n"), "")
+	read, err := new(Input).Read(Stdin, strings.NewReader(head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b, namespace: own}\nspec: {image: x}\n"), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -132,7 +137,7 @@ func TestChosenNamespace(t *testing.T) {
 	for named, want := range map[string]string{
 		"": "", "given": "", "own": `standard input: Application "a" is in namespace "own", but --namespace is "given": omit the flag, or make the two match`,
 	} {
-		read, err := Read(Stdin, strings.NewReader(head+"metadata: {name: a, namespace: "+named+"}\nspec: {image: x}\n"), "given")
+		read, err := new(Input).Read(Stdin, strings.NewReader(head+"metadata: {name: a, namespace: "+named+"}\nspec: {image: x}\n"), "given")
 		switch {
 		case want != "":
 			if err == nil || err.Error() != want {

@@ -2,14 +2,12 @@ package owners
 
 import (
 	"fmt"
-
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 )
 
 func (o *options) readFiles() ([]*subject, error) {
 	var subjects []*subject
-	for _, name := range o.filenames {
-		objects, err := manifest.Objects(name, o.factory.In)
+	for _, name := range o.input.Names() {
+		objects, err := o.input.Objects(name, o.factory.In)
 		if err != nil {
 			return nil, err
 		}
@@ -22,7 +20,7 @@ func (o *options) readFiles() ([]*subject, error) {
 		}
 	}
 	if len(subjects) == 0 {
-		return nil, fmt.Errorf("there is no object in %s", quoteAll(o.filenames))
+		return nil, fmt.Errorf("there is no object in %s", quoteAll(o.input.Names()))
 	}
 	return subjects, nil
 }

@@ -65,7 +65,7 @@ var errNotInFiles = errors.New("no file has it")
 
 // stateOf returns all that there is of the subject's Application: in the cluster or, if the subjects are from files, in these.
 func (o *options) stateOf(ctx context.Context, s *subject, subjects []*subject) (*state.State, error) {
-	if len(o.filenames) == 0 {
+	if len(o.input.Names()) == 0 {
 		c, err := o.factory.Client()
 		if err != nil {
 			return nil, err

@@ -58,7 +58,7 @@ func (s *subject) name() string {
 
 // subjects reads what is to be shown.
 func (o *options) subjects(ctx context.Context, args []string) ([]*subject, error) {
-	if len(o.filenames) > 0 {
+	if len(o.input.Names()) > 0 {
 		return o.readFiles()
 	}
 	c, err := o.factory.Client()

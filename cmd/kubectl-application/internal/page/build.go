@@ -56,7 +56,7 @@ func newBuilder(page Page) *builder {
 func (b *builder) filters() []filter {
 	filters := []filter{{ID: everything, Label: "everything"}}
 	if n := b.counts[contested]; n > 0 {
-		filters = append(filters, filter{ID: contested, Label: "contested", Colour: "alarm", Count: n})
+		filters = append(filters, filter{ID: contested, Label: "in conflict", Colour: "alarm", Count: n})
 	}
 	for _, manager := range b.managers {
 		id := b.ids[manager]

@@ -23,6 +23,8 @@ import (
 // Page is what to show: a list, or Applications and objects.
 type Page struct {
 	Title string
+	// Cluster names the cluster, if it is known.
+	Cluster string
 	// Up names the page above this one, if there is one.
 	Up string
 	// List has a line for each Application.

@@ -18,6 +18,13 @@ const renew = (now, next) => {
   old.slice(wanted.length).forEach((node) => node.remove());
 };
 
+// A row of the list stays if it has each word of the filter.
+const filter = () => {
+  const words = document.getElementById("search")?.value.toLowerCase().split(/\s+/) ?? [];
+  for (const row of document.querySelectorAll("#list tbody tr")) row.hidden = !words.every((word) => row.textContent.toLowerCase().includes(word));
+};
+document.addEventListener("input", filter);
+
 const sheet = new CSSStyleSheet(); // more managers need more rules
 document.adoptedStyleSheets = [sheet];
 const show = (text) => {
@@ -26,6 +33,7 @@ const show = (text) => {
   document.title = next.title;
   sheet.replaceSync(next.querySelector("style").textContent);
   renew(document.body, next.body);
+  filter();
 };
 
 // A page that nobody looks at needs no news.

@@ -140,11 +140,11 @@ func TestConflicts(t *testing.T) {
 	}
 	p.Applications[0].Contested, p.Applications[0].InSync = conflicts.Contested{}, true
 	p.Applications[0].Waiting = "The rollout is paused"
-	if source := render(t, p); !strings.Contains(source, "Nothing is contested.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
+	if source := render(t, p); !strings.Contains(source, "No conflicts.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
 		t.Error("peace, or what is waited for, is not told")
 	}
 	p.Applications = nil
-	if source := render(t, p); strings.Contains(source, "contested") && strings.Contains(source, "Nothing is contested.") {
+	if source := render(t, p); strings.Contains(source, "contested") && strings.Contains(source, "No conflicts.") {
 		t.Error("peace is told of an object of which nothing is known")
 	}
 }

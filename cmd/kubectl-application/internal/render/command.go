@@ -22,7 +22,7 @@ var formats = []string{formatYAML, formatJSON}
 
 type options struct {
 	factory *cli.Factory
-	files   []string
+	input   manifest.Input
 	format  string
 	redact  bool
 }
@@ -55,24 +55,23 @@ its owner.`,
 		RunE:              func(*cobra.Command, []string) error { return o.run() },
 	}
 	flags := cmd.Flags()
-	flags.StringSliceVarP(&o.files, "filename", "f", nil, "Files or folders with Applications, in YAML or JSON; - is the standard input.")
+	o.input.AddFlags(cmd, "Applications")
 	flags.StringVarP(&o.format, "output", "o", o.format, "How to print: "+strings.Join(formats, ", ")+".")
 	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables. The output cannot be applied then.")
-	utilruntime.Must(cmd.MarkFlagFilename("filename", "yaml", "yml", "json"))
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp)))
 	return cmd
 }
 
 func (o *options) run() error {
 	switch {
-	case len(o.files) == 0:
+	case len(o.input.Names()) == 0:
 		return errors.New("no file: name one with --filename, or - for the standard input")
 	case !slices.Contains(formats, o.format):
 		return fmt.Errorf("--output=%s: must be one of %s", o.format, strings.Join(formats, ", "))
 	}
 	w := &writer{out: o.factory.Out, format: o.format, redact: o.redact}
-	for _, file := range o.files {
-		read, err := manifest.Read(file, o.factory.In, o.factory.ChosenNamespace())
+	for _, file := range o.input.Names() {
+		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
 			return err
 		}

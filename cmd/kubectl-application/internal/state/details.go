@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -28,13 +29,13 @@ func (s *State) ReadDetails(ctx context.Context, c *cli.Client) error {
 // readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only managedFields reveal one,
 // after it has scaled.
 func (s *State) readAutoscaler(ctx context.Context, c *cli.Client) {
-	autoscalers, _ := c.All(ctx, cli.AutoscalerKind)
-	for _, autoscaler := range autoscalers {
+	_ = c.Each(ctx, cli.AutoscalerKind, func(autoscaler *unstructured.Unstructured) error {
 		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
 		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name && !metav1.IsControlledBy(autoscaler, s.App) {
 			s.Autoscaler = autoscaler.GetName()
 		}
-	}
+		return nil
+	}, client.InNamespace(c.Namespace))
 }
 
 // readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for example.
@@ -83,7 +84,13 @@ func ReadEndpoints(ctx context.Context, c *cli.Client, all ...*State) {
 	if len(all) == 1 {
 		options = append(options, client.MatchingLabels{discoveryv1.LabelServiceName: all[0].Service.Name})
 	}
-	if c.List(ctx, list, options...) != nil {
+	keep := func(page *discoveryv1.EndpointSliceList) error {
+		list.Items = append(list.Items, slices.DeleteFunc(page.Items, func(slice discoveryv1.EndpointSlice) bool {
+			return byService[client.ObjectKey{Namespace: slice.Namespace, Name: slice.Labels[discoveryv1.LabelServiceName]}] == nil
+		})...)
+		return nil
+	}
+	if cli.Pages(ctx, c, discoveryv1.SchemeGroupVersion.WithKind("EndpointSliceList"), keep, options...) != nil {
 		return
 	}
 	for _, s := range byService {

@@ -16,6 +16,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
@@ -80,30 +81,35 @@ func Read(ctx context.Context, c *cli.Client, name string) (*State, error) {
 	})
 }
 
-// List reads all Applications of the client's namespace, or of the scope, with their children, in a request for each kind. They are
+// List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for each kind. They are
 // sorted by namespace and name.
 func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error) {
 	if scope.AllNamespaces {
 		c = c.In("")
 	}
-	selected := &client.ListOptions{Raw: &metav1.ListOptions{LabelSelector: scope.Selector}}
-	applications, err := listObjects(ctx, c, cli.ApplicationObject, selected)
+	applications, err := listObjects(ctx, c, cli.ApplicationObject, func(client.ObjectKey) bool { return true }, scope.Labels())
 	if err != nil || len(applications) == 0 {
 		return nil, err
 	}
 	live, failed := map[cli.Object]map[client.ObjectKey]*unstructured.Unstructured{}, map[cli.Object]error{}
-	all := make([]*State, 0, len(applications))
+	apps, named := map[client.ObjectKey]*v1alpha1.Application{}, sets.Set[client.ObjectKey]{}
 	for key, application := range applications {
-		app, err := cli.AsApplication(application)
-		if err != nil {
+		if apps[key], err = cli.AsApplication(application); err != nil {
 			return nil, err
 		}
+		for _, object := range children.Objects {
+			named.Insert(client.ObjectKey{Namespace: key.Namespace, Name: object.Name(apps[key])})
+		}
+	}
+	all := make([]*State, 0, len(applications))
+	for key, application := range applications {
+		app := apps[key]
 		s, err := Of(application, func(object cli.Object) (*unstructured.Unstructured, error) {
 			if !object.Row().InUse(app) {
 				return nil, nil
 			}
 			if _, listed := live[object]; !listed {
-				if live[object], failed[object] = listObjects(ctx, c, object); meta.IsNoMatchError(failed[object]) {
+				if live[object], failed[object] = listObjects(ctx, c, object, named.Has); meta.IsNoMatchError(failed[object]) {
 					failed[object] = nil
 				}
 			}
@@ -120,18 +126,18 @@ func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error)
 	return all, nil
 }
 
-func listObjects(ctx context.Context, c *cli.Client, object cli.Object, options ...client.ListOption) (map[client.ObjectKey]*unstructured.Unstructured, error) {
-	items := &unstructured.UnstructuredList{}
-	gvk := object.GroupVersionKind()
-	items.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-	if err := c.List(ctx, items, append(options, client.InNamespace(c.Namespace))...); err != nil {
-		return nil, err
-	}
-	found := make(map[client.ObjectKey]*unstructured.Unstructured, len(items.Items))
-	for i := range items.Items {
-		found[client.ObjectKeyFromObject(&items.Items[i])] = &items.Items[i]
-	}
-	return found, nil
+// listObjects returns the objects of a kind that keep selects.
+func listObjects(
+	ctx context.Context, c *cli.Client, object cli.Object, keep func(client.ObjectKey) bool, options ...client.ListOption,
+) (map[client.ObjectKey]*unstructured.Unstructured, error) {
+	found := map[client.ObjectKey]*unstructured.Unstructured{}
+	err := c.Each(ctx, object.GroupVersionKind(), func(item *unstructured.Unstructured) error {
+		if key := client.ObjectKeyFromObject(item); keep(key) {
+			found[key] = item
+		}
+		return nil
+	}, append(options, client.InNamespace(c.Namespace))...)
+	return found, err
 }
 
 // Of puts the state of an Application together. Live returns a child, or nil if there is none.
@@ -230,9 +236,32 @@ func ReadAllPods(ctx context.Context, c *cli.Client, all []*State) error {
 }
 
 func readPods(ctx context.Context, c *cli.Client, all []*State, options ...client.ListOption) error {
-	replicaSets, pods := &appsv1.ReplicaSetList{}, &corev1.PodList{}
+	isSelected := len(options) > 0
 	options = append(options, client.InNamespace(c.Namespace))
-	err, podsErr := c.List(ctx, replicaSets, options...), c.List(ctx, pods, options...)
+	owners := sets.Set[types.UID]{}
+	for _, s := range all {
+		if s.Deployment != nil {
+			owners.Insert(s.Deployment.UID)
+		}
+	}
+	isOwned := func(object metav1.Object) bool {
+		owner := metav1.GetControllerOfNoCopy(object)
+		return owner != nil && owners.Has(owner.UID)
+	}
+	replicaSets, pods := &appsv1.ReplicaSetList{}, &corev1.PodList{}
+	err := cli.Pages(ctx, c, appsv1.SchemeGroupVersion.WithKind("ReplicaSetList"), func(page *appsv1.ReplicaSetList) error {
+		for i := range page.Items {
+			if isOwned(&page.Items[i]) {
+				replicaSets.Items = append(replicaSets.Items, page.Items[i])
+				owners.Insert(page.Items[i].UID)
+			}
+		}
+		return nil
+	}, options...)
+	podsErr := cli.Pages(ctx, c, corev1.SchemeGroupVersion.WithKind("PodList"), func(page *corev1.PodList) error {
+		pods.Items = append(pods.Items, slices.DeleteFunc(page.Items, func(pod corev1.Pod) bool { return !isSelected && !isOwned(&pod) })...)
+		return nil
+	}, options...)
 	replicaSetsOf, podsOf := byController(replicaSets.Items), byController(pods.Items)
 	for _, s := range all {
 		if s.Deployment == nil {
@@ -242,7 +271,7 @@ func readPods(ctx context.Context, c *cli.Client, all []*State, options ...clien
 		for i := range s.ReplicaSets {
 			s.Pods = append(s.Pods, podsOf[s.ReplicaSets[i].UID]...)
 		}
-		if err != nil && len(options) > 0 {
+		if err != nil && isSelected {
 			s.Pods = pods.Items // nobody knows whose they are: these have the labels
 		}
 	}

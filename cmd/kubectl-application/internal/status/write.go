@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
@@ -121,7 +122,7 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 		if r.Since != nil {
 			cells[5].Text = table.Age(now, r.Since.Time)
 		}
-		rows = append(rows, row(r.Namespace, cells, r.Images(), r.cause()))
+		rows = append(rows, row(r.Namespace, cells, r.Images(), r.Cause()))
 	}
 	if err := table.Write(out, terminal, rows...); err != nil {
 		return err
@@ -132,18 +133,33 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 	return writeNext(out, terminal, look)
 }
 
-// cause returns the most important message.
-func (r *Report) cause() string {
+// Cause returns the most important message.
+func (r *Report) Cause() string {
 	if !r.InSync {
 		return r.Message
 	}
-	return cmp.Or(r.Waiting, r.Unreachable(), r.Message)
+	return cmp.Or(r.Waiting, r.Unreachable(), r.warning(), r.Message)
 }
 
 // Colour returns the colour of the word about what is synced.
 func (r *Report) Colour() int {
-	if r.InSync {
+	if r.InSync && r.Synced != v1alpha1.ReasonPaused {
 		return cli.Green
 	}
 	return state.Colour(r.Synced)
+}
+
+// Problem returns the Cause of an Application that needs attention, and nothing for another.
+func (r *Report) Problem() string {
+	if r.trouble() == 0 && r.Synced != v1alpha1.ReasonPaused {
+		return ""
+	}
+	return r.Cause()
+}
+
+func (r *Report) warning() string {
+	if len(r.Warnings) == 0 {
+		return ""
+	}
+	return r.Warnings[0].Message
 }

@@ -58,7 +58,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 			if len(args) > 0 {
 				path = c.Namespace + "/" + found[0].App.Name
 			}
-			return serve(cmd.Context(), f, &server{client: c, target: f.Target, scope: q.Scope, redact: q.Redact, token: rand.Text(), now: time.Now}, path)
+			return serve(cmd.Context(), f, &server{cluster: f.Cluster(), client: c, target: f.Target, scope: q.Scope, redact: q.Redact, token: rand.Text(), now: time.Now}, path)
 		},
 	}
 	q.AddScope(cmd)

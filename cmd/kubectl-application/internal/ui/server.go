@@ -24,10 +24,11 @@ import (
 
 // server answers the user's browser.
 type server struct {
-	client *cli.Client
-	target func(namespace string) shell.Target
-	scope  cli.Scope
-	redact bool
+	client  *cli.Client
+	target  func(namespace string) shell.Target
+	scope   cli.Scope
+	redact  bool
+	cluster string
 	// token is a part of each address: who does not know it gets nothing.
 	token string
 	now   func() time.Time
@@ -137,7 +138,7 @@ func (s *server) render(p page.Page, err error) ([]byte, error) {
 	if p.Title == "" {
 		p.Title, p.Now = "Applications", s.now()
 	}
-	p.Live = true
+	p.Live, p.Cluster = true, s.cluster
 	if err != nil {
 		p.Trouble = "Not all of this is up to date: " + err.Error()
 	}

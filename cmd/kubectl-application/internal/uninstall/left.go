@@ -31,8 +31,11 @@ func left(ctx context.Context, c *cli.Client, there []*state.State) ([]loss, err
 	found := map[client.ObjectKey]loss{}
 	for _, object := range children.Objects {
 		list := &metav1.PartialObjectMetadataList{}
-		list.SetGroupVersionKind(object.GroupVersionKind())
-		if err := c.List(ctx, list, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
+		keep := func(page *metav1.PartialObjectMetadataList) error {
+			list.Items = append(list.Items, slices.DeleteFunc(page.Items, func(child metav1.PartialObjectMetadata) bool { return len(child.OwnerReferences) == 0 })...)
+			return nil
+		}
+		if err := cli.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
 			continue
 		} else if err != nil {
 			return nil, err

@@ -21,7 +21,7 @@ const defaultTimeout = 15 * time.Minute
 
 type options struct {
 	factory          *cli.Factory
-	files            []string
+	input            manifest.Input
 	timeout          time.Duration
 	allowYielded     bool
 	allowUnreachable bool
@@ -54,7 +54,7 @@ the current generation is ignored.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
-	cmd.Flags().StringArrayVarP(&o.files, "filename", "f", nil, "A file or directory with the Applications, or - for standard input. Other objects are ignored. May be repeated.")
+	o.input.AddFlags(cmd, "the Applications; other objects are ignored")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", defaultTimeout, "How long to wait for all Applications. 0 checks once.")
 	cmd.Flags().BoolVar(&o.allowYielded, "allow-yielded", false, "Accept an image that conflictPolicy Yield leaves to another field manager.")
 	cmd.Flags().BoolVar(&o.allowUnreachable, "allow-unreachable", false, "Do not wait for the condition Reachable, for instance for the address of a load balancer.")
@@ -63,7 +63,7 @@ the current generation is ignored.`,
 
 func (o *options) run(ctx context.Context, names []string) error {
 	switch {
-	case (len(names) == 0) == (len(o.files) == 0):
+	case (len(names) == 0) == (len(o.input.Names()) == 0):
 		return errors.New("specify either the names of Applications or --filename")
 	case o.timeout < 0:
 		return fmt.Errorf("--timeout=%s: must not be negative", o.timeout)
@@ -76,20 +76,20 @@ func (o *options) run(ctx context.Context, names []string) error {
 	for _, name := range names {
 		w.add(c, name, "")
 	}
-	for _, file := range o.files {
+	for _, file := range o.input.Names() {
 		if err := w.addFile(c, file); err != nil {
 			return err
 		}
 	}
 	if len(w.targets) == 0 {
-		return fmt.Errorf("--filename=%s has no Application: pass the file that you applied", strings.Join(o.files, ","))
+		return fmt.Errorf("--filename=%s has no Application: pass the file that you applied", strings.Join(o.input.Names(), ","))
 	}
 	return w.wait(ctx)
 }
 
 // addFile reads only names and images, so that fields of a newer operator are no error.
 func (w *waiter) addFile(c *cli.Client, file string) error {
-	objects, err := manifest.Objects(file, w.factory.In)
+	objects, err := w.input.Objects(file, w.factory.In)
 	if err != nil {
 		return err
 	}

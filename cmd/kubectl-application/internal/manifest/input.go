@@ -1,0 +1,142 @@
+package manifest
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/cli-runtime/pkg/resource"
+	"sigs.k8s.io/kustomize/api/krusty"
+	"sigs.k8s.io/kustomize/kyaml/filesys"
+)
+
+// Stdin is the file name that stands for the standard input.
+const Stdin = "-"
+
+// Input has kubectl's flags for choosing manifests. All commands read their files through it.
+type Input struct {
+	files     []string
+	kustomize string
+	recursive bool
+}
+
+// AddFlags adds --filename, --kustomize and --recursive. Content says what the files have.
+func (i *Input) AddFlags(cmd *cobra.Command, content string) {
+	flags := cmd.Flags()
+	flags.StringSliceVarP(&i.files, "filename", "f", nil, "Files or directories with "+content+", in YAML or JSON; - is the standard input.")
+	flags.StringVarP(&i.kustomize, "kustomize", "k", "", "A kustomization directory to build, instead of --filename.")
+	flags.BoolVarP(&i.recursive, "recursive", "R", false, "Also read the subdirectories of --filename.")
+	utilruntime.Must(errors.Join(cmd.MarkFlagFilename("filename", "yaml", "yml", "json"), cmd.MarkFlagDirname("kustomize")))
+}
+
+// Names returns the chosen files and directories.
+func (i *Input) Names() []string {
+	if i.kustomize != "" {
+		return []string{i.kustomize}
+	}
+	return i.files
+}
+
+// All returns the objects of all Names.
+func (i *Input) All(stdin io.Reader) (all []Object, err error) {
+	for _, name := range i.Names() {
+		objects, err := i.Objects(name, stdin)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, objects...)
+	}
+	return all, nil
+}
+
+// Objects returns the objects of one of the Names, of any kind. In a directory it reads the files that kubectl would.
+func (i *Input) Objects(name string, stdin io.Reader) (all []Object, err error) {
+	switch {
+	case i.kustomize != "" && (len(i.files) > 0 || i.recursive):
+		return nil, errors.New("--kustomize cannot be combined with --filename or --recursive")
+	case i.kustomize != "":
+		return build(name)
+	case name == Stdin:
+		return parse(nameOf(name), stdin)
+	}
+	if info, err := os.Stat(name); err != nil || !info.IsDir() {
+		return parseFile(name)
+	}
+	err = fs.WalkDir(os.DirFS(name), ".", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return fmt.Errorf("%s: %w", name, err)
+		case entry.IsDir() && path != "." && !i.recursive:
+			return fs.SkipDir
+		case entry.IsDir() || !slices.Contains(resource.FileExtensions, filepath.Ext(path)):
+			return nil
+		}
+		objects, err := parseFile(filepath.Join(name, path))
+		all = append(all, objects...)
+		return err
+	})
+	return all, err
+}
+
+func nameOf(file string) string {
+	if file == Stdin {
+		return "standard input"
+	}
+	return file
+}
+
+func parseFile(name string) ([]Object, error) {
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	return parse(name, file)
+}
+
+func build(directory string) ([]Object, error) {
+	options, files := krusty.MakeDefaultOptions(), &boundedFiles{FileSystem: filesys.MakeFsOnDisk()}
+	built, err := krusty.MakeKustomizer(options).Run(files, directory)
+	if files.exceeded != nil { // kustomize would report that the file is no directory either
+		return nil, files.exceeded
+	} else if err != nil {
+		return nil, fmt.Errorf("building %s: %w", directory, err)
+	}
+	encoded, err := built.AsYaml()
+	if err != nil {
+		return nil, fmt.Errorf("building %s: %w", directory, err)
+	}
+	return parse(directory, bytes.NewReader(encoded))
+}
+
+// boundedFiles applies the limits to each file before kustomize parses it.
+type boundedFiles struct {
+	filesys.FileSystem
+
+	exceeded error
+}
+
+// ReadFile implements filesys.FileSystem.
+func (b *boundedFiles) ReadFile(name string) ([]byte, error) {
+	file, err := b.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	content, err := readBounded(name, file)
+	if err == nil {
+		_, err = documentsOf(name, content)
+	}
+	if errors.As(err, new(limitError)) {
+		b.exceeded = err
+		return nil, err
+	}
+	return b.FileSystem.ReadFile(name) // a generator's input need not be YAML
+}
