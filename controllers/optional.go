@@ -39,15 +39,18 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 // optionalKinds gives each optional kind caches of its own. In the manager's cache, one informer that cannot list would block all others,
 // and readiness.
 //
-// Each kind is tried once when the controller starts. After that, only the retries of the Applications that use it try again, so a kind that
-// nobody uses causes no requests.
+// Each kind is tried once when the manager starts, so that a standby has warm caches too. After that, only the retries of the Applications
+// that use it try again, so a kind that nobody uses causes no requests.
 type optionalKinds struct {
 	mgr        ctrl.Manager
 	namespaces []string
 	kinds      map[*desired.Kind]*optionalKind
-	// lifetime and queue are those of the controller. They are set before the first reconcile.
+	// lifetime ends with the manager.
 	lifetime context.Context //nolint:containedctx // caches that a reconcile starts must outlive it
-	queue    queue
+	end      context.CancelFunc
+	// queue is the controller's. It is set when leading is closed.
+	queue   queue
+	leading chan struct{}
 }
 
 type optionalKind struct {
@@ -61,7 +64,8 @@ type optionalKind struct {
 }
 
 func newOptionalKinds(mgr ctrl.Manager, namespaces []string) *optionalKinds {
-	o := &optionalKinds{mgr: mgr, namespaces: namespaces, kinds: map[*desired.Kind]*optionalKind{}}
+	o := &optionalKinds{mgr: mgr, namespaces: namespaces, kinds: map[*desired.Kind]*optionalKind{}, leading: make(chan struct{})}
+	o.lifetime, o.end = context.WithCancel(context.Background())
 	for _, row := range desired.Table {
 		if row.IsOptional() {
 			o.kinds[row.Kind] = &optionalKind{Child: row}
@@ -71,8 +75,22 @@ func newOptionalKinds(mgr ctrl.Manager, namespaces []string) *optionalKinds {
 }
 
 // watch is the controller's source of events for these kinds.
-func (o *optionalKinds) watch(ctx context.Context, q queue) error {
-	o.lifetime, o.queue = ctx, q
+func (o *optionalKinds) watch(_ context.Context, q queue) error {
+	o.queue = q
+	close(o.leading)
+	return nil
+}
+
+// optionalWarmup starts the optional kinds on every replica.
+type optionalWarmup struct{ kinds *optionalKinds }
+
+// NeedLeaderElection implements manager.LeaderElectionRunnable.
+func (optionalWarmup) NeedLeaderElection() bool { return false }
+
+// Start implements manager.Runnable.
+func (w optionalWarmup) Start(ctx context.Context) error {
+	o := w.kinds
+	defer o.end()
 	for kind := range o.kinds {
 		go func() {
 			if _, err := o.Start(ctx, kind); err != nil {
@@ -80,6 +98,7 @@ func (o *optionalKinds) watch(ctx context.Context, q queue) error {
 			}
 		}()
 	}
+	<-ctx.Done()
 	return nil
 }
 
@@ -190,15 +209,25 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 	}
 	caches, byName := &child.Caches{Own: own, Foreign: foreign}, &handler.EnqueueRequestForObject{}
 	k.running.Store(caches)
-	context.AfterFunc(lifetime, func() {
+	go func() {
+		select {
+		case <-lifetime.Done():
+			k.running.CompareAndSwap(caches, nil)
+			return
+		case <-o.leading:
+		}
+		if err := errors.Join(
+			source.Kind(own, client.Object(k.Kind.New()), byName).Start(lifetime, o.queue),
+			source.Kind(foreign, client.Object(k.Kind.Metadata()), byName, changedHands()).Start(lifetime, o.queue),
+		); err != nil {
+			stop(err)
+		}
+		o.wakeUsers(k)
+		<-lifetime.Done()
 		k.running.CompareAndSwap(caches, nil)
 		o.wakeUsers(k)
-	})
-	o.wakeUsers(k)
-	return errors.Join(
-		source.Kind(own, client.Object(k.Kind.New()), byName).Start(lifetime, o.queue),
-		source.Kind(foreign, client.Object(k.Kind.Metadata()), byName, changedHands()).Start(lifetime, o.queue),
-	)
+	}()
+	return nil
 }
 
 // wakeUsers enqueues the Applications that use a kind, so that they report its new state.

@@ -146,6 +146,9 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 	if err := children.index(context.Background()); err != nil {
 		return fmt.Errorf("indexing the children: %w", err)
 	}
+	if err := mgr.Add(optionalWarmup{optional}); err != nil {
+		return fmt.Errorf("setting up the optional kinds: %w", err)
+	}
 	r := newReconciler(dependencies{
 		optional: optional, formerName: children.formerName,
 		client: untracked{mgr.GetClient()}, apiReader: mgr.GetAPIReader(), foreign: foreign,
