@@ -191,7 +191,7 @@ func TestSeveralSteps(t *testing.T) {
 			if err != nil || len(plan.Steps) != tc.steps {
 				t.Fatalf("the plan is %+v, %v", plan, err)
 			}
-			short, err := shorten(plan, &children.Child{Object: cli.DeploymentObject, Live: before, Intent: intent})
+			short, err := shorten(plan, &children.Child{App: &v1alpha1.Application{}, Object: cli.DeploymentObject, Live: before, Intent: intent})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -111,7 +111,7 @@ kind: Service
 	for service, want := range map[string]string{
 		"metadata: {name: web}\nspec: {selector: {app: web}, ports: [{port: 8080}]}":              "expose: ClusterIP",
 		"metadata: {name: web}\nspec: {selector: {app: web, version: }, ports: [{port: 8080}]}":   "expose: ClusterIP",
-		"metadata: {name: other}\nspec: {selector: {app: web}, ports: [{port: 8080}]}":            "# Service other leads to the same pods",
+		"metadata: {name: other}\nspec: {selector: {app: web}, ports: [{port: 8080}]}":            "serviceName: other",
 		"metadata: {name: db}\nspec: {selector: {app: db}, ports: [{port: 5432}]}":                `Skipped: Service "db" of v1`,
 		"metadata: {name: web}\nspec: {selector: {app: web, version: v1}, ports: [{port: 8080}]}": `Skipped: Service "web" of v1`,
 		"metadata: {name: web}\nspec: {ports: [{port: 8080}]}":                                    `Skipped: Service "web" of v1`,

@@ -30,16 +30,16 @@ func TestRead(t *testing.T) {
 		"others beside it":                  {file: "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n---\n" + head + "metadata: {name: web}\nspec: {image: x}\n", names: "web", skipped: `Namespace "shop" of v1`},
 		"UTF-16, as PowerShell writes it":   {file: utf16("# a\n---\n" + head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {image: x}\n"), names: "a b"},
 		"ends of lines as on Windows":       {file: strings.ReplaceAll("# a\n---\n"+head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b}\nspec: {image: x}\n", "\n", "\r\n"), names: "a b"},
-		"a key that overrides a merged one": {file: head + "metadata: {name: web}\nspec: {image: x, livenessProbe: &p {periodSeconds: 1}, readinessProbe: {<<: *p, periodSeconds: 2}}\n", names: "web"},
+		"a key that overrides a merged one": {file: head + "metadata: {name: web}\nspec: {image: x, livenessProbe: &p {periodSeconds: 1, grpc: {port: 1}}, readinessProbe: {<<: *p, periodSeconds: 2}}\n", names: "web"},
 
 		"nothing":                             {file: "", err: "file.yaml: there is no Application of application.mycompany.io/v1alpha1 in it"},
 		"Argo CD's Application":               {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
-		"E4: a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean "replicas"?`},
+		"E4: a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean replicas?`},
 		"an unknown field, deeper":            {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
 		"a field of a newer release":          {file: head + "metadata: {name: web}\nspec: {image: x, somethingNew: 1}\n", err: `unknown field "spec.somethingNew"; if the operator knows it, update this plugin`},
 		"E1: a quantity with a huge exponent": {file: head + "metadata: {name: web}\nspec: {image: x, resources: {limits: {cpu: '1e-999999999'}}}\n", err: "spec.resources.limits"},
 		"E3: a port out of range":             {file: head + "metadata: {name: web}\nspec: {image: x, port: 99999}\n", err: "spec.port in body should be less than or equal to 65535"},
-		"E3: a value outside the enum":        {file: head + "metadata: {name: web}\nspec: {image: x, port: 80, expose: clusterip}\n", err: `spec.expose: Unsupported value: "clusterip"`},
+		"E3: a value outside the enum":        {file: head + "metadata: {name: web}\nspec: {image: x, port: 80, expose: clusterip}\n", err: `spec.expose must be one of "ClusterIP"`},
 		"E3: a broken CEL rule":               {file: head + "metadata: {name: web}\nspec: {image: x, replicas: 2, autoscaling: {maxReplicas: 3}}\n", err: "autoscaling"},
 		"E4: a number for a string":           {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A, value: 123}]}\n", err: `must be of type string: "integer": quote it`},
 		"a field twice":                       {file: head + "metadata: {name: web}\nspec: {image: x, image: y}\n", err: `key "image" already set in map`},
@@ -52,7 +52,7 @@ func TestRead(t *testing.T) {
 		"no name":                             {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
 		"no image":                            {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},
 		"a variable twice":                    {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env[1]: Duplicate value: {"name":"A"}`},
-		"wrong in the second":                 {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": spec.image: Required value`},
+		"wrong in the second":                 {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": it is invalid: spec.image: Required value`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "file.yaml")

@@ -52,7 +52,7 @@ func TestTroubleBesideConflicts(t *testing.T) {
 			t.Fatal(err)
 		}
 		source := render(t, page.Page{Applications: []page.Application{application}, Now: now})
-		for _, text := range append(tc.shown, "1 field is contested", "kubectl application take web --all") {
+		for _, text := range append(tc.shown, "1 field is in conflict", "kubectl application take web --all") {
 			if !strings.Contains(source, text) {
 				t.Errorf("%s, %s: %q is missing", tc.policy, tc.reason, text)
 			}

@@ -116,9 +116,10 @@ spec:
   # back.
   deletionPolicy: Orphan
 ---
-# Service wordpress-frontend leads to the same pods but is not part of the Application. Keep it and its
-# manifest.
 # The Deployment gets the labels app.kubernetes.io/instance=wordpress,
+# app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=wordpress, app=wordpress,
+# owner=application-operator.
+# The Service gets the labels app.kubernetes.io/instance=wordpress,
 # app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=wordpress, app=wordpress,
 # owner=application-operator.
 # If Deployment wordpress is already running, do not replace its manifest with this one: Flux, Argo CD or Helm
@@ -140,8 +141,8 @@ spec:
         key: password
         name: mysql-pass
   - name: WORDPRESS_DEBUG
-  port: 80
-  portName: wordpress
+  expose: NodePort
+  serviceName: wordpress-frontend
   selector:
     matchLabels:
       app: wordpress
@@ -158,6 +159,10 @@ spec:
         spec:
           containers:
           - name: wordpress
+            ports:
+            - containerPort: 80
+              name: wordpress
+              protocol: TCP
             volumeMounts:
             - mountPath: /var/www/html
               name: wordpress-persistent-storage
@@ -165,3 +170,10 @@ spec:
           - name: wordpress-persistent-storage
             persistentVolumeClaim:
               claimName: wp-pv-claim
+  service:
+    spec:
+      ports:
+      - nodePort: 30081
+        port: 80
+        protocol: TCP
+        targetPort: 80
