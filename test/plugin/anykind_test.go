@@ -27,7 +27,7 @@ var _ = Describe("Objects of any kind", func() {
 		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))
 		Expect(pluginWithInput(ctx, "n\n", transfer...).code).NotTo(BeZero())
 		Expect(plugin(ctx, append(transfer, "--field=.data.x", "--yes")...).stderr).To(ContainSubstring(`"kubectl-create" does not own .data.x`))
-		Expect(plugin(ctx, "transfer", "configmap/web", "--from=kubectl-creat", "--to=git", "--yes").stderr).To(ContainSubstring(`did you mean "kubectl-create"`))
+		Expect(plugin(ctx, "transfer", "configmap/web", "--from=kubectl-creat", "--to=git", "--yes").stderr).To(ContainSubstring("did you mean kubectl-create?"))
 		Expect(realWrites(begin)).To(BeEmpty())
 
 		succeeds(ctx, append(transfer, "--field=.data.a", "--yes")...)

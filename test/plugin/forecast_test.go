@@ -164,6 +164,29 @@ var _ = Describe("conflicts --filename", func() {
 		}
 	})
 
+	It("knows the tools: kubectl's defaults conflict, Flux forces, and an autoscaler keeps its count", func(ctx SpecContext) {
+		deployment := func(spec string) string {
+			return "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {" + spec +
+				"selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: a}]}}}}"
+		}
+		check := func(manager, spec string) result {
+			return pluginWithInput(ctx, deployment(spec), "conflicts", "-f", "-", "--field-manager="+manager)
+		}
+		Expect(check("kubectl", "").stderr).To(ContainSubstring("none of the objects exists"))
+		Expect(kubectl(ctx, deployment(""), "apply", "-f", "-", "--namespace="+namespace).code).To(BeZero())
+		const changed = "revisionHistoryLimit: 3, replicas: 2, "
+		Expect(kubectl(ctx, deployment(changed), "apply", "--server-side", "-f", "-", "--namespace="+namespace).stderr).To(ContainSubstring(".spec.revisionHistoryLimit"))
+		for _, command := range commandsIn(check("kubectl", changed).stdout) {
+			Expect(paste(ctx, command).code).To(BeZero())
+		}
+		Expect(kubectl(ctx, deployment(changed), "apply", "--server-side", "-f", "-", "--namespace="+namespace).code).To(BeZero())
+
+		scale(ctx, "kube-controller-manager", 20)
+		Expect(check("kubectl", changed).stdout).To(And(ContainSubstring("leave them out of the manifest"), Not(ContainSubstring("transfer"))))
+		Expect(check("kustomize-controller", changed).stdout).To(ContainSubstring("would overwrite 1 field"))
+		Expect(check("kubectl", "revisionHistoryLimit: 3, ").code).To(BeZero())
+	})
+
 	It("hides the values of Secrets, skips hooks and migrated entries, and goes on after a rejected object", func(ctx SpecContext) {
 		secret := func(name, rest string) string {
 			return fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: %s}\n---\n", name+rest)

@@ -65,7 +65,7 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 		Expect(succeeds(ctx, "owners", "app/web")).To(HavePrefix("# Application.argoproj.io web"))
 	})
 
-	It("kubectl takes the first group of the alphabet, as the README of the API says", func(ctx SpecContext) {
+	It("kubectl takes the first group of the alphabet, as the manual says", func(ctx SpecContext) {
 		meant := func(name string) string {
 			return kubectl(ctx, "", "get", name, "web", "--namespace="+namespace, "--output=jsonpath={.apiVersion}").stdout
 		}

@@ -170,7 +170,7 @@ var _ = Describe("take", func() {
 		given(ctx, ourSpec)
 		for _, c := range []struct{ what, message, field string }{
 			{"no field", "no field: name one with --field", ""},
-			{"a field of no child", "neither a Deployment nor a Service has such a field", ".spec.nothing"},
+			{"a field of no child", "no child of an Application has such a field", ".spec.nothing"},
 			{"a field of both", "choose one with --object", ".metadata.labels.app"},
 			{"a child that is not wanted", "the Application has no Service", ".spec.clusterIP"},
 			{"a field that is not wanted", "set .spec.imagePullPolicy of the Application first", `.spec.template.spec.containers[name="app"].imagePullPolicy`},

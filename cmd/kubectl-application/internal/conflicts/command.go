@@ -39,7 +39,7 @@ server reveals, such as a memory request above another manager's limit.
 
 With --filename or --kustomize, it predicts a Server-Side Apply of any objects by --field-manager, and needs no operator. It lists the
 fields that would conflict, from an unforced dry run, and those that the manager stops applying but that other owners keep. Without the right
-to patch, the result is an estimate. Helm hooks are skipped, and the values of Secrets are hidden. Nothing is changed.
+to patch, the result is an estimate. Hooks are skipped, and the values of Secrets are hidden. Nothing is changed.
 
 The exit code is 0 if nothing was found, 1 if something was, and 2 if the result is unknown.`,
 		Example: `  # The conflicts of the Application web, and their remedies

@@ -26,8 +26,8 @@ func (o *options) ofFiles(ctx context.Context, c *cli.Client) (found []Contested
 	if len(objects) == 0 {
 		return nil, errors.New("the input has no object")
 	}
-	estimates := 0
-	for _, object := range slices.DeleteFunc(objects, func(object manifest.Object) bool { return forecast.IsHook(object.Unstructured) }) {
+	estimates, missing := 0, 0
+	for _, object := range slices.DeleteFunc(objects, func(object manifest.Object) bool { return forecast.IsHook(object.Unstructured, o.manager) }) {
 		f, err := forecast.Of(ctx, c, object.Unstructured, o.manager)
 		if errors.Is(err, ownership.ErrInvalid) && object.GetKind() == "Secret" {
 			err = errors.New("it does not fit the schema of a Secret") // the error would quote the value
@@ -36,12 +36,20 @@ func (o *options) ofFiles(ctx context.Context, c *cli.Client) (found []Contested
 			failed = errors.Join(failed, fmt.Errorf("%s: %s: %w", object.Origin, object, err))
 		}
 		if f == nil {
+			if err == nil {
+				missing++
+			}
 			continue
 		}
 		if f.Estimate {
 			estimates++
 		}
 		found = append(found, o.ofForecast(c, f))
+	}
+	if missing > 0 && len(found) == 0 {
+		fmt.Fprintf(o.Factory.ErrOut, "Warning: none of the objects exists. Those without a namespace were looked up in %q: set --namespace if that is wrong.\n", c.Namespace)
+	} else if missing > 0 {
+		fmt.Fprintf(o.Factory.ErrOut, "Checked %s; %d more would be created.\n", words.Count(len(found), "object"), missing)
 	}
 	if estimates > 0 {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: the result is an estimate for %s that you may not patch, because the dry run needs that right.\n", words.Count(estimates, "object"))
@@ -55,6 +63,7 @@ func (o *options) ofForecast(c *cli.Client, f *forecast.Forecast) (all Contested
 	command := func(from string, fields ...string) string {
 		return target.Kubectl(append([]string{"application", "transfer", reference, "--from=" + from, "--to=" + o.manager}, fields...)...)
 	}
+	all.forces = forecast.Forces(o.manager)
 	var owners []string
 	fields, wanted, conflicts := map[string][]string{}, f.Intent.Object().Object, ownership.GroupByField(f.Conflicts)
 	for n, field := range slices.Concat(conflicts, ownership.GroupByField(f.Leftovers)) {
@@ -66,6 +75,9 @@ func (o *options) ofForecast(c *cli.Client, f *forecast.Forecast) (all Contested
 		resolution := Resolution{Outcome: GetWanted, Description: fmt.Sprintf("Transfer the field to %q, whose next apply then decides its value", o.manager)}
 		for _, owner := range field.Conflicts {
 			conflict.Owners = append(conflict.Owners, newOwner(owner, timeOf(managed, owner)))
+			if owner.Owner() == managedfields.Autoscaler { // after a transfer, removing the count from the manifest would scale to one
+				continue
+			}
 			if flag := "--field=" + field.Field; !slices.Contains(fields[owner.Manager], flag) {
 				if fields[owner.Manager] == nil {
 					owners = append(owners, owner.Manager)
@@ -73,7 +85,9 @@ func (o *options) ofForecast(c *cli.Client, f *forecast.Forecast) (all Contested
 				fields[owner.Manager], resolution.Commands = append(fields[owner.Manager], flag), append(resolution.Commands, command(owner.Manager, flag))
 			}
 		}
-		conflict.Resolutions = []Resolution{resolution}
+		if len(resolution.Commands) > 0 {
+			conflict.Resolutions = []Resolution{resolution}
+		}
 		if !conflict.Leftover {
 			conflict.Resolutions = append(conflict.Resolutions, Resolution{Outcome: KeepLive, Description: "Put the live value into the manifest, or remove the field from it"})
 		}
@@ -100,7 +114,9 @@ func (c Contested) forecastNotes() (notes []string) {
 		isScaled = isScaled || slices.ContainsFunc(c.Conflicts[i].Owners, func(o Owner) bool { return o.Identity() == managedfields.Autoscaler })
 	}
 	first := &c.Conflicts[0]
-	if conflicts > 0 {
+	if conflicts > 0 && c.forces {
+		notes = append(notes, fmt.Sprintf("%s: the apply would overwrite %s of other managers, because this tool forces", first.Reference(), words.Count(conflicts, "field")))
+	} else if conflicts > 0 {
 		notes = append(notes, fmt.Sprintf("%s: the apply would fail with %s", first.Reference(), words.Count(conflicts, "conflict")))
 	}
 	if left := len(c.Conflicts) - conflicts; left > 0 {

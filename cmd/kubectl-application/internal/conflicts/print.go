@@ -34,10 +34,12 @@ type list struct {
 	Items []Conflict `json:"items"`
 }
 
-// Contested is what is contested of one Application, and the commands that end that, each with a title.
+// Contested has the conflicts of one Application or object, and the commands that end them, each with a title.
 type Contested struct {
 	Conflicts []Conflict
 	Commands  [][2]string
+
+	forces bool
 }
 
 // printer writes conflicts.
@@ -99,7 +101,7 @@ const (
 	FromObject
 )
 
-// Rows returns a header, and a row for each owner of each contested field.
+// Rows returns a header, and a row for each owner of each conflicting field.
 func Rows(conflicts []Conflict, now time.Time, from Column) [][]table.Cell {
 	rows := [][]table.Cell{table.Row("NAMESPACE", "APPLICATION", "OBJECT", "FIELD", "WANTED", "LIVE", "OWNER", "SINCE")[from:]}
 	for i := range conflicts {

@@ -65,7 +65,11 @@ func Of(ctx context.Context, c *cli.Client, manifest *unstructured.Unstructured,
 	case err == nil:
 		f.Conflicts, f.Estimate = nil, false
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) && errors.As(err, &rejection):
-		f.Conflicts, f.Estimate = f.conflictsOf(rejection.Status().Details.Causes), false
+		owned := f.Live
+		if manager == "kubectl" { // it migrates only after an apply has succeeded
+			owned = live
+		}
+		f.Conflicts, f.Estimate = f.conflictsOf(owned, rejection.Status().Details.Causes), false
 	case !apierrors.IsForbidden(err) || !strings.Contains(err.Error(), "cannot patch"):
 		return nil, fmt.Errorf("the API server would reject the apply: %w", err)
 	}
@@ -89,14 +93,13 @@ func Estimate(schemas apimanagedfields.TypeConverter, manifest, live *unstructur
 	return f, err
 }
 
-// conflictsOf finds the owners behind the API server's causes, which name a manager only in their text. The entries that the applier migrates
-// are gone from Live.
-func (f *Forecast) conflictsOf(causes []metav1.StatusCause) (conflicts []ownership.Conflict) {
+// conflictsOf finds the owners behind the API server's causes, which name a manager only in their text.
+func (f *Forecast) conflictsOf(live *unstructured.Unstructured, causes []metav1.StatusCause) (conflicts []ownership.Conflict) {
 	messages := map[string]string{}
 	for _, cause := range causes {
 		messages[cause.Field] += cause.Message
 	}
-	owners, _ := f.Intent.Owners(f.Live) // Estimate has read the object
+	owners, _ := f.Intent.Owners(live) // Estimate has read the object
 	for _, owner := range owners {
 		owner.Fields.Iterate(func(path fieldpath.Path) {
 			if owner.Manager != f.Intent.Manager() && strings.Contains(messages[path.String()], fmt.Sprintf("conflict with %q", owner.Name)) {
@@ -107,7 +110,8 @@ func (f *Forecast) conflictsOf(causes []metav1.StatusCause) (conflicts []ownersh
 	return ownership.SortConflicts(conflicts)
 }
 
-// leftovers names a list item that the manager stops applying as a whole, and otherwise the single fields.
+// leftovers names a list item that the manager stops applying as a whole, and otherwise the single fields. A replica count that was
+// set through the scale subresource is meant to stay.
 func (f *Forecast) leftovers() (found []ownership.Conflict, err error) {
 	managed, self := managedfields.Recorded(f.Live), f.Intent.Manager()
 	rest, err := f.Intent.Without(f.Conflicts)
@@ -130,7 +134,7 @@ func (f *Forecast) leftovers() (found []ownership.Conflict, err error) {
 		}
 		for _, owner := range managed {
 			isItem := path[len(path)-1].Key != nil
-			if owner.Manager != self && owner.Subresource != "status" && (isItem && managedfields.Holds(owner.Fields, path) || owner.Fields.Leaves().Has(path)) {
+			if owner.Manager != self && owner.Subresource == "" && (isItem && managedfields.Holds(owner.Fields, path) || owner.Fields.Leaves().Has(path)) {
 				found = append(found, ownership.NewConflict(path, owner))
 			}
 		}

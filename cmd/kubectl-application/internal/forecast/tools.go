@@ -13,11 +13,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// IsHook reports whether Helm creates an object anew for an event of the release, instead of applying it.
-func IsHook(manifest *unstructured.Unstructured) bool {
-	_, isHook := manifest.GetAnnotations()["helm.sh/hook"]
-	return isHook
+// IsHook reports whether Helm or Argo CD creates an object anew for an event of the release, instead of applying it.
+func IsHook(manifest *unstructured.Unstructured, tool string) bool {
+	annotations := manifest.GetAnnotations()
+	return annotations["helm.sh/hook"] != "" || tool == "argocd-controller" && annotations["argocd.argoproj.io/hook"] != ""
 }
+
+// Forces reports whether a tool always applies with force, so that it overwrites a conflicting field instead of failing.
+func Forces(tool string) bool { return tool == "argocd-controller" || tool == "kustomize-controller" }
 
 const clientSide = "kubectl-client-side-apply"
 

@@ -102,7 +102,7 @@ func TestE2Limits(t *testing.T) {
 func TestLimitsAdmitTheLargestRequest(t *testing.T) {
 	for name, content := range map[string]string{
 		"3 MiB of text":              configMap("a", "data: {x: "+strings.Repeat("x", 3<<20)+"}"),
-		"a script with & and *":      configMap("a", "data:\n  x: |\n"+strings.Repeat("    a &b *c\n", 250_000)),
+		"a script with & and *":      configMap("a", "data:\n  x: |\n"+strings.Repeat("    a >&2 n*2\n", 250_000)),
 		"aliases of a short section": configMap("a", "x: &a {b: c}\ny: ["+strings.Repeat("*a,", 50)+"]\n"),
 	} {
 		if objects, err := new(Input).Objects(Stdin, strings.NewReader(content)); err != nil || len(objects) != 1 {

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"io"
 	"regexp"
@@ -9,8 +10,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// The limits are checked before a document is decoded. They are above what an API server accepts: 3 MiB for a request. The plugin's README
-// states them.
+// The limits are checked before a document is decoded. They are above what an API server accepts: 3 MiB for a request. They are stated in
+// deploy/docs/limits.md.
 const (
 	// maxFile bounds a file, and also its documents together once their aliases are expanded.
 	maxFile     = 32 << 20
@@ -51,7 +52,7 @@ func checkExtent(document []byte, room *int) error {
 	switch {
 	case values > maxValues:
 		return exceeds("it has more than %d lines and values, which is the limit: split it", maxValues)
-	case !hasAliases(document):
+	case json.Valid(document), !hasAliases(document):
 		return nil
 	case values > maxValuesWithAliases:
 		return exceeds("it has more than %d lines and values, which is the limit for a document with aliases: split it", maxValuesWithAliases)
@@ -68,15 +69,15 @@ func checkExtent(document []byte, room *int) error {
 
 var anchorName = regexp.MustCompile(`^[\w-]+`)
 
-// hasAliases reports whether a name follows both & and *. A script in a string rarely has that.
+// hasAliases reports whether a name follows both & and * where a value can begin. A script in a string rarely has that.
 func hasAliases(document []byte) bool {
 	after := func(mark string) map[string]bool {
-		names, isFirst := map[string]bool{}, true
+		names, canBegin := map[string]bool{}, false
 		for rest := range bytes.SplitSeq(document, []byte(mark)) {
-			if name := anchorName.Find(rest); !isFirst && name != nil {
+			if name := anchorName.Find(rest); canBegin && name != nil {
 				names[string(name)] = true
 			}
-			isFirst = false
+			canBegin = len(rest) == 0 || rest[len(rest)-1] > '~' || bytes.ContainsAny(rest[len(rest)-1:], " \t\r\n[{,:?")
 		}
 		return names
 	}

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	kjson "sigs.k8s.io/json"
@@ -167,7 +168,9 @@ func parseOne(origin string, document []byte) ([]Object, error) {
 		return nil, nil // nothing but comments
 	}
 	object := &unstructured.Unstructured{}
-	if err := object.UnmarshalJSON(encoded); err != nil {
+	if err := object.UnmarshalJSON(encoded); runtime.IsMissingKind(err) { // its text has the whole document, which may be secret
+		return nil, errors.New("it has no kind: add one, or leave the file out")
+	} else if err != nil {
 		return nil, err
 	}
 	return single(Object{object, origin, repeated})

@@ -47,7 +47,7 @@ func TestRead(t *testing.T) {
 		"another type":                        {file: head + "metadata: {name: web}\nspec: {image: x, replicas: many}\n", err: "spec.replicas in body must be of type integer"},
 		"no YAML":                             {file: head + "metadata: {name: web\n", err: "file.yaml: "},
 		"a List with a blank item":            {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
-		"no kind":                             {file: "metadata: {name: web}\n", err: "Object 'Kind' is missing"},
+		"no kind":                             {file: "metadata: {name: web}\n", err: "file.yaml: it has no kind: add one"},
 		"another version":                     {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
 		"no name":                             {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
 		"no image":                            {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},

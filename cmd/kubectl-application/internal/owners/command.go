@@ -172,7 +172,7 @@ func (o *options) write(ctx context.Context, subjects []*subject) error {
 	case outputTable:
 		var rows [][]table.Cell
 		for _, s := range subjects {
-			rows = append(rows, o.rowsOf(s.object)...)
+			rows = append(rows, o.rowsOf(s.object.GetKind(), s.object)...)
 		}
 		return o.writeTable(rows)
 	case outputHTML:

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -20,6 +22,12 @@ import (
 
 // eachOfType visits the objects that --type selects, and keeps none of them.
 func (o *options) eachOfType(ctx context.Context, visit func(*unstructured.Unstructured) error) error {
+	return o.eachType(func(c *cli.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
+		return c.Each(ctx, kind, visit, options...)
+	})
+}
+
+func (o *options) eachType(list func(*cli.Client, schema.GroupVersionKind, ...client.ListOption) error) error {
 	c, err := o.factory.Client()
 	if err != nil {
 		return err
@@ -30,7 +38,7 @@ func (o *options) eachOfType(ctx context.Context, visit func(*unstructured.Unstr
 	for _, resource := range o.types {
 		reference, err := c.Resolve(resource + "/all")
 		if err == nil {
-			err = c.Each(ctx, reference.Kind, visit, o.scope.Labels(), client.InNamespace(c.Namespace))
+			err = list(c, reference.Kind, o.scope.Labels(), client.InNamespace(c.Namespace))
 		}
 		if err != nil {
 			return err
@@ -42,7 +50,15 @@ func (o *options) eachOfType(ctx context.Context, visit func(*unstructured.Unstr
 func (o *options) list(ctx context.Context) error {
 	if o.output == outputTable {
 		var rows [][]table.Cell
-		if err := o.eachOfType(ctx, func(object *unstructured.Unstructured) error { rows = append(rows, o.rowsOf(object)...); return nil }); err != nil {
+		// The table needs only metadata, which keeps a page of large Secrets small.
+		if err := o.eachType(func(c *cli.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
+			return cli.Pages(ctx, c, kind, func(page *metav1.PartialObjectMetadataList) error {
+				for i := range page.Items {
+					rows = append(rows, o.rowsOf(kind.Kind, &page.Items[i])...)
+				}
+				return nil
+			}, options...)
+		}); err != nil {
 			return err
 		}
 		return o.writeTable(rows)
@@ -76,7 +92,7 @@ func (o *options) list(ctx context.Context) error {
 const maxListed = 3
 
 // rowsOf returns a row for each entry of managedFields that the flags select.
-func (o *options) rowsOf(object *unstructured.Unstructured) (rows [][]table.Cell) {
+func (o *options) rowsOf(kind string, object metav1.Object) (rows [][]table.Cell) {
 	for _, entry := range managedfields.Recorded(object) {
 		if o.manager != "" && !words.Matches(o.manager, entry.Name) {
 			continue
@@ -99,7 +115,7 @@ func (o *options) rowsOf(object *unstructured.Unstructured) (rows [][]table.Cell
 			age = table.Age(o.now(), entry.Time.Time)
 		}
 		if count > 0 {
-			rows = append(rows, table.Row(object.GetNamespace(), strings.ToLower(object.GetKind())+"/"+object.GetName(), entry.Name,
+			rows = append(rows, table.Row(object.GetNamespace(), strings.ToLower(kind)+"/"+object.GetName(), entry.Name,
 				strings.TrimSpace(string(entry.Operation)+" "+entry.Subresource), age, strings.Join(fields, ", ")))
 		}
 	}
