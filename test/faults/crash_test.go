@@ -66,10 +66,10 @@ func crash(ctx context.Context, k kind) {
 	}
 }
 
-// oneWrite lets the operator write once for an Application, and answers no other write. Events do not count.
+// oneWrite lets the operator write once for an Application, and answers no other write. Events and dry runs do not count.
 func oneWrite(name string) *faultproxy.Rule {
 	proxy.Add(faultproxy.Match{Resource: "events"}, faultproxy.Pass())
-	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"}, Namespace: namespace, Name: named(name)},
+	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"}, Namespace: namespace, Name: named(name), Stored: true},
 		faultproxy.InTurn(append([]faultproxy.Fault{faultproxy.Pass()}, slices.Repeat([]faultproxy.Fault{faultproxy.Hang(time.Minute)}, 20)...)...))
 }
 
