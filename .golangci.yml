@@ -95,7 +95,7 @@ linters:
         # What users import should not bring an operator's dependencies along.
         api:
           list-mode: lax
-          files: ["**/apis/**", "!$test"]
+          files: ["**/apis/application/**", "!$test"]
           deny:
             - pkg: k8s.io/client-go
               desc: the API needs k8s.io/api and k8s.io/apimachinery only
@@ -120,7 +120,7 @@ linters:
               desc: this package is pure
         room-apis:
           list-mode: lax
-          files: ["**/apis/**", "!$test"]
+          files: ["**/apis/application/**", "!$test"]
           deny:
             - pkg: mycompany.io/application-operator
               desc: the API knows nothing of what is built on it
@@ -394,6 +394,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/ownership
             - mycompany.io/application-operator/applyconfigs/printable
             - mycompany.io/application-operator/apis
+            - mycompany.io/application-operator/cmd/internal
             - mycompany.io/application-operator/controllers$
           deny:
             - pkg: mycompany.io/application-operator
@@ -403,6 +404,7 @@ linters:
           files: ["**/cmd/kubectl-application/**", "!$test"]
           allow:
             - mycompany.io/application-operator/applyconfigs
+            - mycompany.io/application-operator/cmd/internal
             - mycompany.io/application-operator/cmd/kubectl-application
             - mycompany.io/application-operator/apis
           deny:

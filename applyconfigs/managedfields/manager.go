@@ -19,7 +19,7 @@ const (
 // Manager identifies a field manager as the API server does. The same name with another operation or another
 // subresource is another manager, which is why an apply can conflict with an earlier update under its own name.
 type Manager struct {
-	// Name is what the client sent as fieldManager. The API server accepts any printable text up to 128 characters.
+	// Name is what the client sent as fieldManager. The API server accepts any printable text up to 128 bytes.
 	Name string
 	// Operation is Apply for Server-Side Apply and Update for every other write.
 	Operation metav1.ManagedFieldsOperationType

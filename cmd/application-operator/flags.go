@@ -34,6 +34,7 @@ type options struct {
 	webhookHost    string
 	webhookPort    int
 	probeAddress   string
+	pprofAddress   string
 	leaderElect    bool
 	leaderElection string
 	leaseDuration  time.Duration
@@ -70,11 +71,12 @@ func (o *options) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.webhookAddress, "webhook-bind-address", "0", "Address of the webhook that warns about fields that will not take effect. \"0\" turns it off.")
 	flags.StringVar(&o.webhookCertDir, "webhook-cert-dir", "", "Folder with the files tls.crt and tls.key for the webhook; renewed files are loaded without a restart.")
 	flags.StringVar(&o.probeAddress, "health-probe-bind-address", ":8081", "Address that serves /healthz and /readyz. \"0\" turns them off.")
+	flags.StringVar(&o.pprofAddress, "pprof-bind-address", "0", "Address that serves Go's profiles at /debug/pprof, without authentication: use a loopback address such as 127.0.0.1:6060. \"0\" turns them off.")
 	flags.BoolVar(&o.http2, "enable-http2", false, "Also serve metrics and the webhook over HTTP/2.")
 	flags.BoolVar(&o.leaderElect, "leader-elect", false, "Elect a leader among several replicas. Only the leader writes.")
-	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the namespace of the pod.")
+	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the namespace of the pod, or application-operator-system outside a pod.")
 	flags.DurationVar(&o.leaseDuration, "leader-election-lease-duration", 15*time.Second, "How long the other replicas wait before they replace a leader that stopped renewing its Lease. Whole seconds.")
-	flags.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second, "How long the leader keeps writing without renewing its Lease. Less than the lease duration.")
+	flags.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second, "How long the leader keeps writing without renewing its Lease. At least a second less than the lease duration.")
 	flags.DurationVar(&o.retryPeriod, "leader-election-retry-period", 450*time.Millisecond, "How often the leader renews its Lease. The others check it about as often.")
 	flags.IntVar(&o.controller.MaxConcurrentReconciles, "max-concurrent-reconciles", 4, "How many Applications are reconciled at a time.")
 	flags.DurationVar(&o.controller.MinBackoff, "min-backoff", 500*time.Millisecond, "Delay before the first retry of a failed reconcile; it doubles with each further failure.")
@@ -167,6 +169,8 @@ func (o *options) validate() error {
 		return errors.New("--leader-election-renew-deadline must be less than --leader-election-lease-duration")
 	case float64(o.renewDeadline) <= leaderelection.JitterFactor*float64(o.retryPeriod):
 		return fmt.Errorf("--leader-election-renew-deadline must be more than %g times --leader-election-retry-period", leaderelection.JitterFactor)
+	case float64(o.safeRenewDeadline()) <= leaderelection.JitterFactor*float64(o.retryPeriod):
+		return fmt.Errorf("--leader-election-lease-duration must be more than a second plus %g times --leader-election-retry-period", leaderelection.JitterFactor)
 	case o.retryPeriod <= 0:
 		return errors.New("--leader-election-retry-period must be positive")
 	case o.apiBurst < 1:

@@ -19,7 +19,7 @@ import (
 
 func TestFlags(t *testing.T) {
 	defaults := options{
-		metricsAddress: ":8443", metricsSecure: true, webhookAddress: "0", probeAddress: ":8081", apiQPS: 0, apiBurst: 100,
+		metricsAddress: ":8443", metricsSecure: true, webhookAddress: "0", probeAddress: ":8081", pprofAddress: "0", apiQPS: 0, apiBurst: 100,
 		leaseDuration: 15 * time.Second, renewDeadline: 10 * time.Second, retryPeriod: 450 * time.Millisecond,
 		controller: controllers.Options{
 			MaxConcurrentReconciles: 4, MinBackoff: 500 * time.Millisecond, MaxBackoff: 5 * time.Minute, ReconciliationTimeout: time.Minute,
@@ -150,7 +150,7 @@ func TestHelp(t *testing.T) {
 		}
 		usage := stdout.String() + stderr.String()
 		for _, name := range []string{
-			"metrics-bind-address", "metrics-secure", "metrics-cert-dir", "webhook-bind-address", "webhook-cert-dir", "health-probe-bind-address", "leader-elect", "leader-election-namespace", "leader-election-lease-duration", "leader-election-renew-deadline", "leader-election-retry-period", "v", "kubeconfig", "max-concurrent-reconciles",
+			"metrics-bind-address", "metrics-secure", "metrics-cert-dir", "webhook-bind-address", "webhook-cert-dir", "health-probe-bind-address", "pprof-bind-address", "leader-elect", "leader-election-namespace", "leader-election-lease-duration", "leader-election-renew-deadline", "leader-election-retry-period", "v", "kubeconfig", "max-concurrent-reconciles",
 			"enable-http2", "min-backoff", "max-backoff", "write-burst", "write-interval", "reconciliation-timeout", "kube-api-qps", "kube-api-burst", "watch-namespaces", "application-selector", "legacy-field-managers", "one-time-field-managers", "version", "zap-log-level",
 		} {
 			if !strings.Contains(usage, "-"+name) {

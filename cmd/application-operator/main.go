@@ -44,6 +44,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	logger := newLogger(stderr, zap.UseFlagOptions(&options.log))
 	setLogger(logger)
 	options.warnDeprecated(logger)
+	options.warnAboutRenewDeadline(logger)
 	if err := runManager(ctx, logger, config, options); err != nil {
 		fmt.Fprintf(stderr, "application-operator: %v\n", err)
 		return 1

@@ -97,17 +97,18 @@ func newManager(config *rest.Config, logger logr.Logger, o *options) (ctrl.Manag
 		Client:                        controllers.ClientOptions(),
 		Metrics:                       metricsOptions(o),
 		HealthProbeBindAddress:        o.probeAddress,
+		PprofBindAddress:              o.pprofAddress,
 		WebhookServer:                 newWebhookServer(o),
 		LeaderElection:                o.leaderElect,
 		LeaderElectionID:              v1alpha1.LeaseName,
-		LeaderElectionNamespace:       o.leaderElection,
+		LeaderElectionNamespace:       o.leaseNamespace(),
 		LeaderElectionReleaseOnCancel: true,
 		LeaseDuration:                 &o.leaseDuration,
-		RenewDeadline:                 &o.renewDeadline,
+		RenewDeadline:                 new(o.safeRenewDeadline()),
 		RetryPeriod:                   &o.retryPeriod,
 	}
 	if o.leaderElect {
-		fence := newFence(o.renewDeadline)
+		fence := newFence(o.safeRenewDeadline())
 		managerOptions.LeaderElectionConfig = fence.observeRenewals(config)
 		managerOptions.NewClient = fence.newClient
 	}

@@ -1,16 +1,11 @@
 package main
 
-import (
-	"fmt"
-	"runtime"
-)
+import "mycompany.io/application-operator/cmd/internal/buildinfo"
 
 // version and commit are set when the command is linked.
 var (
-	version = "v0.0.0-dev"
-	commit  = "unknown"
+	version = buildinfo.NoVersion
+	commit  = buildinfo.NoCommit
 )
 
-func versionString() string {
-	return fmt.Sprintf("application-operator %s (commit %s, %s, %s/%s)", version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
-}
+func versionString() string { return buildinfo.Describe("application-operator", version, commit) }

@@ -2,22 +2,20 @@ package main
 
 import (
 	"fmt"
-	"runtime"
 
 	"github.com/spf13/cobra"
 
+	"mycompany.io/application-operator/cmd/internal/buildinfo"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
 // version and commit are set when the command is linked.
 var (
-	version = "v0.0.0-dev"
-	commit  = "unknown"
+	version = buildinfo.NoVersion
+	commit  = buildinfo.NoCommit
 )
 
-func versionString() string {
-	return fmt.Sprintf("kubectl-application %s (commit %s, %s, %s/%s)", version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
-}
+func versionString() string { return buildinfo.Describe("kubectl-application", version, commit) }
 
 func newVersionCommand(f *cli.Factory) *cobra.Command {
 	return &cobra.Command{

@@ -1,0 +1,38 @@
+package main
+
+import (
+	"os"
+	"time"
+
+	"github.com/go-logr/logr"
+)
+
+const (
+	// podNamespaceFile exists only in a pod.
+	podNamespaceFile = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
+	// installedNamespace is the namespace of deploy/default.
+	installedNamespace = "application-operator-system"
+	// leaseResolution is the precision with which client-go compares Leases. A standby can miss a renewal within the same second, and so take
+	// over that much earlier.
+	leaseResolution = time.Second
+)
+
+// leaseNamespace returns the namespace of the Lease, or nothing for the pod's own.
+func (o *options) leaseNamespace() string {
+	if _, err := os.Stat(podNamespaceFile); err != nil && o.leaderElection == "" {
+		return installedNamespace
+	}
+	return o.leaderElection
+}
+
+// safeRenewDeadline ends before a standby can take over.
+func (o *options) safeRenewDeadline() time.Duration {
+	return min(o.renewDeadline, o.leaseDuration-leaseResolution)
+}
+
+func (o *options) warnAboutRenewDeadline(logger logr.Logger) {
+	if safe := o.safeRenewDeadline(); o.leaderElect && safe < o.renewDeadline {
+		logger.Info("Warning: --leader-election-renew-deadline is shortened to one second less than the lease duration, so that two replicas cannot lead at once",
+			"renewDeadline", safe.String())
+	}
+}

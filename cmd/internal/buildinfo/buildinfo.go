@@ -1,0 +1,46 @@
+// Package buildinfo describes the version of a command.
+package buildinfo
+
+import (
+	"fmt"
+	"runtime"
+	"runtime/debug"
+	"strings"
+)
+
+// The version and commit of a command that was linked without them.
+const (
+	NoVersion = "v0.0.0-dev"
+	NoCommit  = "unknown"
+)
+
+// Describe returns the line that a command prints for its version. Without values from the linker, as after "go install", it uses those that
+// the Go command has recorded.
+func Describe(command, version, commit string) string {
+	if info, isRecorded := debug.ReadBuildInfo(); isRecorded {
+		version, commit = complete(version, commit, info)
+	}
+	return fmt.Sprintf("%s %s (commit %s, %s, %s/%s)", command, version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+}
+
+func complete(version, commit string, info *debug.BuildInfo) (fullVersion, fullCommit string) {
+	if commit != NoCommit {
+		return version, commit
+	}
+	if version == NoVersion && strings.HasPrefix(info.Main.Version, "v") {
+		version = info.Main.Version
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "vcs.revision" {
+			return version, setting.Value
+		}
+	}
+	// A module from a proxy has no record of its repository. Its pseudo-version ends with the commit; a tag identifies it.
+	const hashLength = 12
+	if n := strings.LastIndex(info.Main.Version, "-"); n >= 0 && len(info.Main.Version)-n-1 == hashLength {
+		return version, info.Main.Version[n+1:]
+	} else if strings.HasPrefix(info.Main.Version, "v") {
+		return version, info.Main.Version
+	}
+	return version, commit
+}
