@@ -48,7 +48,7 @@ BIN := $(CURDIR)/bin
 TOOLS := $(BIN)/tools
 
 # The compiler and the linter are faster if they collect garbage less often. The operator of `make run` and `make bench` keeps Go's default.
-build controlplane generate lint vet verify: export GOGC ?= 400
+build controlplane deploy generate image-archive lint vet verify: export GOGC ?= 400
 $(TOOLS)/%: export GOGC ?= 400
 
 # Suites find the control plane's binaries as envtest does. Whoever sets the variable brings their own.
@@ -90,6 +90,25 @@ cluster-down: $(TOOLS)/local ## Stop it
 build: ## Build the operator and the kubectl plugin into bin; DEBUG=1 keeps debug information
 	$(GO) build -ldflags '$(strip $(if $(DEBUG),,-s -w) $(stamps))' -o $(BIN)/ ./cmd/application-operator ./cmd/kubectl-application
 	@ln -sf kubectl-application $(BIN)/kubectl_complete-application
+
+# The tag of an image without a VERSION is the one in the manifests.
+image-flags = --image='$(IMAGE)' --version=$(or $(VERSION),$(shell sed -n 's/^  newTag: //p' deploy/manager/kustomization.yaml)) $(if $(COMMIT),--commit=$(COMMIT))
+ARCHIVE ?= $(BIN)/application-operator.tar
+OVERLAY ?= deploy/default
+
+.PHONY: image-archive
+image-archive: $(TOOLS)/image ## Write the operator's image to bin/application-operator.tar, without Docker; ARCH=arm64 for other nodes
+	@$(TOOLS)/image $(image-flags) --output='$(ARCHIVE)' $(if $(call given,ARCH),--architecture=$(ARCH)) archive
+
+.PHONY: deploy
+deploy: $(TOOLS)/image ## Push the image as IMAGE for PLATFORMS, install OVERLAY (deploy/default) into KUBECONFIG, and wait
+	@$(TOOLS)/image $(image-flags) --platforms=$(PLATFORMS) --overlay='$(OVERLAY)' $(if $(call given,KUBECONFIG),--kubeconfig="$(patsubst ~/%,$(HOME)/%,$(KUBECONFIG))") deploy
+
+given = $(filter command,$(origin $(1)))
+
+.PHONY: $(TOOLS)/image
+$(TOOLS)/image:
+	@$(GO) -C test/image build -o $@ .
 
 .PHONY: image
 image: ## Build the operator's image as IMAGE:VERSION for PLATFORMS by docker buildx; IMAGE_FLAGS=--push publishes it
@@ -184,6 +203,7 @@ run-test = $(GO) -C test/$(1) test -c $(BUILD_TESTS) -o ./ . && cd test/$(1) && 
 test-programs:
 	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/test/($(subst $(space),|,$(SUITES)))$$'))
 	$(call run-test,browser)
+	$(call run-test,image)
 	$(call run-test,monitoring)
 	$(call run-test,gitops)
 	$(call run-test,oracle,-test.v)
@@ -252,13 +272,13 @@ $(TOOLS)/ginkgo:
 
 ##@ Change
 
-generators := $(addprefix $(TOOLS)/,controller-gen applyconfiguration-gen crdpartial crdschema crdreference chart)
+generators := $(addprefix $(TOOLS)/,controller-gen applyconfiguration-gen client-gen lister-gen informer-gen crdpartial crdschema crdreference chart)
 
 .PHONY: generate
-generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations, schemas, the chart, the API reference and the table of metrics
+generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations, clients, schemas, the chart, the API reference and the table of metrics
 	rm -f apis/*/*/zz_generated.*.go deploy/crd/application.mycompany.io_*.yaml
-	$(TOOLS)/controller-gen object paths=./apis/...
-	$(TOOLS)/controller-gen crd paths=./apis/... output:crd:dir=deploy/crd
+	$(TOOLS)/controller-gen object paths=./apis/application/...
+	$(TOOLS)/controller-gen crd paths=./apis/application/... output:crd:dir=deploy/crd
 	$(TOOLS)/crdpartial deploy/crd/application.mycompany.io_applications.yaml apis/application/v1alpha1/partial_schemas.yaml
 	cp deploy/crd/application.mycompany.io_applications.yaml cmd/kubectl-application/internal/manifest/zz_generated.crd.yaml
 	$(TOOLS)/controller-gen rbac:roleName=application-operator paths=./controllers/... output:rbac:dir=deploy/rbac
@@ -273,11 +293,21 @@ generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations
 		--external-applyconfigurations $(subst $(space),$(comma),$(strip $(borrowed-applyconfigs))) $(API)
 	rm -rf applyconfigs/utils.go applyconfigs/internal/internal.go applyconfigs/application
 	cp -R $(GENERATED)/applyconfigs/. applyconfigs/
+	$(TOOLS)/client-gen --go-header-file /dev/null --input-base $(MODULE)/apis --input application/v1alpha1 --clientset-name versioned \
+		--apply-configuration-package $(MODULE)/applyconfigs $(call client-output,clientset)
+	$(TOOLS)/lister-gen --go-header-file /dev/null $(call client-output,listers) $(API)
+	@# lister-gen calls a function Resource, but that name is a released constant.
+	"$$($(GO) env GOROOT)/bin/gofmt" -w -r 'p.Resource(r) -> p.SchemeGroupVersion.WithResource(p.Resource).GroupResource()' $(GENERATED)/client/listers
+	$(TOOLS)/informer-gen --go-header-file /dev/null --versioned-clientset-package $(CLIENT)/clientset/versioned --listers-package $(CLIENT)/listers \
+		$(call client-output,informers) $(API)
+	rm -rf apis/client && cp -R $(GENERATED)/client apis/client
 	$(GO) run ./test/typeschemas > $(GENERATED)/schemas.go
 	mv $(GENERATED)/schemas.go applyconfigs/schemas/zz_generated.types.go
 
 API := $(MODULE)/apis/application/v1alpha1
 GENERATED := $(BIN)/generated
+CLIENT := $(MODULE)/apis/client
+client-output = --output-dir $(GENERATED)/client/$(1) --output-pkg $(CLIENT)/$(1)
 # Types of the spec and status whose apply configurations client-go has.
 borrowed-applyconfigs := \
 	$(foreach type,MetricSpec HorizontalPodAutoscalerBehavior,k8s.io/api/autoscaling/v2.$(type):k8s.io/client-go/applyconfigurations/autoscaling/v2) \
@@ -374,7 +404,7 @@ help: ## List the targets
 tools-inputs := test/tools/go.mod test/tools/go.sum
 $(TOOLS)/controller-gen: $(tools-inputs)
 	$(call install-tool,test/tools)
-$(TOOLS)/applyconfiguration-gen: $(tools-inputs)
+$(addprefix $(TOOLS)/,applyconfiguration-gen client-gen lister-gen informer-gen): $(tools-inputs)
 	$(call install-tool,test/tools)
 $(TOOLS)/kustomize: $(tools-inputs)
 	$(call install-tool,test/tools)
@@ -386,7 +416,7 @@ $(TOOLS)/crdpartial: $(tools-inputs) $(wildcard test/tools/crdpartial/*.go)
 	$(call install-tool,test/tools)
 $(TOOLS)/crdreference: $(tools-inputs) $(wildcard test/tools/crdreference/*.go)
 	$(call install-tool,test/tools)
-$(TOOLS)/chart: $(tools-inputs) $(wildcard test/tools/chart/*.go)
+$(TOOLS)/chart: $(tools-inputs) $(wildcard test/tools/chart/*)
 	$(call install-tool,test/tools)
 $(TOOLS)/crdcompat: $(tools-inputs) $(wildcard test/tools/crdcompat/*.go)
 	$(call install-tool,test/tools)

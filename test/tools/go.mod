@@ -5,6 +5,9 @@ go 1.26.0
 tool (
 	github.com/go-gremlins/gremlins/cmd/gremlins
 	k8s.io/code-generator/cmd/applyconfiguration-gen
+	k8s.io/code-generator/cmd/client-gen
+	k8s.io/code-generator/cmd/informer-gen
+	k8s.io/code-generator/cmd/lister-gen
 	mycompany.io/application-operator/test/tools/apicompat
 	mycompany.io/application-operator/test/tools/chart
 	mycompany.io/application-operator/test/tools/crdcompat

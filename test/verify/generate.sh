@@ -8,9 +8,9 @@ copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 trap 'exit 1' HUP INT TERM
 
-generated='apis applyconfigs deploy'
+generated='apis applyconfigs cmd deploy'
 mkdir -p "$copy/test"
-cp -Rp Makefile go.mod go.sum cmd controllers $generated "$copy"
+cp -Rp Makefile go.mod go.sum controllers $generated "$copy"
 cp -Rp test/tools test/metricstable test/typeschemas "$copy/test"
 
 echo "generate: in a copy of the working tree"

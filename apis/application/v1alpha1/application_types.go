@@ -89,7 +89,7 @@ type ApplicationSpec struct {
 	// +listType=atomic
 	Args []string `json:"args,omitempty"`
 
-	// env lists environment variables. Names must be unique.
+	// env lists environment variables. Names must be unique. They precede the variables of deployment, so $(NAME) cannot refer to those.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -166,7 +166,7 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Maximum=65535
 	ServicePort *int32 `json:"servicePort,omitempty"`
 
-	// expose creates a Service of this type. Absent: no Service. Requires port, or ports in service.
+	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. Absent: no Service. Requires port, or ports in service.
 	// +optional
 	Expose ExposeType `json:"expose,omitempty"`
 
@@ -195,7 +195,7 @@ type ApplicationSpec struct {
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 
 	// conflictPolicy says what happens while another field manager owns a field of a child with a value
-	// that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
+	// that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
 	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
 	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
 	// lists the fields. Absent: Abort.
@@ -262,15 +262,15 @@ const (
 	ExposeLoadBalancer ExposeType = ExposeType(corev1.ServiceTypeLoadBalancer)
 )
 
-// ConflictPolicy says what happens to a child with contested fields.
+// ConflictPolicy says what happens to a child with conflicting fields.
 //
 // +kubebuilder:validation:Enum=Abort;Yield
 type ConflictPolicy string
 
 const (
-	// ConflictAbort does not update a child with contested fields.
+	// ConflictAbort does not update a child with conflicting fields.
 	ConflictAbort ConflictPolicy = "Abort"
-	// ConflictYield gives up the contested fields and applies all others.
+	// ConflictYield gives up the conflicting fields and applies all others.
 	ConflictYield ConflictPolicy = "Yield"
 )
 
@@ -335,7 +335,7 @@ type ApplicationStatus struct {
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// conflictCount is the number of contested fields. A field counts once, however many managers it has. conflicts may list
+	// conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
 	// fewer fields.
 	// +optional
 	ConflictCount int32 `json:"conflictCount,omitempty"`

@@ -27,7 +27,7 @@ type ApplicationSpecApplyConfiguration struct {
 	Command []string `json:"command,omitempty"`
 	// args are the arguments of the entry point. $(NAME) is replaced by the variable of that name.
 	Args []string `json:"args,omitempty"`
-	// env lists environment variables. Names must be unique.
+	// env lists environment variables. Names must be unique. They precede the variables of deployment, so $(NAME) cannot refer to those.
 	Env []EnvVarApplyConfiguration `json:"env,omitempty"`
 	// envFrom lists ConfigMaps and Secrets whose keys become environment variables. Entries in env take precedence.
 	EnvFrom []corev1.EnvFromSourceApplyConfiguration `json:"envFrom,omitempty"`
@@ -49,7 +49,7 @@ type ApplicationSpecApplyConfiguration struct {
 	PortName *string `json:"portName,omitempty"`
 	// servicePort is the port of the Service that forwards to port. Absent: the same number as port.
 	ServicePort *int32 `json:"servicePort,omitempty"`
-	// expose creates a Service of this type. Absent: no Service. Requires port, or ports in service.
+	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. Absent: no Service. Requires port, or ports in service.
 	Expose *applicationv1alpha1.ExposeType `json:"expose,omitempty"`
 	// serviceName is the name of the Service. Absent: the Application's name. It cannot be changed while expose is set.
 	ServiceName *string `json:"serviceName,omitempty"`
@@ -64,7 +64,7 @@ type ApplicationSpecApplyConfiguration struct {
 	// selector. It cannot be changed while there is a Deployment, whose selector is immutable.
 	Selector *metav1.LabelSelectorApplyConfiguration `json:"selector,omitempty"`
 	// conflictPolicy says what happens while another field manager owns a field of a child with a value
-	// that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
+	// that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
 	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
 	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
 	// lists the fields. Absent: Abort.

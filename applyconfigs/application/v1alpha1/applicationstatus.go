@@ -38,7 +38,7 @@ type ApplicationStatusApplyConfiguration struct {
 	ServiceStatus *corev1.ServiceStatusApplyConfiguration `json:"serviceStatus,omitempty"`
 	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only while it is true, Stalled. Other controllers may add their own.
 	Conditions []metav1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// conflictCount is the number of contested fields. A field counts once, however many managers it has. conflicts may list
+	// conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
 	// fewer fields.
 	ConflictCount *int32 `json:"conflictCount,omitempty"`
 	// conflicts lists the fields that another manager owns with a value that differs from the spec, sorted, and once for each
