@@ -1,0 +1,102 @@
+package main
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/empty"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/tarball"
+	"github.com/google/go-containerregistry/pkg/v1/types"
+)
+
+// The entry point and the user are those of deploy/Dockerfile. The operator writes no files, and gets the API server's certificate authority
+// from its ServiceAccount, so the image needs nothing else.
+const (
+	binaryName = "application-operator"
+	user       = "65532:65532"
+)
+
+// compiler returns the operator's binary for an architecture.
+type compiler func(ctx context.Context, architecture string) ([]byte, error)
+
+func (o *options) goBuild(ctx context.Context, architecture string) ([]byte, error) {
+	directory, err := os.MkdirTemp("", "application-operator-image-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(directory)
+	binary, stamps := filepath.Join(directory, binaryName), fmt.Sprintf("-s -w -buildid= -X main.version=%s -X main.commit=%s", o.version, o.commit)
+	command := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags", stamps, "-o", binary, "./cmd/application-operator")
+	command.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture)
+	if output, err := command.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("%w\n%s", err, output)
+	}
+	return os.ReadFile(binary)
+}
+
+// build returns the image for a platform such as linux/arm64. All its times are zero.
+func (o *options) build(ctx context.Context, platform string) (v1.Image, error) {
+	architecture, isLinux := strings.CutPrefix(platform, "linux/")
+	if !isLinux {
+		return nil, fmt.Errorf("%q is not a supported platform: use linux/ARCHITECTURE, such as linux/arm64", platform)
+	}
+	fmt.Fprintln(o.out, "Building the operator for", platform)
+	binary, err := o.compile(ctx, architecture)
+	if err != nil {
+		return nil, fmt.Errorf("building for %s: %w", platform, err)
+	}
+	layer, err := layerOf(binary)
+	if err != nil {
+		return nil, err
+	}
+	base, err := mutate.ConfigFile(mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON), &v1.ConfigFile{
+		OS: "linux", Architecture: architecture, RootFS: v1.RootFS{Type: "layers"},
+		Config: v1.Config{
+			Entrypoint: []string{"/" + binaryName}, User: user,
+			Labels: map[string]string{"org.opencontainers.image.version": o.version, "org.opencontainers.image.revision": o.commit},
+		},
+	})
+	if err != nil {
+		return nil, err
+	}
+	return mutate.AppendLayers(base, layer)
+}
+
+func layerOf(binary []byte) (v1.Layer, error) {
+	var content bytes.Buffer
+	archive := tar.NewWriter(&content)
+	headerErr := archive.WriteHeader(&tar.Header{Name: binaryName, Mode: 0o555, Size: int64(len(binary)), Format: tar.FormatUSTAR})
+	_, writeErr := archive.Write(binary)
+	if err := errors.Join(headerErr, writeErr, archive.Close()); err != nil {
+		return nil, err
+	}
+	open := func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(content.Bytes())), nil }
+	return tarball.LayerFromOpener(open, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching)
+}
+
+// buildAll returns an index with an image for each platform.
+func (o *options) buildAll(ctx context.Context) (v1.ImageIndex, error) {
+	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
+	for platform := range strings.SplitSeq(o.platforms, ",") {
+		image, err := o.build(ctx, platform)
+		if err != nil {
+			return nil, err
+		}
+		config, err := image.ConfigFile()
+		if err != nil {
+			return nil, err
+		}
+		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: v1.Descriptor{Platform: config.Platform()}})
+	}
+	return index, nil
+}

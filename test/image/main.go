@@ -1,0 +1,108 @@
+// Command image builds the operator's image with Go alone. "archive" writes it to a file, and "deploy" pushes and installs it. The image
+// has no base, and the same sources and Go version always give the same digest.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"runtime"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/google/go-containerregistry/pkg/authn"
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/google/go-containerregistry/pkg/v1/tarball"
+)
+
+// placeholder is the image of the manifests. No registry has it.
+const placeholder = "mycompany.io/application-operator"
+
+type options struct {
+	image, version, commit, platforms string
+	architecture, output              string
+	kubeconfig, overlay               string
+	timeout                           time.Duration
+	compile                           compiler
+	out                               io.Writer
+}
+
+func main() {
+	o := &options{out: os.Stdout}
+	o.compile = o.goBuild
+	flag.StringVar(&o.image, "image", placeholder, "name of the image; without a tag, the version is its tag")
+	flag.StringVar(&o.version, "version", "v0.0.0-dev", "version that the operator reports")
+	flag.StringVar(&o.commit, "commit", "unknown", "commit that the operator reports")
+	flag.StringVar(&o.architecture, "architecture", runtime.GOARCH, "archive: architecture of the nodes")
+	flag.StringVar(&o.output, "output", "bin/application-operator.tar", "archive: file to write")
+	flag.StringVar(&o.platforms, "platforms", "linux/amd64,linux/arm64", "deploy: platforms to push")
+	flag.StringVar(&o.kubeconfig, "kubeconfig", "", "deploy: kubeconfig of the cluster")
+	flag.StringVar(&o.overlay, "overlay", "deploy/default", "deploy: kustomization to install")
+	flag.DurationVar(&o.timeout, "timeout", 5*time.Minute, "deploy: how long to wait for the rollout")
+	flag.Parse()
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	err := o.run(ctx, flag.Arg(0))
+	if stop(); err != nil {
+		fmt.Fprintln(os.Stderr, "image:", err)
+		os.Exit(1)
+	}
+}
+
+func (o *options) run(ctx context.Context, command string) error {
+	tag, err := name.NewTag(o.image, name.WithDefaultTag(strings.ReplaceAll(o.version, "+", "_")))
+	if err != nil {
+		return fmt.Errorf("IMAGE=%s: %w", o.image, err)
+	}
+	switch command {
+	case "archive":
+		return o.archive(ctx, tag)
+	case "deploy":
+		return o.deploy(ctx, tag)
+	default:
+		return errors.New("usage: image [FLAGS] archive|deploy")
+	}
+}
+
+func (o *options) archive(ctx context.Context, tag name.Tag) error {
+	image, err := o.build(ctx, "linux/"+o.architecture)
+	if err != nil {
+		return err
+	}
+	if err := tarball.WriteToFile(o.output, tag, image); err != nil {
+		return err
+	}
+	fmt.Fprintf(o.out, "Wrote %s for linux/%s to %s\n", tag, o.architecture, o.output)
+	return nil
+}
+
+// deploy checks the cluster and the manifests before the build, which takes minutes.
+func (o *options) deploy(ctx context.Context, tag name.Tag) error {
+	if tag.Context().Name() == placeholder {
+		return errors.New("name a repository that you may push to, as in IMAGE=registry.example/application-operator")
+	}
+	target, err := newInstallation(o.kubeconfig, o.overlay)
+	if err != nil {
+		return err
+	}
+	index, err := o.buildAll(ctx)
+	if err != nil {
+		return err
+	}
+	if err := remote.WriteIndex(tag, index, remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)); err != nil {
+		return fmt.Errorf("pushing %s, with the credentials in Docker's config.json: %w", tag, err)
+	}
+	digest, err := index.Digest()
+	if err != nil {
+		return err
+	}
+	// With the digest, new code rolls out even under the same tag.
+	pinned := tag.Name() + "@" + digest.String()
+	fmt.Fprintln(o.out, "Pushed", pinned)
+	return target.install(ctx, pinned, o.timeout, o.out)
+}
