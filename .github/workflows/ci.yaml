@@ -13,11 +13,12 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v5
       with:
         fetch-depth: 0 # versions come from tags
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v6
       with:
-        go-version-file: go.mod
+        go-version: 1.26.x # go.mod names the oldest patch that works
+        check-latest: true
         cache-dependency-path: "**/go.sum"
     - run: .ci/run

@@ -73,16 +73,16 @@ func TestKrewManifest(t *testing.T) {
 			t.Errorf("platform %q is not one, or there twice", platform)
 		}
 		seen[platform] = true
-		bin := "kubectl-application"
+		bin, extension := "kubectl-application", ".tar.gz"
 		if labels.OS == "windows" {
-			bin += ".exe"
+			bin, extension = bin+".exe", ".zip"
 		}
-		want := fmt.Sprint("<url>/kubectl-application_"+platform+".tar.gz", "<sha256_"+platform+">", bin)
+		want := fmt.Sprint("<url>/kubectl-application_<version>_"+platform+extension, "<sha256_"+platform+">", bin)
 		if got := fmt.Sprint(p.URI, p.SHA256, p.Bin); got != want {
 			t.Errorf("platform %s: %s, not %s", platform, got, want)
 		}
 	}
-	for _, platform := range []string{"linux_amd64", "linux_arm64", "darwin_arm64", "windows_amd64"} {
+	for _, platform := range []string{"linux_amd64", "linux_arm64", "darwin_amd64", "darwin_arm64", "windows_amd64", "windows_arm64"} {
 		if !seen[platform] {
 			t.Errorf("there is nothing for %s", platform)
 		}

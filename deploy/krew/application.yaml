@@ -14,28 +14,32 @@ spec:
     beside each line, as data, or as a page. It shows the state of an Application
     and what to do next, resolves conflicts either way, shows what an apply
     would change before it does, and hands single fields over. It also shows the
-    owners of any other object.
+    owners of any other object, and predicts and ends its conflicts.
   caveats: |
     For completion, kubectl looks for another name of the plugin on PATH:
       cd "${KREW_ROOT:-$HOME/.krew}/bin" && ln -s kubectl-application kubectl_complete-application
   platforms:
   - selector: {matchLabels: {os: linux, arch: amd64}}
-    uri: "<url>/kubectl-application_linux_amd64.tar.gz"
+    uri: "<url>/kubectl-application_<version>_linux_amd64.tar.gz"
     sha256: "<sha256_linux_amd64>"
     bin: kubectl-application
   - selector: {matchLabels: {os: linux, arch: arm64}}
-    uri: "<url>/kubectl-application_linux_arm64.tar.gz"
+    uri: "<url>/kubectl-application_<version>_linux_arm64.tar.gz"
     sha256: "<sha256_linux_arm64>"
     bin: kubectl-application
   - selector: {matchLabels: {os: darwin, arch: amd64}}
-    uri: "<url>/kubectl-application_darwin_amd64.tar.gz"
+    uri: "<url>/kubectl-application_<version>_darwin_amd64.tar.gz"
     sha256: "<sha256_darwin_amd64>"
     bin: kubectl-application
   - selector: {matchLabels: {os: darwin, arch: arm64}}
-    uri: "<url>/kubectl-application_darwin_arm64.tar.gz"
+    uri: "<url>/kubectl-application_<version>_darwin_arm64.tar.gz"
     sha256: "<sha256_darwin_arm64>"
     bin: kubectl-application
   - selector: {matchLabels: {os: windows, arch: amd64}}
-    uri: "<url>/kubectl-application_windows_amd64.tar.gz"
+    uri: "<url>/kubectl-application_<version>_windows_amd64.zip"
     sha256: "<sha256_windows_amd64>"
+    bin: kubectl-application.exe
+  - selector: {matchLabels: {os: windows, arch: arm64}}
+    uri: "<url>/kubectl-application_<version>_windows_arm64.zip"
+    sha256: "<sha256_windows_arm64>"
     bin: kubectl-application.exe

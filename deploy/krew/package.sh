@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the plugin for every platform of the manifest, packs one archive for each, and writes the manifest that belongs to
-# them, all into bin/krew.
+# Builds the plugin for every platform of the manifest, packs the same archives as `make release`, and writes their
+# manifest, all into bin/krew.
 #
 #	VERSION=v1.2.3 URL=https://downloads.example.com/v1.2.3 HOMEPAGE=https://example.com deploy/krew/package.sh
 #
@@ -40,14 +40,9 @@ for platform in $all; do
 		continue
 		;;
 	esac
-	binary=kubectl-application
-	[ "$os" != windows ] || binary=$binary.exe
-	echo "krew: $platform"
-	GOOS=$os GOARCH=$arch CGO_ENABLED=0 $GO build -trimpath -ldflags "-s -w -X main.version=$VERSION -X main.commit=$COMMIT" -o "$folder/$binary" ./cmd/kubectl-application
-	cp LICENSE "$folder/"
-	archive=$output/kubectl-application_$platform.tar.gz
-	tar -C "$folder" -czf "$archive" "$binary" LICENSE
-	rm "$folder/$binary"
+	$GO run ./test/release --version="$VERSION" --commit="$COMMIT" --plugin=cmd/kubectl-application --only-plugin="$os/$arch" --output="$folder/release"
+	archive=$output/$(basename "$folder"/release/*)
+	mv "$folder"/release/* "$archive"
 	sed "s|<sha256_$platform>|$(checksum "$archive")|" "$output/application.yaml" >"$folder/manifest"
 	mv "$folder/manifest" "$output/application.yaml"
 done

@@ -27,6 +27,7 @@ func main() {
 	flag.StringVar(&r.created, "date", epoch.Format(time.RFC3339), "when the commit was made, by RFC 3339")
 	flag.StringVar(&r.image, "image", "mycompany.io/application-operator", "the operator's image, without a tag")
 	flag.StringVar(&r.plugin, "plugin", "", "folder of the plugin's command; empty: no archives of it")
+	flag.StringVar(&r.onlyPlugin, "only-plugin", "", "make nothing but the archive of the plugin for this platform, as in linux/amd64")
 	flag.StringVar(&r.deploy, "deploy", filepath.Join("deploy", "default"), "folder of the manifests")
 	flag.StringVar(&r.kustomize, "kustomize", filepath.Join("bin", "tools", "kustomize"), "kustomize's binary")
 	flag.StringVar(&r.output, "output", "dist", "folder for the release; what it holds is replaced")
@@ -42,6 +43,7 @@ func main() {
 type release struct {
 	version, commit, created, image   string
 	plugin, deploy, kustomize, output string
+	onlyPlugin                        string
 	build                             func(ctx context.Context, p platform, binary string) error
 	modules                           func(ctx context.Context, programs ...string) ([]module, error)
 }
@@ -55,6 +57,10 @@ func (r *release) make(ctx context.Context, out io.Writer) error {
 	}
 	if err := os.MkdirAll(r.output, 0o755); err != nil {
 		return err
+	}
+	if system, architecture, isSet := strings.Cut(r.onlyPlugin, "/"); isSet {
+		fmt.Fprintf(out, "release: building the plugin for %s\n", r.onlyPlugin)
+		return r.archive(ctx, platform{system, architecture})
 	}
 	manifests, err := r.manifests(ctx)
 	if err != nil {

@@ -871,7 +871,7 @@ spec:
               conflictPolicy:
                 description: |-
                   conflictPolicy says what happens while another field manager owns a field of a child with a value
-                  that differs from the spec. Abort does not update that object. Yield gives up only the contested fields, applies all
+                  that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
                   others, and takes each field back, without force, as soon as its owner releases it; but where an old
                   container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
                   lists the fields. Absent: Abort.
@@ -1301,7 +1301,8 @@ spec:
                 - message: 'spec.disruptionBudget has both minAvailable and maxUnavailable: keep one of the two'
                   rule: '!has(self.minAvailable) || !has(self.maxUnavailable)'
               env:
-                description: env lists environment variables. Names must be unique.
+                description: env lists environment variables. Names must be unique. They precede the variables
+                  of deployment, so $(NAME) cannot refer to those.
                 items:
                   description: EnvVar is an environment variable, written as in a container. An empty value is different
                     from an absent one.
@@ -1532,8 +1533,8 @@ spec:
                 - message: each entry of spec.envFrom needs exactly one of configMapRef and secretRef
                   rule: self.all(e, has(e.configMapRef) != has(e.secretRef))
               expose:
-                description: 'expose creates a Service of this type. Absent: no Service. Requires port, or ports
-                  in service.'
+                description: 'expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. Absent:
+                  no Service. Requires port, or ports in service.'
                 nullable: true
                 type: string
                 x-kubernetes-validations:
@@ -2628,7 +2629,7 @@ spec:
                 x-kubernetes-list-type: map
               conflictCount:
                 description: |-
-                  conflictCount is the number of contested fields. A field counts once, however many managers it has. conflicts may list
+                  conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
                   fewer fields.
                 format: int32
                 type: integer

@@ -349,7 +349,7 @@ data:
         },
         {
           "id": 3,
-          "title": "Contested fields",
+          "title": "Conflicting fields",
           "description": "",
           "type": "stat",
           "datasource": {
@@ -373,7 +373,7 @@ data:
             {
               "refId": "A",
               "expr": "sum(application_operator_field_conflicts{namespace=~\"$namespace\"}) or vector(0)",
-              "legendFormat": "contested",
+              "legendFormat": "conflicting",
               "datasource": {
                 "type": "prometheus",
                 "uid": "${datasource}"
@@ -553,7 +553,7 @@ data:
         },
         {
           "id": 9,
-          "title": "Contested fields by manager",
+          "title": "Conflicting fields by manager",
           "description": "",
           "type": "timeseries",
           "datasource": {

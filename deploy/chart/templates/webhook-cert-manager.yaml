@@ -29,4 +29,7 @@ spec:
     kind: Issuer
     name: application-operator-self-signed
   secretName: application-operator-webhook
+  subject:
+    organizations:
+    - application-operator
 {{- end }}

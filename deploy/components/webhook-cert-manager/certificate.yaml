@@ -19,6 +19,9 @@ metadata:
     app.kubernetes.io/part-of: application-operator
 spec:
   secretName: application-operator-webhook
+  # Some clients refuse a self-signed certificate with an empty issuer name.
+  subject:
+    organizations: [application-operator]
   dnsNames:
   - application-operator-webhook.application-operator-system.svc
   issuerRef:
