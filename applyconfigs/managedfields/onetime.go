@@ -7,7 +7,7 @@ import (
 )
 
 // kubectlManagers are the default field managers of kubectl's commands. Those without one of their own, such as "scale" and
-// "rollout undo", use the name of the binary. deploy/docs/conflicts.md has the same list.
+// "rollout undo", use the name of the binary.
 var kubectlManagers = []string{
 	"kubectl", "kubectl.exe", "kubectl-annotate", "kubectl-client-side-apply", "kubectl-create", "kubectl-edit", "kubectl-expose",
 	"kubectl-label", "kubectl-patch", "kubectl-replace", "kubectl-rollout", "kubectl-set",

@@ -1,5 +1,5 @@
 // Command bench measures what the operator costs, as it is shipped and on a real API server, and prints tables. What it
-// prints depends on the machine; ratios depend less on it than times. README.md has the results of a run.
+// prints depends on the machine; ratios depend less on it than times. README.md describes the method.
 package main
 
 import (

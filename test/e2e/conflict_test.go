@@ -63,7 +63,7 @@ var _ = Describe("People at the Deployment", func() {
 		w.expectSteadyTimes(ctx, s, "web")
 	})
 
-	It("roll it back as applyconfigs/README.md says, and the next release is no conflict", func(ctx context.Context) {
+	It("roll it back as the manual says, and the next release is no conflict", func(ctx context.Context) {
 		for _, image := range []string{"web:1", "web:2"} {
 			s.apply(ctx, "web", "image: 'registry.example/"+image+"'")
 			s.expectReady(ctx, "web")

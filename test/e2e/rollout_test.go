@@ -114,7 +114,7 @@ var _ = Describe("Rolling out", func() {
 		w.expectTruth(ctx, s, "web")
 	})
 
-	It("renames its port beside a broken image, and is reached by the number meanwhile, as apis/README.md has it", func(ctx context.Context) {
+	It("renames its port beside a broken image, and is reached by the number meanwhile", func(ctx context.Context) {
 		const byNumber = ", service: {spec: {ports: [{port: 8080, targetPort: 8080}]}}"
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP")
 		s.expectReady(ctx, "web")

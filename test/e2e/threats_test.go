@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// What the README's threat model says of somebody who may create Applications, and nothing else.
+// What deploy/docs/security.md says of somebody who may create Applications, and nothing else.
 var _ = Describe("An author of Applications", func() {
 	var s *space
 

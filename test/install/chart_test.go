@@ -52,6 +52,14 @@ func charting(s *site) {
 		}
 	})
 
+	It("prints notes, which warn about the placeholder image", func(ctx SpecContext) {
+		const dryRun = "helm install application-operator deploy/chart --namespace " + harness.OperatorNamespace + " --dry-run=client"
+		_, notes, _ := strings.Cut(s.output(ctx, dryRun), "\nNOTES:")
+		Expect(notes).To(And(ContainSubstring("WARNING: image.repository is a placeholder"), ContainSubstring("kubectl rollout status")))
+		_, notes, _ = strings.Cut(s.output(ctx, dryRun+" --values values.yaml"), "\nNOTES:")
+		Expect(notes).To(And(Not(ContainSubstring("WARNING")), ContainSubstring("kubectl rollout status")))
+	})
+
 	It("sets what its values are for", func(ctx SpecContext) {
 		rendered := s.output(ctx, template+` --set image.repository=registry.example/operator,image.tag=v9 --set-string watchNamespaces='{shop,42}' --set enabled=true
 			--set applicationSelector='tier in (a\,b)' --set metrics.enabled=false --set webhook.enabled=true,webhook.caBundle=QQ== --set nodeSelector.disk=ssd
@@ -94,26 +102,26 @@ func charting(s *site) {
 	})
 
 	It("installs, upgrades, moves to kustomize and back, and uninstalls", func(ctx SpecContext) {
-		commands := section("With Helm")
+		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		s.applications(ctx)
 		before, installed := s.children(ctx), s.operator(ctx)
 
 		By("upgrading")
-		Expect(s.run(ctx, strings.TrimSpace(commands[1])+" --set replicas=3")).To(Succeed())
+		Expect(s.run(ctx, upgrade+" --set replicas=3")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		By("moving to kustomize")
-		Expect(s.run(ctx, commands[4])).To(Succeed())
+		Expect(s.run(ctx, commands[1])).To(Succeed())
 		Expect(s.run(ctx, "! helm status application-operator --namespace "+harness.OperatorNamespace)).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 		By("moving back")
-		Expect(s.run(ctx, commands[3])).To(Succeed())
-		Expect(s.run(ctx, strings.TrimSpace(commands[1])+" --set replicas=3 --force-conflicts")).To(Succeed())
+		Expect(s.run(ctx, strings.TrimSpace(commands[0])+" --take-ownership --force-conflicts")).To(Succeed())
+		Expect(s.run(ctx, upgrade+" --set replicas=3 --force-conflicts")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		Expect(s.operator(ctx).UID).To(Equal(installed.UID))
 
 		By("uninstalling")
-		Expect(s.run(ctx, commands[2])).To(Succeed())
+		Expect(s.run(ctx, section("Uninstall with Helm")[0])).To(Succeed())
 		Expect(s.run(ctx, "kubectl wait --for=delete deployment/application-operator --timeout=5m --namespace "+harness.OperatorNamespace)).To(Succeed())
 		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-delete --namespace shop")).To(Succeed())
 		Expect(s.children(ctx)).To(Equal(before))

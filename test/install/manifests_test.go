@@ -148,7 +148,7 @@ var _ = Describe("The manifests", func() {
 		Expect(5 * mebibytes << 20).To(BeNumerically("~", 4*main.Resources.Limits.Memory().Value(), 30<<20))
 	})
 
-	It("let only the API server reach the webhook by the README's overlay", func(ctx SpecContext) {
+	It("let only the API server reach the webhook by the manual's overlay", func(ctx SpecContext) {
 		installDefault(ctx)
 		folder := documented("kind: NetworkPolicy")
 		install(ctx, folder, "--dry-run=server")

@@ -29,7 +29,7 @@ var _ = Describe("Three shards", func() {
 		begin, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
 
-		By("restricting the operator that is there, as the README says")
+		By("restricting the operator that is there, as the manual says")
 		installed = false // the default is changed from here on
 		install(ctx, kustomization("resources: [DEPLOY/default]\n"+example("!application.mycompany.io/shard")))
 		args := container(ctx).Args

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/test/harness"
 )
 
-// site is a cluster of its own, with all controllers, on which people type what the README of deploy says. The other specs
+// site is a cluster of its own, with all controllers, on which people type what the manual says. The other specs
 // need a CustomResourceDefinition that stays.
 type site struct {
 	*harness.Environment
@@ -37,7 +37,7 @@ const (
 )
 
 // It takes longest, and so begins first.
-var _ = Describe("By the README's commands", Ordered, Label(onSite), SpecPriority(1), func() {
+var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriority(1), func() {
 	var s site
 	BeforeAll(func(ctx SpecContext) {
 		manifests, err := filepath.Abs(deploy)
@@ -155,12 +155,10 @@ func (s *site) expectGone(ctx context.Context, kept map[string][]types.UID) {
 	Expect(s.run(ctx, `test -z "$(kubectl get deployments,services --namespace shop --output jsonpath='{.items[*].metadata.ownerReferences}')"`)).To(Succeed())
 }
 
-// section returns the commands in a section of the README of deploy, without its subsections, a block at a time.
+// section returns the commands in a section of the manual, without its subsections, a block at a time.
 func section(title string) []string {
 	GinkgoHelper()
-	readme, err := os.ReadFile(filepath.Join(deploy, "README.md"))
-	Expect(err).NotTo(HaveOccurred())
-	_, text, found := strings.Cut(string(readme), "# "+title+"\n")
+	_, text, found := strings.Cut(manual(), "# "+title+"\n")
 	Expect(found).To(BeTrue(), title)
 	text = regexp.MustCompile(`(?m)^#+ `).Split(text, 2)[0]
 	var blocks []string

@@ -1,4 +1,4 @@
-// Package install applies what deploy ships to a real API server, as its README says, and proves what it promises there.
+// Package install applies what deploy ships to a real API server, as the manual says, and proves what it promises there.
 package install
 
 import (
@@ -33,7 +33,7 @@ func TestInstall(t *testing.T) {
 
 var _ = ReportAfterEach(attempts.Report)
 
-// The process that plays the README's site needs no other cluster until it has other specs.
+// The process that plays the manual's site needs no other cluster until it has other specs.
 var _ = BeforeEach(func(ctx SpecContext) {
 	if env != nil || slices.Contains(CurrentSpecReport().Labels(), onSite) {
 		return
@@ -93,19 +93,31 @@ func overlay(rest string, components ...string) string {
 	return kustomization(content.String())
 }
 
-// documented writes the one kustomization of the README of deploy that has the given words, and returns its folder.
+// manual returns the pages whose examples are executed.
+func manual() string {
+	GinkgoHelper()
+	pages, err := filepath.Glob(filepath.Join(deploy, "docs", "*.md"))
+	Expect(err).NotTo(HaveOccurred())
+	var text strings.Builder
+	for _, page := range append(pages, filepath.Join(deploy, "..", "apis", "README.md")) {
+		content, err := os.ReadFile(page)
+		Expect(err).NotTo(HaveOccurred())
+		text.Write(content)
+	}
+	return text.String()
+}
+
+// documented writes the one kustomization of the manual that has the given words, and returns its folder.
 func documented(words string) string {
 	GinkgoHelper()
 	return kustomization(strings.ReplaceAll(example(words), "deploy/", "DEPLOY/"))
 }
 
-// example returns the one YAML file in the README of deploy that has the given words.
+// example returns the one YAML file in the manual that has the given words.
 func example(words string) string {
 	GinkgoHelper()
-	readme, err := os.ReadFile(filepath.Join(deploy, "README.md"))
-	Expect(err).NotTo(HaveOccurred())
 	var found []string
-	for _, after := range strings.Split(string(readme), "\n```yaml\n")[1:] {
+	for _, after := range strings.Split(manual(), "\n```yaml\n")[1:] {
 		if block, _, _ := strings.Cut(after, "```"); strings.Contains(block, words) {
 			found = append(found, block)
 		}

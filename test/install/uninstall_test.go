@@ -16,9 +16,9 @@ import (
 func uninstalling(s *site) {
 	var before map[string][]types.UID
 	BeforeEach(func(ctx SpecContext) {
-		check := strings.TrimSpace(section("Uninstalling it")[0]) + " --check"
+		check := strings.TrimSpace(section("Uninstall")[0]) + " --check"
 		Expect(s.run(ctx, check)).To(Succeed(), "nothing is there to be lost")
-		Expect(s.run(ctx, section("Installing it")[0])).To(Succeed())
+		Expect(s.run(ctx, section("With kustomize")[0])).To(Succeed())
 		s.applications(ctx)
 		before = s.children(ctx)
 		Expect(before).To(And(HaveLen(2), HaveEach(HaveLen(2))))
@@ -26,7 +26,7 @@ func uninstalling(s *site) {
 	})
 
 	It("keeps what runs, also after a backup was restored", func(ctx SpecContext) {
-		commands := section("Restoring a backup")
+		commands := section("With the operator stopped")
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Expect(s.StopOperator()).To(Succeed()) // as its pods were
 		// A restored Application has another UID, and its children no owner reference.
@@ -57,7 +57,7 @@ func uninstalling(s *site) {
 			spec: {image: registry.example/web:1}}`)).To(Succeed())
 		Expect(s.run(ctx, "kubectl wait --for=condition=Ready appl/web --timeout=5m --namespace "+elsewhere)).To(Succeed())
 
-		Expect(s.run(ctx, strings.ReplaceAll(section("In one namespace")[0], "-k .", "-k "+folder))).To(Succeed())
+		Expect(s.run(ctx, strings.ReplaceAll(section("An operator for one namespace")[0], "-k .", "-k "+folder))).To(Succeed())
 		Expect(s.run(ctx, `test "$(kubectl get appl --all-namespaces --output=name)" = application.application.mycompany.io/web`)).To(Succeed())
 		Expect(s.run(ctx, "kubectl get deployment/web clusterrole/application-operator-edit --namespace "+elsewhere)).To(Succeed())
 

@@ -64,7 +64,7 @@ var _ = Describe("R22: Terraform's kubernetes_manifest", func() {
 			outcome  OmegaMatcher
 		}{
 			{"protocol: TCP, ", Succeed()},
-			{"", MatchError(ContainSubstring("protocol:TCP"))}, // apis/README.md says so
+			{"", MatchError(ContainSubstring("protocol:TCP"))}, // deploy/docs/other-tools.md says so
 		} {
 			manifest := manifest(`{image: "registry.example/web:1", port: 8080, expose: ClusterIP, resources: {limits: {cpu: 1, memory: 1Gi}}, deployment: {metadata: {labels: {team: a}},
 				spec: {minReadySeconds: 5, template: {spec: {nodeSelector: {disk: fast}, containers: [{name: exporter, image: "registry.example/exporter:1", ports: [{` + c.protocol + `containerPort: 9102}]}]}}}}}`)

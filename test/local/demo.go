@@ -58,7 +58,7 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	if err := operator.Stop(); err != nil {
 		return err
 	}
-	t.say("All of it held.")
+	t.say("All checks passed.")
 	return nil
 }
 

@@ -135,7 +135,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		Expect(said).To(HaveLen(1))
 		command := regexp.MustCompile(`kubectl get .*`).FindString(said[0])
-		readme, err := os.ReadFile("../../deploy/README.md")
+		readme, err := os.ReadFile("../../deploy/docs/upgrade.md")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(strings.Join(strings.Fields(string(readme)), " ")).To(ContainSubstring(
 			strings.NewReplacer("appl forgotten", "appl web", "--namespace "+namespace, "--namespace shop").Replace(command)))

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -9,37 +10,50 @@ import (
 	"testing"
 )
 
-// maxFrontPage is how many lines the front page may have.
-const maxFrontPage = 160
+// The limits of the manual: lines of a page, and words of all pages as wc counts them.
+const maxLines, maxWords = 200, 20_000
 
-// rooms have a README of their own.
-var rooms = []string{".", "apis", "applyconfigs", "cmd/application-operator", "cmd/kubectl-application", "controllers", "deploy", "deploy/components/monitoring", "test", "test/bench"}
-
-// papers are what else people read.
-var papers = []string{"apis/reference.md", "deploy/CHANGELOG.md", "deploy/docs/adopt.md", "deploy/docs/conflicts.md", "deploy/docs/release.md", "deploy/docs/scale-and-expose.md", "deploy/docs/stability.md", "deploy/docs/troubleshooting.md", "deploy/docs/upgrade.md", ".github/CONTRIBUTING.md", ".github/SECURITY.md"}
+// pages returns the text of each Markdown file, by its path in the repository.
+func pages(t *testing.T) map[string]string {
+	t.Helper()
+	found := map[string]string{}
+	err := fs.WalkDir(os.DirFS(root), ".", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.IsDir() && slices.Contains([]string{".git", ".local", "bin", "dist", "testdata"}, entry.Name()) {
+			return fs.SkipDir
+		} else if err != nil || filepath.Ext(path) != ".md" {
+			return err
+		}
+		content, err := os.ReadFile(filepath.Join(root, path))
+		found[path] = string(content)
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return found
+}
 
 var (
 	mdLink    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	notAnchor = regexp.MustCompile(`[^\p{L}\p{N}\- _]`)
 )
 
-// TestReadmes: the front page is short, each room has its README, and every link inside the repository leads somewhere.
-func TestReadmes(t *testing.T) {
-	anchors := map[string][]string{}
-	texts := map[string]string{}
-	paths := slices.Clone(papers)
-	for _, room := range rooms {
-		paths = append(paths, filepath.Join(room, "README.md"))
+// TestManual checks that the manual is short, that the front page lists its pages, and that each link has a target.
+func TestManual(t *testing.T) {
+	anchors, texts, words := map[string][]string{}, pages(t), 0
+	front := texts["README.md"]
+	for path, content := range texts {
+		texts[path], anchors[path] = prose(content)
+		words += len(strings.Fields(content))
+		if lines := strings.Count(content, "\n"); lines > maxLines {
+			t.Errorf("%s has %d lines", path, lines)
+		}
+		if strings.HasPrefix(path, "deploy/docs/") && !strings.Contains(front, "("+path+")") {
+			t.Errorf("the front page does not list %s", path)
+		}
 	}
-	for _, path := range paths {
-		content, err := os.ReadFile(filepath.Join(root, path))
-		if err != nil {
-			t.Fatal(err)
-		}
-		texts[path], anchors[path] = prose(string(content))
-		if lines := strings.Count(string(content), "\n"); path == "README.md" && lines > maxFrontPage {
-			t.Errorf("the front page has %d lines", lines)
-		}
+	if words > maxWords {
+		t.Errorf("the manual has %d words, more than %d", words, maxWords)
 	}
 	for path, text := range texts {
 		for _, match := range mdLink.FindAllStringSubmatch(text, -1) {

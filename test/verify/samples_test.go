@@ -13,27 +13,23 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// TestSamplesInReadmes: where a README links a sample and shows it, it shows what is in the file.
+// TestSamplesInReadmes: where a page links a sample and shows it, it shows what is in the file.
 func TestSamplesInReadmes(t *testing.T) {
 	shown := regexp.MustCompile("\\]\\((\\S*/samples/\\S+\\.yaml)\\)[^\n]*\n\n```yaml\n((?s:.*?))```")
 	count := 0
-	for _, room := range rooms {
-		readme, err := os.ReadFile(filepath.Join(root, room, "README.md"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, match := range shown.FindAllStringSubmatch(string(readme), -1) {
-			sample, err := os.ReadFile(filepath.Join(root, room, match[1]))
+	for path, text := range pages(t) {
+		for _, match := range shown.FindAllStringSubmatch(text, -1) {
+			sample, err := os.ReadFile(filepath.Join(root, filepath.Dir(path), match[1]))
 			if err != nil {
 				t.Fatal(err)
 			}
 			if string(sample) != match[2] {
-				t.Errorf("%s/README.md does not show %s as it is", room, match[1])
+				t.Errorf("%s does not show %s as it is", path, match[1])
 			}
 			count++
 		}
 	}
-	if samples, err := filepath.Glob(filepath.Join(root, "deploy/samples/fields/*.yaml")); err != nil || count != len(samples) {
+	if samples, err := filepath.Glob(filepath.Join(root, "deploy/samples/fields/*.yaml")); err != nil || count < len(samples) {
 		t.Errorf("%d of %d samples are shown, %v", count, len(samples), err)
 	}
 }

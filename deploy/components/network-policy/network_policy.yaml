@@ -20,7 +20,7 @@ spec:
           metrics: enabled
     ports:
     - port: metrics
-  # The API server calls the webhook, if that is installed. No selector stands for it: the threat model in deploy/README.md has the
+  # The API server calls the webhook, if that is installed. No selector stands for it: deploy/docs/security.md has the
   # patch that puts its address here and below.
   - ports:
     - port: webhook

@@ -30,23 +30,20 @@ spec:
 const want = `
 ## v1: spec
 
-| field | type | what it is |
+| field | type | description |
 | --- | --- | --- |
 | ` + "`parts` | list of objects by `name`, up to 4 | Its parts. |\n| `size`, required | integer, from 1 to 9 | How large. Or a\\|b. |" + `
 
-The API server refuses it with these words:
+Rules between fields:
 
 - size needs a colour
 
 ## v1: status
 
-| field | type | what it is |
+| field | type | description |
 | --- | --- | --- |
 | ` + "`word` | string, up to 7 characters |  |" + `
-
-The API server refuses it with these words:
-
-- ` + "`word`: no spaces\n"
+`
 
 func TestReference(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "crd.yaml")

@@ -71,7 +71,7 @@ func (c *Client) explain(err error, resource schema.GroupResource, namespace str
 	switch {
 	case isAbsentKind(err) && resource == ApplicationResource:
 		return explained(err, "this cluster does not serve %s, so the operator is not installed in it: "+
-			"choose another cluster with --context, or install the operator as deploy/README.md describes", resource)
+			"choose another cluster with --context, or install the operator as deploy/docs/install.md describes", resource)
 	case isAbsentKind(err):
 		return explained(err, "this cluster does not serve %s: see \"%s\" for what it does serve", resource, command("", "api-resources"))
 	case apierrors.IsForbidden(err):

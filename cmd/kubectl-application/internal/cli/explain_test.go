@@ -148,7 +148,7 @@ func TestNoCRD(t *testing.T) {
 			}
 			_, _, err = c.Application(t.Context(), "web")
 			want := "this cluster does not serve applications.application.mycompany.io, so the operator is not installed in it: " +
-				"choose another cluster with --context, or install the operator as deploy/README.md describes"
+				"choose another cluster with --context, or install the operator as deploy/docs/install.md describes"
 			if err == nil || err.Error() != want {
 				t.Errorf("got:  %v\nwant: %s", err, want)
 			}
