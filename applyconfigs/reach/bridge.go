@@ -97,10 +97,8 @@ func Bridge(
 			current = targetOf(is.Spec.Ports[n])
 		}
 		if target := r.target(current, port.TargetPort, keyOf(port).protocol); target != port.TargetPort {
-			item, _ := items[i].(map[string]any)
-			if item["targetPort"], bridged = int64(target.IntVal), true; target.Type == intstr.String {
-				item["targetPort"] = target.StrVal
-			}
+			setTarget(items[i], target)
+			bridged = true
 		}
 	}
 	if !bridged {
@@ -110,6 +108,14 @@ func Bridge(
 }
 
 var portsPath = fieldpath.MakePathOrDie("spec", "ports")
+
+// setTarget changes a port of an unstructured Service.
+func setTarget(port any, target intstr.IntOrString) {
+	item, _ := port.(map[string]any)
+	if item["targetPort"] = int64(target.IntVal); target.Type == intstr.String {
+		item["targetPort"] = target.StrVal
+	}
+}
 
 // rollout is the change from old pods, which are nil if unknown, to the next ones.
 type rollout struct {

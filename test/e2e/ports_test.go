@@ -7,6 +7,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -50,6 +51,27 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 	Entry("in the generated history 2", portedits.History(2, 3, 2)),
 	Entry("in the generated history 3", portedits.History(3, 3, 2)),
 )
+
+var _ = It("The Service follows the pods if only its real apply is rejected, and the corrected spec goes out", func(ctx context.Context) {
+	s := newSpace(ctx)
+	s.apply(ctx, "web", "image: registry.example/web:1, replicas: 3, port: 8080, expose: NodePort")
+	s.expectReady(ctx, "web")
+	const renamed = "image: registry.example/web:2, replicas: 3, port: 9090, portName: http, expose: NodePort"
+	// A dry run accepts a node port outside the range.
+	s.apply(ctx, "web", renamed+", service: {spec: {ports: [{port: 9090, protocol: TCP, nodePort: 80}]}}")
+	s.expectCondition(ctx, "web", v1alpha1.ConditionSynced, "False Invalid")
+	Eventually(func(g Gomega) {
+		service := &corev1.Service{}
+		g.Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: s.name, Name: "web"}, service)).To(Succeed())
+		g.Expect(service.Spec.Ports).To(HaveExactElements(And(HaveField("Port", int32(8080)), HaveField("TargetPort.StrVal", "http"))))
+		g.Expect(service.Spec.Selector).To(HaveLen(2))
+		g.Expect(service.OwnerReferences).To(HaveLen(1))
+	}).WithContext(ctx).Should(Succeed())
+	s.expectCondition(ctx, "web", v1alpha1.ConditionReachable, "True Reachable")
+	s.expectCondition(ctx, "web", v1alpha1.ConditionSynced, "False Invalid")
+	s.apply(ctx, "web", renamed)
+	s.expectReady(ctx, "web")
+})
 
 // watchEndpoints returns a function that ends the watch, and lists the versions of EndpointSlices after which the operator's port had no
 // ready endpoint.

@@ -36,18 +36,17 @@ func (s *Set) interim(service *child, wanted *ownership.Intent) (*ownership.Inte
 	return reach.Bridge(s.Applier.Types, wanted, service.result.Live, deployment, s.mem.serving)
 }
 
-// followRollout lets a bridged Service follow the rollout of an earlier spec while the current one is invalid or held back. The old pods
-// end in any case.
+// followRollout lets the Service follow the pods while the current spec cannot be applied to it. The old pods end in any case.
 func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if c.result.InSync() {
 		c.mem.final = c.final
 		return nil
 	}
-	isHeld := c.result.Outcome == outcome.Waiting || c.result.Err != nil && outcome.IsLocal(c.result.Err)
-	if c.mem.final == nil || !isHeld || c.result.Live == nil || s.app.Spec.Paused {
-		return nil
+	final, err := s.fallback(c)
+	if err != nil || final == nil {
+		return err
 	}
-	interim, err := s.interim(c, c.mem.final)
+	interim, err := s.interim(c, final)
 	if err != nil {
 		return err
 	}
@@ -55,12 +54,30 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err != nil || len(plan.Steps) == 0 {
 		return err
 	}
-	if err := s.admit(pace.Required, c); err != nil {
+	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // the back-off belongs to the rejected apply
 		return err
 	}
 	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
-	if s.observe(c, result.Object); err == nil && interim == c.mem.final {
+	if s.observe(c, result.Object); err == nil && interim == final {
 		c.mem.final = nil
 	}
 	return err
+}
+
+// fallback returns the Service to follow instead of the wanted one, or nil: the live one with new targets if the Deployment has gone ahead,
+// and otherwise that of an earlier spec which is still bridged.
+func (s *Set) fallback(c *child) (*ownership.Intent, error) {
+	if c.ID != desired.ServiceID || c.result.Live == nil || s.app.Spec.Paused {
+		return nil, nil
+	}
+	pods, err := s.byID(desired.DeploymentID).result, c.result.Err
+	deployment, exists := pods.Live.(*appsv1.Deployment)
+	switch {
+	case c.result.Outcome == outcome.Waiting, err != nil && outcome.IsLocal(err):
+		return c.mem.final, nil
+	case err != nil && outcome.Classify(err) == outcome.FailureInvalid && c.result.Intent != nil && exists && pods.InSync():
+		return reach.Retarget(s.Applier.Types, c.result.Intent, c.result.Live, deployment)
+	default:
+		return nil, nil
+	}
 }
