@@ -552,7 +552,7 @@ linters:
         linters: [forbidigo]
         text: "apply or delete:"
       # Upstream releases its libraries as v0.0.0 to itself, and so do we; nobody imports these modules.
-      - path: ^test/(bench|browser|controlplane|gitops|oracle)/go\.mod$
+      - path: ^test/(bench|browser|controlplane|gitops|image|oracle)/go\.mod$
         linters: [gomoddirectives]
       - path: (_test\.go$|^test/)
         linters: [errchkjson, gocognit, gosec, noctx, unparam]

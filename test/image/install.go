@@ -29,6 +29,7 @@ const fieldManager = "kubectl"
 // installation is an overlay, and the cluster that it goes to.
 type installation struct {
 	client   client.Client
+	server   string
 	objects  []*resource.Resource
 	operator *resource.Resource
 }
@@ -52,18 +53,28 @@ func newInstallation(kubeconfig, overlay string) (*installation, error) {
 		return nil, fmt.Errorf("%s does not have the operator's Deployment: add deploy/default to its resources", overlay)
 	}
 	i.operator = i.objects[n]
-	rules := &clientcmd.ClientConfigLoadingRules{Precedence: filepath.SplitList(kubeconfig)}
-	config, err := clientcmd.NewNonInteractiveDeferredLoadingClientConfig(rules, nil).ClientConfig()
-	if err == nil {
-		i.client, err = client.New(config, client.Options{})
-	}
-	if err == nil {
-		_, err = i.client.IsObjectNamespaced(&appsv1.Deployment{}) // the first request
-	}
-	if err != nil {
+	if err := i.connect(kubeconfig); err != nil {
 		return nil, fmt.Errorf("KUBECONFIG=%s: %w", kubeconfig, err)
 	}
 	return i, nil
+}
+
+// connect uses only the named files. In a pod, client-go's usual loader would fall back to the pod's own cluster.
+func (i *installation) connect(kubeconfig string) error {
+	loaded, err := (&clientcmd.ClientConfigLoadingRules{Precedence: filepath.SplitList(kubeconfig)}).Load()
+	if err != nil {
+		return err
+	}
+	config, err := clientcmd.NewDefaultClientConfig(*loaded, &clientcmd.ConfigOverrides{}).ClientConfig()
+	if err != nil {
+		return err
+	}
+	if i.client, err = client.New(config, client.Options{}); err != nil {
+		return err
+	}
+	i.server = config.Host
+	_, err = i.client.IsObjectNamespaced(&appsv1.Deployment{}) // the first request
+	return err
 }
 
 // install applies the objects without force, and waits for the rollout of the operator.
@@ -85,7 +96,7 @@ func (i *installation) install(ctx context.Context, image string, timeout time.D
 		}
 	}
 	key := client.ObjectKey{Namespace: i.operator.GetNamespace(), Name: i.operator.GetName()}
-	fmt.Fprintf(out, "Applied %d objects. Waiting up to %s for Deployment %s\n", len(i.objects), timeout, key)
+	fmt.Fprintf(out, "Applied %d objects to %s. Waiting up to %s for Deployment %s\n", len(i.objects), i.server, timeout, key)
 	var readErr error
 	err := wait.PollUntilContextTimeout(ctx, time.Second, timeout, true, func(ctx context.Context) (bool, error) {
 		d := &appsv1.Deployment{}

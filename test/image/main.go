@@ -59,6 +59,7 @@ func (o *options) run(ctx context.Context, command string) error {
 	if err != nil {
 		return fmt.Errorf("IMAGE=%s: %w", o.image, err)
 	}
+	tag = tag.Context().Tag(tag.TagStr()) // an archive records the name as it was written
 	switch command {
 	case "archive":
 		return o.archive(ctx, tag)
