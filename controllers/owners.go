@@ -91,19 +91,18 @@ func (o *owners) formerName(ctx context.Context, app *v1alpha1.Application, row 
 	foreign := &metav1.PartialObjectMetadataList{}
 	foreign.SetGroupVersionKind(kind)
 	var names []string
-	collect := func(item runtime.Object) error {
+	collect := func(item runtime.Object) {
 		if object, _ := item.(client.Object); object.GetName() != row.Name(app) && record.MayBeApplied(object) {
 			names = append(names, object.GetName())
 		}
-		return nil
 	}
 	search := func(reader client.Reader, list client.ObjectList, object client.Object) {
 		if reader.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingFields{byOwner: string(app.UID)}, client.UnsafeDisableDeepCopy) == nil {
-			_ = meta.EachListItem(list, collect)
+			_ = meta.EachListItem(list, func(item runtime.Object) error { collect(item); return nil })
 		}
 		// A child with the Application's name is not indexed.
 		if row.Name(app) != app.Name && reader.Get(ctx, client.ObjectKeyFromObject(app), object) == nil && metav1.IsControlledBy(object, app) {
-			_ = collect(object)
+			collect(object)
 		}
 	}
 	search(o.own, own, row.Kind.New())

@@ -32,11 +32,13 @@ func (c untracked) Apply(ctx context.Context, config runtime.ApplyConfiguration,
 }
 
 // Patch implements client.Writer.
+//
+//nolint:forbidigo // it passes the caller's patch on
 func (c untracked) Patch(ctx context.Context, object client.Object, patch client.Patch, options ...client.PatchOption) error {
 	if c.isOptional(object) {
 		options = append(options, client.DisableReadYourWritesConsistency)
 	}
-	return c.Client.Patch(ctx, object, patch, options...) //nolint:forbidigo // it passes the caller's patch on
+	return c.Client.Patch(ctx, object, patch, options...)
 }
 
 // Delete implements client.Writer.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	gatewayv1ac "sigs.k8s.io/gateway-api/applyconfiguration/apis/v1"
@@ -22,7 +23,7 @@ import (
 var routeRow = &Child{
 	ID: "httproute", Field: "route", Needs: ServiceID, Name: (*v1alpha1.Application).GetName,
 	Kind: &Kind{
-		GroupVersionKind: gatewayv1.SchemeGroupVersion.WithKind("HTTPRoute"),
+		GroupVersionKind: schema.GroupVersion(gatewayv1.GroupVersion).WithKind("HTTPRoute"),
 		New:              func() ownership.Object { return &gatewayv1.HTTPRoute{} },
 	},
 	Wanted: func(app *v1alpha1.Application) bool { return app.Spec.Route != nil },

@@ -74,7 +74,7 @@ func (o *options) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.pprofAddress, "pprof-bind-address", "0", "Address that serves Go's profiles at /debug/pprof, without authentication: use a loopback address such as 127.0.0.1:6060. \"0\" turns them off.")
 	flags.BoolVar(&o.http2, "enable-http2", false, "Also serve metrics and the webhook over HTTP/2.")
 	flags.BoolVar(&o.leaderElect, "leader-elect", false, "Elect a leader among several replicas. Only the leader writes.")
-	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the namespace of the pod, or application-operator-system outside a pod.")
+	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the namespace of the pod, or outside a pod application-operator-system, for an operator that handles all Applications.")
 	flags.DurationVar(&o.leaseDuration, "leader-election-lease-duration", 15*time.Second, "How long the other replicas wait before they replace a leader that stopped renewing its Lease. Whole seconds.")
 	flags.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second, "How long the leader keeps writing without renewing its Lease. At least a second less than the lease duration.")
 	flags.DurationVar(&o.retryPeriod, "leader-election-retry-period", 450*time.Millisecond, "How often the leader renews its Lease. The others check it about as often.")

@@ -17,9 +17,10 @@ const (
 	leaseResolution = time.Second
 )
 
-// leaseNamespace returns the namespace of the Lease, or nothing for the pod's own.
+// leaseNamespace returns the namespace of the Lease, or nothing for the pod's own. Outside a pod, only an operator for the whole cluster may
+// stand in for the installed one.
 func (o *options) leaseNamespace() string {
-	if _, err := os.Stat(podNamespaceFile); err != nil && o.leaderElection == "" {
+	if _, err := os.Stat(podNamespaceFile); err != nil && o.leaderElection == "" && len(o.controller.Namespaces) == 0 && o.selector == nil {
 		return installedNamespace
 	}
 	return o.leaderElection

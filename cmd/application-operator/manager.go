@@ -41,7 +41,7 @@ func restConfig(o *options) (*rest.Config, error) {
 		config.RateLimiter = flowcontrol.NewTokenBucketRateLimiter(config.QPS, config.Burst) // or each client had one of its own
 	}
 	config.DisableCompression = true // to unpack what a nearby API server sends takes longer than to receive it
-	config.UserAgent = "application-operator/" + version
+	config.UserAgent = "application-operator/" + shortVersion()
 	config.Wrap(relistAfterOutage)
 	return config, nil
 }
@@ -77,7 +77,7 @@ func runManager(ctx context.Context, logger logr.Logger, config *rest.Config, o 
 			return fmt.Errorf("adding the readiness check: %w", err)
 		}
 	}
-	logger.Info("Starting", "version", version, "server", config.Host, "namespaces", o.controller.Namespaces, "selector", selectorString(o.selector))
+	logger.Info("Starting", "version", shortVersion(), "server", config.Host, "namespaces", o.controller.Namespaces, "selector", selectorString(o.selector))
 	if err := mgr.Start(ctx); err != nil {
 		return fmt.Errorf("running: %w", err)
 	}

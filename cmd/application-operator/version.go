@@ -9,3 +9,8 @@ var (
 )
 
 func versionString() string { return buildinfo.Describe("application-operator", version, commit) }
+
+func shortVersion() string {
+	resolved, _ := buildinfo.Resolve(version, commit)
+	return resolved
+}

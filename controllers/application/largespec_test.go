@@ -18,7 +18,7 @@ var largeArgs = []string{strings.Repeat("x", 64<<10)}
 func holdLargeTurn(r *Reconciler) (end func()) {
 	other := client.ObjectKey{Name: "other"}
 	r.Turns.Take(other)
-	r.Turns.TakeLarge(other)
+	_ = r.Turns.TakeLarge(other) // no other turn is running
 	return func() { r.Turns.End(other) }
 }
 

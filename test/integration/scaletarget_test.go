@@ -17,7 +17,7 @@ var _ = Describe("R19: what an autoscaler can target", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(scaleOf(theDeployment())).To(Succeed())
 		Expect(scaleOf(theApplication())).To(MatchError(ContainSubstring(".spec.replicas")), "the API server has mended it: the hint can go")
-		hint := ContainSubstring("Without spec.replicas, autoscalers and kubectl scale work on Deployment web, not on the Application")
+		hint := ContainSubstring("Without spec.replicas, autoscalers work on Deployment web, not on the Application")
 		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, hint))
 		kubectl(ctx, "autoscale", "deployment/web", "--min=2", "--max=5")
 

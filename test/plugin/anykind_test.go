@@ -17,11 +17,11 @@ func settings(data string) string {
 }
 
 var _ = Describe("Objects of any kind", func() {
-	transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 	data := func(ctx context.Context) map[string]string { return get(ctx, &corev1.ConfigMap{}).Data }
 
 	It("transfer previews, asks, moves only ownership, and names the fields that the next apply deletes", func(ctx SpecContext) {
 		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, settings("{a: old, b: old, c: old}"))).To(Succeed())
+		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 		next := settings("{a: new, c: old}")
 		Expect(succeeds(ctx, append(transfer, "--dry-run=client")...)).To(And(ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each of them that it omits")))
 		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))

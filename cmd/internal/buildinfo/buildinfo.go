@@ -14,12 +14,17 @@ const (
 	NoCommit  = "unknown"
 )
 
-// Describe returns the line that a command prints for its version. Without values from the linker, as after "go install", it uses those that
-// the Go command has recorded.
-func Describe(command, version, commit string) string {
+// Resolve returns the values from the linker or, without those, as after "go install", the ones that the Go command has recorded.
+func Resolve(version, commit string) (fullVersion, fullCommit string) {
 	if info, isRecorded := debug.ReadBuildInfo(); isRecorded {
-		version, commit = complete(version, commit, info)
+		return complete(version, commit, info)
 	}
+	return version, commit
+}
+
+// Describe returns the line that a command prints for its version.
+func Describe(command, version, commit string) string {
+	version, commit = Resolve(version, commit)
 	return fmt.Sprintf("%s %s (commit %s, %s, %s/%s)", command, version, commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 }
 

@@ -63,7 +63,7 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	case deployment.Yielded() && deployment.HasConflict(desired.ReplicasPath): // the pin would overwrite another manager's count
 		return false, nil
 	}
-	pinned, err := c.Pinned(s.Applier.Types, s.app, int32(replicas))
+	pinned, err := c.Pinned(s.Applier.Types, s.app, int32(replicas)) //nolint:gosec // the count comes from an int32 of the spec
 	if err != nil {
 		return true, err
 	}

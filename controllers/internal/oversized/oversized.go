@@ -30,7 +30,7 @@ func IsStub(object client.Object) bool {
 // Stub returns an object of the same type that only identifies the given one. That of an Application also has the name of its
 // Service for the index, and the status for the metrics.
 func Stub(object client.Object) client.Object {
-	stub, _ := reflect.New(reflect.TypeOf(object).Elem()).Interface().(client.Object)
+	stub, _ := reflect.TypeAssert[client.Object](reflect.New(reflect.TypeOf(object).Elem()))
 	stub.SetNamespace(object.GetNamespace())
 	stub.SetName(object.GetName())
 	stub.SetUID(object.GetUID())
@@ -80,7 +80,7 @@ func subtract(value reflect.Value, room *int) {
 		if value.Type() == timeType { // its location is shared
 			return
 		}
-		for i := range value.NumField() {
+		for i := range value.NumField() { //nolint:modernize // Fields also builds the description of each field
 			subtract(value.Field(i), room)
 		}
 	case reflect.Slice:

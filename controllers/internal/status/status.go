@@ -174,7 +174,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	if app.Spec.Replicas == nil && app.Spec.Autoscaling == nil {
 		if count, _ := sources.Of(desired.DeploymentKind.Kind, replicasPath); count.Partial == "" {
 			// The API server's error for scaling such an Application does not explain this.
-			scaled = fmt.Sprintf("Without spec.replicas, autoscalers and kubectl scale work on %s %s, not on the Application", desired.DeploymentKind.Kind, app.Name)
+			scaled = fmt.Sprintf("Without spec.replicas, autoscalers work on %s %s, not on the Application", desired.DeploymentKind.Kind, app.Name)
 		} else {
 			scaled = "Neither autoscalers nor kubectl scale can change the replicas in spec.deployment: set spec.replicas instead, and scale the Application"
 		}

@@ -235,7 +235,7 @@ func TestSyncedMessage(t *testing.T) {
 		{counted, outcome.Unchanged, "Deployment web and Service web match the spec"},
 		{counted, outcome.Unwanted, one},
 		{counted, outcome.Deleted, one},
-		{v1alpha1.ApplicationSpec{}, outcome.Unwanted, one + ". Without spec.replicas, autoscalers and kubectl scale work on Deployment web, not on the Application"},
+		{v1alpha1.ApplicationSpec{}, outcome.Unwanted, one + ". Without spec.replicas, autoscalers work on Deployment web, not on the Application"},
 		{
 			v1alpha1.ApplicationSpec{Deployment: &runtime.RawExtension{Raw: []byte(`{"spec":{"replicas":2}}`)}}, outcome.Unwanted,
 			one + ". Neither autoscalers nor kubectl scale can change the replicas in spec.deployment: set spec.replicas instead, and scale the Application",

@@ -58,7 +58,6 @@ func Of(ctx context.Context, c *cli.Client, manifest *unstructured.Unstructured,
 	if err != nil {
 		return nil, err
 	}
-	//nolint:forbidigo // the patch is an apply, which Client.Apply cannot send for a kind outside the scheme
 	err = c.Patch(ctx, live.DeepCopy(), client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(manager), client.DryRunAll)
 	var rejection apierrors.APIStatus
 	switch {

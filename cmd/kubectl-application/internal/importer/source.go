@@ -112,9 +112,13 @@ func readDeployment(ctx context.Context, c *cli.Client, arg string) (*unstructur
 	return c.Read(ctx, reference)
 }
 
-// fromFiles reads the Deployments in the files. The client may be nil.
-func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, error) {
-	var deployments, services, autoscalers, optional []*unstructured.Unstructured
+// fileObjects are the objects of the files, by their role in an import.
+type fileObjects struct {
+	deployments, services, autoscalers, optional []*unstructured.Unstructured
+}
+
+func (o *options) readFiles() (*fileObjects, error) {
+	f := &fileObjects{}
 	for _, file := range o.input.Names() {
 		objects, err := o.input.Objects(file, o.factory.In)
 		if err != nil {
@@ -131,24 +135,34 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 				if misplaced != nil { // other kinds may be in any namespace: charts also have Services and roles for kube-system
 					return nil, misplaced
 				}
-				deployments = append(deployments, object.Unstructured)
+				f.deployments = append(f.deployments, object.Unstructured)
 			case cli.ServiceObject.GroupVersionKind():
-				services = append(services, object.Unstructured)
+				f.services = append(f.services, object.Unstructured)
 			default:
 				if object.GetKind() == desired.DeploymentKind.Kind && slices.Contains([]string{"apps", "extensions"}, object.GroupVersionKind().Group) {
 					return nil, fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector", object.Origin, object)
 				}
 				if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales { // a HorizontalPodAutoscaler, or KEDA's ScaledObject
-					autoscalers = append(autoscalers, object.Unstructured)
+					f.autoscalers = append(f.autoscalers, object.Unstructured)
 				}
 				if isOptional(object.Unstructured) {
-					optional = append(optional, object.Unstructured)
+					f.optional = append(f.optional, object.Unstructured)
 				} else {
 					fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
 				}
 			}
 		}
 	}
+	return f, nil
+}
+
+// fromFiles reads the Deployments in the files. The client may be nil.
+func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, error) {
+	f, err := o.readFiles()
+	if err != nil {
+		return nil, err
+	}
+	deployments, services, autoscalers, optional := f.deployments, f.services, f.autoscalers, f.optional
 	if len(deployments) == 0 {
 		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
 	}

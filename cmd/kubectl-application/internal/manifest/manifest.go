@@ -213,7 +213,9 @@ func single(object Object) ([]Object, error) {
 
 func (r *Result) add(object Object, chosen string) error {
 	gvk := object.GroupVersionKind()
-	if gvk.Group != v1alpha1.GroupName || gvk.Kind != v1alpha1.Kind {
+	if gvk.Group == v1alpha1.GroupName && gvk.Kind != v1alpha1.Kind {
+		return fmt.Errorf("%s: %s has an unknown kind: use %s", object.Origin, object, v1alpha1.Kind)
+	} else if gvk.Group != v1alpha1.GroupName {
 		r.Skipped = append(r.Skipped, object.String())
 		return nil
 	}

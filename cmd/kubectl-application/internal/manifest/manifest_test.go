@@ -49,6 +49,7 @@ func TestRead(t *testing.T) {
 		"a List with a blank item":            {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
 		"no kind":                             {file: "metadata: {name: web}\n", err: "file.yaml: it has no kind: add one"},
 		"another version":                     {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
+		"a misspelt kind":                     {file: strings.Replace(head, "Application", "Aplication", 1) + "metadata: {name: web}\n", err: "has an unknown kind: use Application"},
 		"no name":                             {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
 		"no image":                            {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},
 		"a variable twice":                    {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env[1]: Duplicate value: {"name":"A"}`},

@@ -77,7 +77,7 @@ func (t *transfer) announceKept(b *strings.Builder, change *Change) {
 	for _, left := range change.Kept.Left {
 		command := t.factory.Target(change.Child.App.Namespace).Kubectl(
 			"application", "take", change.Child.App.Name, "--object="+string(left.Object), "--field="+left.Field)
-		fmt.Fprintf(b, "%s of the %s still conflicts, because no spec can have its live value. To restore the spec's value:\n  %s\n",
+		fmt.Fprintf(b, "%s of the %s still conflicts, because its live value cannot be copied into the spec. Edit the spec if it can express the value, or restore the spec's value:\n  %s\n",
 			printable.Text(left.Field), left.Object, command)
 	}
 }

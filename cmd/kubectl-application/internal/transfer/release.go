@@ -103,7 +103,7 @@ func (r *Recipient) manager(managed managedfields.Entries) (*managedfields.Manag
 	}
 	switch {
 	case r.Name == "" || len(r.Name) > maxManager || strings.ContainsFunc(r.Name, func(c rune) bool { return !unicode.IsPrint(c) }):
-		return nil, refuse("%q is not a valid manager name: use 1 to %d printable characters", r.Name, maxManager)
+		return nil, refuse("%q is not a valid manager name: use printable text of 1 to %d bytes", r.Name, maxManager)
 	case strings.HasPrefix(r.Name, operator.Name):
 		return nil, refuse("%q is the operator itself", r.Name)
 	}

@@ -417,7 +417,7 @@ func TestRefusals(t *testing.T) {
 		"what nobody owns":   {plan: release(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
 		"to the operator":    {plan: release(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
 		"to nobody by name":  {plan: release(&Recipient{}, replicas), want: `"" is not a valid manager name`},
-		"to a name too long": {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "use 1 to 128 printable characters"},
+		"to a name too long": {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
 		"to one of two":      {plan: release(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
 		"to a strange name":  {plan: release(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
 	} {
