@@ -44,12 +44,12 @@ type Autoscaling struct {
 type DisruptionBudget struct {
 	// minAvailable is the number or percentage of pods that must stay available during evictions.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 && int(self) <= 2147483647 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"
 	MinAvailable *intstr.IntOrString `json:"minAvailable,omitempty"`
 
 	// maxUnavailable is the number or percentage of pods that evictions may make unavailable. Absent, and without minAvailable: 1.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"
+	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 && int(self) <= 2147483647 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
 	// unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not

@@ -1305,7 +1305,8 @@ spec:
                     x-kubernetes-validations:
                     - message: spec.disruptionBudget.maxUnavailable must be a number
                         of pods, or a percentage from 0% to 100%
-                      rule: 'type(self) == int ? int(self) >= 0 : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                      rule: 'type(self) == int ? int(self) >= 0 && int(self) <= 2147483647
+                        : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
                   minAvailable:
                     anyOf:
                     - type: integer
@@ -1317,7 +1318,8 @@ spec:
                     x-kubernetes-validations:
                     - message: spec.disruptionBudget.minAvailable must be a number
                         of pods, or a percentage from 0% to 100%
-                      rule: 'type(self) == int ? int(self) >= 0 : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                      rule: 'type(self) == int ? int(self) >= 0 && int(self) <= 2147483647
+                        : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
                   unhealthyPodEvictionPolicy:
                     description: |-
                       unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
