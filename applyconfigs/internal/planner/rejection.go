@@ -402,7 +402,8 @@ func wordsOnOthers(message string) []string {
 		words = append(words, "type") // the type decides whether a Service is
 	}
 	if slices.Contains(words, "HostPID") {
-		words = append(words, "hostPID") // other capitalized words are values, such as ClusterIP
+		// Other capitalized words are values, such as ClusterIP. Kubernetes 1.34 reports this cause at a path that does not exist.
+		words = append(words, "hostPID", "shareProcessNamespace")
 	}
 	// The message means the container's restartPolicy; that of the pod is fixed.
 	return slices.DeleteFunc(words, func(word string) bool { return word == "restartPolicy" })
