@@ -223,7 +223,7 @@ func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
 	}
-	return webhook.Setup(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
+	return webhook.SetupWithAccount(mgr, options.LegacyFieldManagers, serviceAccountOf(mgr.GetConfig()))
 }
 
 func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request]) controller.Options {

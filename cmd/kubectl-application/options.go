@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 )
 
 // usageTemplate shows a command's own flags. Those for choosing a cluster are many, and kubectl's: "options" lists them.
@@ -21,12 +22,26 @@ Examples:
 {{- if and .HasParent .HasAvailableLocalFlags}}
 
 Options:
-{{.LocalFlags.FlagUsages | trimTrailingWhitespaces}}
+{{flagUsages .LocalFlags | trimTrailingWhitespaces}}
 {{end}}{{if .HasAvailableSubCommands}}
 
 "{{.CommandPath}} COMMAND --help" tells more about a command.{{end}}
 "{{.Root.CommandPath}} options" lists the options that choose a cluster, a namespace and a user, as in kubectl.
 `
+
+// flagUsages lists the flags with a long list of choices last, so that they do not widen the column of the others.
+func flagUsages(flags *pflag.FlagSet) string {
+	const maxType = 30
+	short, long := &pflag.FlagSet{SortFlags: true}, &pflag.FlagSet{SortFlags: true}
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if len(flag.Value.Type()) > maxType {
+			long.AddFlag(flag)
+		} else {
+			short.AddFlag(flag)
+		}
+	})
+	return short.FlagUsages() + long.FlagUsages()
+}
 
 func newOptionsCommand() *cobra.Command {
 	return &cobra.Command{

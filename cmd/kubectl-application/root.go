@@ -43,6 +43,7 @@ record with your own rights.`,
 	root.SetOut(f.Out)
 	root.SetErr(f.ErrOut)
 	root.SetVersionTemplate("{{.Version}}\n")
+	cobra.AddTemplateFunc("flagUsages", flagUsages)
 	root.SetUsageTemplate(usageTemplate)
 	root.CompletionOptions.HiddenDefaultCmd = true
 	f.AddFlags(root.PersistentFlags())

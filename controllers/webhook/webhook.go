@@ -25,8 +25,13 @@ import (
 )
 
 // Setup registers the validating webhook with mgr. LegacyManagers are the field managers whose Update entries the operator
-// folds into its own, and account is the operator's ServiceAccount.
-func Setup(mgr ctrl.Manager, legacyManagers []string, account client.ObjectKey) error {
+// folds into its own.
+func Setup(mgr ctrl.Manager, legacyManagers []string) error {
+	return SetupWithAccount(mgr, legacyManagers, client.ObjectKey{})
+}
+
+// SetupWithAccount is Setup, and also warns about a spec that uses the operator's ServiceAccount.
+func SetupWithAccount(mgr ctrl.Manager, legacyManagers []string, account client.ObjectKey) error {
 	return ctrl.NewWebhookManagedBy(mgr, &v1alpha1.Application{}).WithValidator(&warner{
 		cache:          mgr.GetCache(),
 		childTypes:     schemas.NewTypeConverter(mgr.GetScheme()),

@@ -76,7 +76,7 @@ func (o *Object) Set(value string) error {
 }
 
 // Type is what the help calls the value.
-func (o *Object) Type() string { return "KIND" }
+func (o *Object) Type() string { return joinObjects("|") }
 
 func joinObjects(separator string) string {
 	names := make([]string, 0, len(Objects))

@@ -97,7 +97,7 @@ func newCommand(o *options) *cobra.Command {
 		ValidArgsFunction: o.factory.CompleteNames,
 	}
 	flags := command.Flags()
-	flags.Var(&o.object, "object", "The kind of the child to show, such as deployment or service; or application or status. Without it, all children.")
+	flags.Var(&o.object, "object", "The object to show. Without it, all children.")
 	o.input.AddFlags(command, "objects that have their managedFields")
 	flags.StringVarP(&o.output, "output", "o", "", "Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
 	flags.StringVar(&o.manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")

@@ -45,7 +45,7 @@ type options struct {
 
 func (o *options) addFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVar(&o.fields, "field", nil, "Path of the field, as \"kubectl application owners\" and \"conflicts\" print it. May be given several times.")
-	flags.Var(childFlag{&o.object}, "object", "The kind of the child that has the field, such as deployment or service, or status. Required for fields of the Application's status, and if several children have such a field.")
+	flags.Var(childFlag{&o.object}, "object", "The object that has the field. Required for fields of the Application's status, and if several children have such a field.")
 	flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask.")
 	o.addRunFlags(flags)
 }
@@ -102,7 +102,7 @@ func (f childFlag) Set(value string) error {
 }
 
 // Type is what the help calls the value.
-func (childFlag) Type() string { return "KIND" }
+func (childFlag) Type() string { return strings.Join(objectNames(), "|") }
 
 func objectNames() []string {
 	names := make([]string, 0, len(children.Objects)+1)
