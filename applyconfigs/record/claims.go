@@ -2,6 +2,7 @@ package record
 
 import (
 	"fmt"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
@@ -39,8 +40,12 @@ func Claims(intent *ownership.Intent, live ownership.Object, selected func(manag
 		})
 		entry.Fields.Leaves().Difference(matching).Iterate(func(path fieldpath.Path) {
 			value, _ := valueAt(path)
-			isBeside := ownership.IsKey(path) && matches(path) || !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value)
-			if !isBeside || !managedfields.Holds(matching, path[:len(path)-1]) {
+			parent := path[:len(path)-1]
+			isKey := ownership.IsKey(path) && matches(path) && managedfields.Holds(matching, parent)
+			// Beside nothing but a key, a default such as emptyDir is the manager's choice.
+			isDefault := !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value) &&
+				slices.ContainsFunc(managedfields.LeavesWithin(matching, parent), func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
+			if !isKey && !isDefault {
 				kept.Insert(path.Copy())
 			}
 		})
