@@ -32,6 +32,13 @@ func (r *run) checkScene(s scene) []*failure {
 	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && wouldCutOff(s) || yields && wouldReachNone(s)) {
 		ports.held, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // it waits for the Deployment
 	}
+	// While the API server rejects one child, the other is neither updated nor deleted. A missing Service is created last, so it holds nothing.
+	if s.children[service] != nil && pods.reason == reasonInvalid {
+		ports.held, ports.exists = nil, nil
+	}
+	if s.children[service] != nil && ports.reason == reasonInvalid {
+		pods.held = nil
+	}
 	verdicts := map[string]verdict{deployment: pods, service: ports}
 	for _, kind := range []string{deployment, service} {
 		problems = append(problems, checkChild(kind, s.children[kind], verdicts[kind])...)
