@@ -233,8 +233,8 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 // wakeUsers enqueues the Applications that use a kind, so that they report its new state.
 func (o *optionalKinds) wakeUsers(k *optionalKind) {
 	apps := &v1alpha1.ApplicationList{}
-	if o.mgr.GetCache().List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
-		return // the controller is stopping
+	if o.lifetime.Err() != nil || o.mgr.GetCache().List(o.lifetime, apps, client.UnsafeDisableDeepCopy) != nil {
+		return // the manager is stopping
 	}
 	for i := range apps.Items {
 		if app := &apps.Items[i]; k.InUse(app) {
