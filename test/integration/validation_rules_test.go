@@ -20,7 +20,7 @@ func TestEveryRuleIsTested(t *testing.T) {
 	if err := yaml.Unmarshal(content, crd); err != nil {
 		t.Fatal(err)
 	}
-	tested := []string{badName, badImage, fixedSelector}
+	tested := []string{badName, badImage, fixedSelector, fixedServiceName}
 	for _, r := range refusals {
 		tested = append(tested, r.message)
 	}

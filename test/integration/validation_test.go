@@ -21,6 +21,14 @@ const badImage = "spec.image must not begin or end with white space"
 // fixedSelector is the rule for a change of spec.selector.
 const fixedSelector = "spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
 
+// fixedServiceName is the rule for a change of spec.serviceName.
+const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
+
+var _ = It("The CustomResourceDefinition refuses to rename an existing Service", func(ctx SpecContext) {
+	write(ctx, "{image: a, port: 80, expose: ClusterIP}")
+	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, port: 80, expose: ClusterIP, serviceName: front}"))).To(MatchError(ContainSubstring(fixedServiceName)))
+})
+
 func badPort(probe string) string {
 	return "spec." + probe + " has an invalid port: use a number from 1 to 65535 or the name of a container port. The name of spec.port is spec.portName, or 'app' if that is absent"
 }
@@ -34,6 +42,20 @@ var refusals = []refusal{
 	{"its Service has a port that leads nowhere", "expose: ClusterIP, service: {}, servicePort: 80",
 		"spec.servicePort needs spec.expose and spec.port: it is the port of the Service that leads to spec.port; set both, or remove spec.servicePort"},
 	{"it names a port that it has not", "portName: http", "spec.portName needs spec.port: set the port that has this name, or remove spec.portName"},
+	{"it has both replicas and autoscaling", "replicas: 1, autoscaling: {maxReplicas: 2}", "spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"},
+	{"its minimum is above its maximum", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second"},
+	{"it has both a CPU target and metrics", "autoscaling: {maxReplicas: 2, targetCPUUtilizationPercentage: 50, metrics: [{type: Pods}]}",
+		"spec.autoscaling has both targetCPUUtilizationPercentage and metrics: keep one of the two"},
+	{"its budget has both bounds", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "spec.disruptionBudget has both minAvailable and maxUnavailable: keep one of the two"},
+	{"its budget needs over 100%", "disruptionBudget: {minAvailable: 101%}", "spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"},
+	{"its budget exceeds 32 bits", "disruptionBudget: {maxUnavailable: 2147483648}", "spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"},
+	{"its eviction policy is unknown", "disruptionBudget: {unhealthyPodEvictionPolicy: Never}",
+		`spec.disruptionBudget.unhealthyPodEvictionPolicy must be one of "AlwaysAllow", "IfHealthyBudget", ""`},
+	{"its route has no Service", "route: {parentRefs: [{name: a}]}",
+		"spec.route needs spec.expose and spec.port: it leads to that port of the Service; set both, or remove spec.route"},
+	{"its path prefix is relative", "port: 80, expose: ClusterIP, route: {parentRefs: [{name: a}], pathPrefix: a}", "spec.route.pathPrefix must begin with /"},
+	{"its Service's name is invalid", "port: 80, expose: ClusterIP, serviceName: Front",
+		"spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"},
 	{"its port has no name of a port", "port: 80, portName: 80-", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
 	{"its container has no name of a container", "containerName: App", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
 	{"its selector selects nothing", "selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
