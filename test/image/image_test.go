@@ -18,6 +18,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/go-logr/logr"
 	"github.com/google/go-containerregistry/pkg/name"
 	"github.com/google/go-containerregistry/pkg/registry"
 	v1 "github.com/google/go-containerregistry/pkg/v1"
@@ -28,6 +29,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/test/cluster"
 	"mycompany.io/application-operator/test/harness"
@@ -93,6 +95,7 @@ func TestDeploy(t *testing.T) {
 	c, err := cluster.Start(ctx, cluster.Options{Controllers: true})
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(c.Stop()).To(Succeed()) })
+	logf.SetLogger(logr.Discard())
 	admin, err := client.New(c.Config(), client.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
 	// pull returns the installed container, and its entry point for an architecture.

@@ -54,7 +54,7 @@ func TestReference(t *testing.T) {
 	if err := run(file, &out); err != nil {
 		t.Fatal(err)
 	}
-	if _, got, _ := strings.Cut(out.String(), "types of Kubernetes.\n"); got != want {
+	if _, got, _ := strings.Cut(out.String(), "nested fields.\n"); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
