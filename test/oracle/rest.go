@@ -3,6 +3,7 @@ package oracle
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -216,16 +217,30 @@ func (r *run) restartAtRest(ctx context.Context, s step) error {
 	return r.judgeRestart(begin)
 }
 
-// judgeRestart judges what the operator sent to this namespace since a restart at rest began. What the API server refuses is no
-// write: a refusal is not remembered anywhere but in the status, and only trying can tell that it stands.
+// judgeRestart judges the operator's requests in this namespace since a restart at rest began.
 func (r *run) judgeRestart(begin time.Time) error {
 	all, err := r.world.requests.in(r.namespace)
 	if err != nil {
 		return err
 	}
-	for _, request := range all {
-		if request.writes() && request.received.After(begin) {
-			return &failure{invariant: "I7", text: "a write after a restart at rest: " + request.String()}
+	if write := needlessWrite(all[r.judged:], begin); write != nil {
+		return &failure{invariant: "I7", text: "a write after a restart at rest: " + write.String()}
+	}
+	return nil
+}
+
+// needlessWrite returns the first write after begin among the requests since a rest, or nil. A rejected request is no write: only a
+// retry can tell that the rejection stands.
+//
+// Another program may cause an outage meanwhile. A starting API server answers 403 until it has loaded the roles, and the status and an
+// Event rightly report that answer.
+func needlessWrite(requests []*request, begin time.Time) *request {
+	forbidden := false
+	for _, request := range requests {
+		forbidden = forbidden || request.code == http.StatusForbidden
+		reports := request.resource == "events" || request.event.ObjectRef.Subresource == "status"
+		if request.writes() && request.received.After(begin) && (!forbidden || !reports) {
+			return request
 		}
 	}
 	return nil
