@@ -29,7 +29,7 @@ func (r *run) checkScene(s scene) []*failure {
 		pods.held, pods.reason = nil, reasonFieldConflict // for the end of the conflict about the Service
 	}
 	yields := pods.held != nil && len(pods.conflicts) > 0
-	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && wouldCutOff(s) || yields && wouldReachNone(s)) {
+	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && wouldCutOff(s, ports.conflicts) || yields && wouldReachNone(s)) {
 		ports.held, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // it waits for the Deployment
 	}
 	// While the API server rejects one child, the other is neither updated nor deleted. A missing Service is created last, so it holds nothing.
@@ -47,15 +47,17 @@ func (r *run) checkScene(s scene) []*failure {
 	return append(problems, checkTraces(s.app)...)
 }
 
-// wouldCutOff reports whether a port of the Service leads to one that the pods have, and is wanted to lead to one that they have not.
-func wouldCutOff(s scene) bool {
+// wouldCutOff reports whether a port of the Service leads to one that the pods have, and is wanted to lead to one that they have not. A
+// target that is in conflict does not change.
+func wouldCutOff(s scene, conflicts []conflict) bool {
 	if s.children[service] == nil || s.children[deployment] == nil {
 		return false
 	}
 	names := flatten(s.children[deployment].Object).ofPorts("name")
 	live := flatten(s.children[service].Object)
 	for path, target := range wantedFields(s.app, service) {
-		if strings.HasSuffix(path, ".targetPort") && !slices.Contains(names, target) && slices.Contains(names, live[path]) {
+		stays := slices.ContainsFunc(conflicts, func(c conflict) bool { return c.field == path })
+		if strings.HasSuffix(path, ".targetPort") && !stays && !slices.Contains(names, target) && slices.Contains(names, live[path]) {
 			return true
 		}
 	}
