@@ -28,6 +28,7 @@ func (c *comparison) register(flags *flag.FlagSet) {
 	flags.IntVar(&c.options.Rounds, "rounds", 3, "compare, shards: how often each side has its turn.")
 	flags.BoolVar(&c.options.Full, "full", false, "compare, shards: on the full control plane, where Deployments roll out.")
 	flags.StringVar(&c.sides, "sides", strings.Join(compare.Sides(), ","), "compare: programs to measure.")
+	flags.StringVar(&c.options.Baseline, "baseline", "", "compare: binary of another build of the operator, to measure as one more side.")
 	flags.StringVar(&c.operatorFlags, "operator-flags", "--max-concurrent-reconciles=8", "compare, shards: flags of the operator, separated by spaces.")
 	flags.StringVar(&c.output, "json", "", "compare, shards: file for the figures of each round, as lines of JSON.")
 	flags.StringVar(&c.plots, "plots", "", "compare, shards: folder for charts, as SVG.")

@@ -35,6 +35,9 @@ func (e *Environment) Ship(ctx context.Context, shipped bool) error {
 	return nil
 }
 
+// UseBinary makes another build the operator that is started from now on, until the next call of Ship.
+func (e *Environment) UseBinary(path string) { e.binary = path }
+
 // StartOperator starts the operator's binary with more flags and waits until it is ready.
 func (e *Environment) StartOperator(ctx context.Context, flags ...string) error {
 	return e.start(ctx, e.kubeconfig, flags...)

@@ -22,6 +22,8 @@ type Options struct {
 	Rounds int
 	// Sides are the programs to measure, of Sides().
 	Sides []string
+	// Baseline is the binary of another build of the operator, which is measured beside Sides. Empty: there is none.
+	Baseline string
 	// Operators are numbers of operators that share the Applications. If there are any, they are measured instead of Sides.
 	Operators []int
 	// OperatorEnv is added to the operator's environment, OperatorFlags to its flags.
@@ -111,6 +113,9 @@ func newSides(ctx context.Context, env *harness.Environment, o Options) (sides [
 		default:
 			sides = append(sides, &comparator{env: env, binary: binary, side: name})
 		}
+	}
+	if o.Baseline != "" {
+		sides = append(sides, &baseline{operator: operator{env: env, flags: o.OperatorFlags}, binary: o.Baseline})
 	}
 	return sides, nil
 }

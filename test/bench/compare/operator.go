@@ -14,11 +14,17 @@ type operator struct {
 	profiles profiles
 }
 
-func (*operator) name() string                      { return Operator }
-func (*operator) user() string                      { return harness.OperatorUser }
-func (o *operator) start(ctx context.Context) error { return o.env.StartOperator(ctx, o.flags...) }
-func (o *operator) stop() error                     { return o.env.StopOperator() }
-func (*operator) tell(limit.Written) error          { return nil }
+func (*operator) name() string             { return Operator }
+func (*operator) user() string             { return harness.OperatorUser }
+func (o *operator) stop() error            { return o.env.StopOperator() }
+func (*operator) tell(limit.Written) error { return nil }
+func (o *operator) start(ctx context.Context) error {
+	if err := o.env.Ship(ctx, true); err != nil {
+		return err
+	}
+	return o.env.StartOperator(ctx, o.flags...)
+}
+
 func (o *operator) pids() []int {
 	if pid := o.env.OperatorPid(); pid != 0 {
 		return []int{pid}
@@ -27,4 +33,17 @@ func (o *operator) pids() []int {
 }
 func (o *operator) profile(ctx context.Context, name string) error {
 	return o.profiles.keep(ctx, o.env.OperatorPid(), name)
+}
+
+// baseline is another build of the operator, such as the last release, under this checkout's CRD and roles.
+type baseline struct {
+	operator
+
+	binary string
+}
+
+func (*baseline) name() string { return Baseline }
+func (b *baseline) start(ctx context.Context) error {
+	b.env.UseBinary(b.binary)
+	return b.env.StartOperator(ctx, b.flags...)
 }

@@ -16,9 +16,11 @@ const (
 	Extract = "extract"
 	// Operator is this project's.
 	Operator = "operator"
+	// Baseline is another build of the operator.
+	Baseline = "baseline"
 )
 
-// Sides returns all that can be measured.
+// Sides returns the sides that are built from this checkout.
 func Sides() []string { return []string{Limit, Update, Extract, Operator} }
 
 // program is a side that can be run.
