@@ -12,13 +12,13 @@ import (
 
 func TestNeedlessWrite(t *testing.T) {
 	restart := time.Now()
-	sent := func(second time.Duration, verb, resource, subresource string, code int) *request {
+	sent := func(second int, verb, resource, subresource string, code int) *request {
 		var event cluster.Event
 		text := fmt.Sprintf(`{"verb": %q, "objectRef": {"resource": %q, "subresource": %q}, "responseStatus": {"code": %d}}`, verb, resource, subresource, code)
 		if err := json.Unmarshal([]byte(text), &event); err != nil {
 			t.Fatal(err)
 		}
-		event.RequestReceivedTimestamp.Time = restart.Add(second * time.Second)
+		event.RequestReceivedTimestamp.Time = restart.Add(time.Duration(second) * time.Second)
 		return newRequest(event)
 	}
 	status, event := sent(2, "patch", "applications", "status", 200), sent(3, "create", "events", "", 201)
