@@ -56,12 +56,20 @@ func wouldCutOff(s scene, conflicts []conflict) bool {
 	names := flatten(s.children[deployment].Object).ofPorts("name")
 	live := flatten(s.children[service].Object)
 	for path, target := range wantedFields(s.app, service) {
+		port, isTarget := strings.CutSuffix(path, ".targetPort")
 		stays := slices.ContainsFunc(conflicts, func(c conflict) bool { return c.field == path })
-		if strings.HasSuffix(path, ".targetPort") && !stays && !slices.Contains(names, target) && slices.Contains(names, live[path]) {
+		// A number, which is the default, reaches the pods whatever their port is called.
+		reaches := slices.Contains(names, live[path]) || live.has(port) && !isPortName(live[path]) && isPortName(target)
+		if isTarget && !stays && reaches && !slices.Contains(names, target) {
 			return true
 		}
 	}
 	return false
+}
+
+func isPortName(target any) bool {
+	_, isName := target.(string)
+	return isName
 }
 
 // wouldReachNone reports whether all ports of a Service that is yet to be created are to lead to names that the pods have not, although
@@ -75,7 +83,7 @@ func wouldReachNone(s scene) bool {
 	among := func(names []any) bool {
 		return slices.ContainsFunc(targets, func(target any) bool { return slices.Contains(names, target) })
 	}
-	isNumber := func(target any) bool { _, isName := target.(string); return !isName }
+	isNumber := func(target any) bool { return !isPortName(target) }
 	return len(targets) == len(wanted.ofPorts("port")) && !slices.ContainsFunc(targets, isNumber) &&
 		!among(names) && among(wantedFields(s.app, deployment).ofPorts("name"))
 }
