@@ -1,4 +1,4 @@
-# Linters are chosen one by one; each says what it is for. `make lint` runs the version pinned in test/tools/lint.
+# Linters are chosen one by one; each says what it is for. `make lint` runs the version pinned in test/tools/pinned/lint.
 version: "2"
 
 run:
@@ -552,7 +552,7 @@ linters:
         linters: [forbidigo]
         text: "apply or delete:"
       # Upstream releases its libraries as v0.0.0 to itself, and so do we; nobody imports these modules.
-      - path: ^test/(bench|browser|controlplane|gitops|image|oracle)/go\.mod$
+      - path: ^test/(bench|suites/(browser|gitops|oracle)|tools/(dev/controlplane|release/image))/go\.mod$
         linters: [gomoddirectives]
       - path: (_test\.go$|^test/)
         linters: [errchkjson, gocognit, gosec, noctx, unparam]

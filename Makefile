@@ -1,6 +1,6 @@
 # Everything a contributor types. `make help` lists the targets.
 #
-# Needs Go, make and a POSIX shell. All other tools are Go modules, pinned in test/tools and built into bin/tools.
+# Needs Go, make and a POSIX shell. All other tools are Go modules, pinned in test/tools/pinned and built into bin/tools.
 
 SHELL = /bin/sh
 .DEFAULT_GOAL = help
@@ -39,11 +39,11 @@ export GORACE ?= atexit_sleep_ms=0
 export TEST_RUN := $(or $(TEST_RUN),$(shell date +%s))
 
 MODULE := mycompany.io/application-operator
-MODULES := $(patsubst %/,%,$(dir $(wildcard go.mod test/*/go.mod test/*/*/go.mod)))
+MODULES := $(patsubst %/,%,$(dir ./go.mod $(sort $(shell find test -name testdata -prune -o -name go.mod -print))))
 # Two modules only pin the linter and Helm; there is no code in them.
-CODE := $(filter-out test/tools/lint test/tools/helm,$(MODULES))
+CODE := $(filter-out test/tools/pinned/lint test/tools/pinned/helm,$(MODULES))
 # These modules require the same version of each dependency, so that it is compiled once. The linter shares no large library with them.
-ALIGNED := $(filter-out test/tools/lint,$(MODULES))
+ALIGNED := $(filter-out test/tools/pinned/lint,$(MODULES))
 BIN := $(CURDIR)/bin
 TOOLS := $(BIN)/tools
 
@@ -108,7 +108,7 @@ given = $(filter command,$(origin $(1)))
 
 .PHONY: $(TOOLS)/image
 $(TOOLS)/image:
-	@$(GO) -C test/image build -o $@ .
+	@$(GO) -C test/tools/release/image build -o $@ .
 
 .PHONY: image
 image: ## Build the operator's image as IMAGE:VERSION for PLATFORMS by docker buildx; IMAGE_FLAGS=--push publishes it
@@ -117,7 +117,7 @@ image: ## Build the operator's image as IMAGE:VERSION for PLATFORMS by docker bu
 
 .PHONY: release
 release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and checksums of VERSION=v1.2.3 to dist
-	$(GO) run ./test/release --version=$(VERSION) --commit=$(COMMIT) --date=$(shell TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null) \
+	$(GO) run ./test/tools/release/artifacts --version=$(VERSION) --commit=$(COMMIT) --date=$(shell TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null) \
 		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
 
 .PHONY: record-release
@@ -125,12 +125,12 @@ record-release: $(ASSETS) ## Record the objects and the stable names of release 
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
 	$(GO) -C $(or $(SOURCE),.) build -o $(BIN)/test/recorded-operator ./cmd/application-operator
 	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
-		$(GO) test -count=1 $(BUILD_TESTS) ./test/upgrade -ginkgo.focus='Recording a release'
+		$(GO) test -count=1 $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release'
 	$(if $(SOURCE),,$(MAKE) record-api-go record-api-surface)
 
 .PHONY: record-api-surface
-record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/api/surface.txt, at a release
-	@$(GO) run ./test/apisurface -bin $(BIN) -record
+record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/tools/check/api/surface.txt, at a release
+	@$(GO) run ./test/tools/check/apisurface -bin $(BIN) -record
 
 IMAGE ?= mycompany.io/application-operator
 PLATFORMS ?= linux/amd64,linux/arm64
@@ -143,16 +143,16 @@ krew: ## Build the plugin for all platforms, and its krew manifest, into bin/kre
 
 .PHONY: controlplane
 controlplane: ## Build etcd, the Kubernetes control plane, kubectl and kwok into bin/controlplane
-	@$(GO) -C test/controlplane run ./build
+	@$(GO) -C test/tools/dev/controlplane run ./build
 
 # Built rather than started by `go run`, which would not pass on a SIGTERM.
 .PHONY: $(TOOLS)/local
 $(TOOLS)/local:
-	@$(GO) build -o $@ ./test/local
+	@$(GO) build -o $@ ./test/tools/dev/local
 
 .PHONY: clean
 clean: ## Remove everything that was built; a running cluster must be stopped before
-	rm -rf $(BIN) test/*/*.test
+	rm -rf $(BIN) test/suites/*/*.test test/tools/release/image/*.test
 
 ##@ Test
 
@@ -165,12 +165,13 @@ test: $(ASSETS) $(TOOLS)/ginkgo ## Run all tests: unit, suites on a real API ser
 
 .PHONY: test-again
 test-again: ## Run all tests RUNS (10) times in a row, beside two busy loops; takes hours
-	@MAKE='$(MAKE)' test/verify/again.sh $(or $(RUNS),10)
+	@MAKE='$(MAKE)' test/tools/check/verify/again.sh $(or $(RUNS),10)
 
 # Some unit tests ask a real API server, too, unless they shall be short.
 UNIT := -short
 # Packages whose tests have several goroutines at work. To build all others with the race detector takes longer than to run them.
 CONCURRENT := controllers controllers/internal/metrics cmd/application-operator $(addprefix cmd/kubectl-application/internal/,cli ui)
+UNIT_TOOLS := test/tools/check/crdcompat test/tools/generate/crdreference test/tools/generate/chart
 .PHONY: test-unit
 test-unit: ## Run the tests that need no API server; PKG=./controllers/... runs those of some packages
 ifdef PKG
@@ -180,33 +181,34 @@ else
 	$(call go-test,,$(RACE) -short -run=Concurrent ./applyconfigs/ownership)
 	$(call go-test,,$(UNIT) $$($(GO) list ./... | grep -vE '^$(MODULE)/(test/|($(subst $(space),|,$(CONCURRENT)))$$)'))
 	$(call go-test,-C test/bench,./...)
-	$(call go-test,-C test/controlplane,./build/...)
-	$(call go-test,-C test/tools,./apicompat ./crdcompat ./crdreference ./chart)
+	$(call go-test,-C test/tools/dev/controlplane,./build/...)
+	$(call go-test,-C test/tools/pinned,./...)
+	$(call go-test,,$(UNIT_TOOLS:%=./%))
 endif
 
 # The suites of stories mostly wait: their specs run in several processes, each with a control plane of its own, and several suites run
 # side by side if make is given --jobs. The longest begin first. The race detector watches the operator that they start, and not
 # the tests themselves. Each suite is linked beside its sources, where Go finds it up to date the next time.
 LONGEST := integration faults plugin install production
-SUITES := $(LONGEST) $(filter-out $(LONGEST),$(patsubst test/%/suite_test.go,%,$(wildcard test/*/suite_test.go)))
+SUITES := $(LONGEST) $(filter-out $(LONGEST),$(patsubst test/suites/%/suite_test.go,%,$(wildcard test/suites/*/suite_test.go)))
 STORIES ?= $(SUITES)
 .PHONY: test-stories $(SUITES:%=story-%)
 test-stories: $(STORIES:%=story-%) ## Run the suites of STORIES (all), each spec on a real API server
 $(SUITES:%=story-%): story-%: $(ASSETS) $(TOOLS)/ginkgo
-	$(GO) test -c $(BUILD_TESTS) -o test/$*/ ./test/$*
-	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(SUITE_FLAGS) test/$*/$*.test
+	$(GO) test -c $(BUILD_TESTS) -o test/suites/$*/ ./test/suites/$*
+	$(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) --timeout=80m $(SUITE_FLAGS) test/suites/$*/$*.test
 
 # Programs for tests and development, and tools beside the operator. Go keeps the results of the first as long as nothing changes that
 # the tests themselves look at, the control plane included. The others are modules of their own, linked as the suites are.
-run-test = $(GO) -C test/$(1) test -c $(BUILD_TESTS) -o ./ . && cd test/$(1) && ./$(1).test -test.timeout=$(TEST_TIMEOUT) $(2)
+run-test = $(GO) -C $(1) test -c $(BUILD_TESTS) -o ./ . && cd $(1) && ./$(notdir $(1)).test -test.timeout=$(TEST_TIMEOUT) $(2)
 .PHONY: test-programs
 test-programs:
-	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/test/($(subst $(space),|,$(SUITES)))$$'))
-	$(call run-test,browser)
-	$(call run-test,image)
-	$(call run-test,monitoring)
-	$(call run-test,gitops)
-	$(call run-test,oracle,-test.v)
+	$(call go-test,,$$($(GO) list ./test/... | grep -vE '/($(subst $(space),|,$(SUITES:%=test/suites/%) $(UNIT_TOOLS)))$$'))
+	$(call run-test,test/suites/browser)
+	$(call run-test,test/tools/release/image)
+	$(call run-test,test/suites/monitoring)
+	$(call run-test,test/suites/gitops)
+	$(call run-test,test/suites/oracle,-test.v)
 
 .PHONY: test-suites
 test-suites: $(ASSETS) ## Deprecated: use test-stories and test-programs, which this runs
@@ -216,20 +218,20 @@ test-suites: $(ASSETS) ## Deprecated: use test-stories and test-programs, which 
 .PHONY: picture
 picture: $(ASSETS) ## Take the picture of the plugin's page for its README; needs Chromium
 	mkdir -p $(BIN)/screens
-	SCREENSHOTS=$(BIN)/screens $(GO) -C test/browser test -count=1 -run 'TestPages/live-light' .
+	SCREENSHOTS=$(BIN)/screens $(GO) -C test/suites/browser test -count=1 -run 'TestPages/live-light' .
 	cp $(BIN)/screens/live-light.png cmd/kubectl-application/page.png
 
 .PHONY: test-oracle
 test-oracle: $(ASSETS) ## Play ORACLE_PROGRAMS (500) random programs of ORACLE_STEPS (30) steps against a real API server; takes up to an hour
 	ORACLE_PROGRAMS=$(or $(ORACLE_PROGRAMS),500) ORACLE_STEPS=$(or $(ORACLE_STEPS),30) \
-		$(call with-c,$(RACE)) $(GO) -C test/oracle test $(RACE) -count=1 -timeout 12h -v $(TEST_FLAGS) ./...
+		$(call with-c,$(RACE)) $(GO) -C test/suites/oracle test $(RACE) -count=1 -timeout 12h -v $(TEST_FLAGS) ./...
 
 # Minors of Kubernetes that people run besides the one that `make test` runs on. The kubectl of each also meets the newest API server.
 MINORS ?= 1.34 1.35 1.36
 .PHONY: test-matrix
 test-matrix: controlplane $(TOOLS)/ginkgo ## Run the suites that tell of versions on each of MINORS; takes about half an hour for each
 	@failed=; for minor in $(MINORS); do \
-		assets=$$(GO=$(GO) test/controlplane/minor.sh $$minor) && \
+		assets=$$(GO=$(GO) test/tools/dev/controlplane/minor.sh $$minor) && \
 			$(MAKE) --jobs=2 --keep-going test-stories KUBEBUILDER_ASSETS=$$assets STORIES='e2e integration plugin' && \
 			mkdir -p $$assets/client && ln -sf ../kubectl $$assets/client && \
 			$(MAKE) test-stories KUBEBUILDER_ASSETS=$$assets/client STORIES=plugin || failed="$$failed $$minor"; \
@@ -237,15 +239,15 @@ test-matrix: controlplane $(TOOLS)/ginkgo ## Run the suites that tell of version
 
 .PHONY: test-faults
 test-faults: $(ASSETS) $(TOOLS)/ginkgo ## Let each request of the operator meet each fault of the network and the API server; takes about an hour
-	FAULTS=all $(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) $(BUILD_TESTS) --timeout=8h --poll-progress-after=5m $(SUITE_FLAGS) ./test/faults
+	FAULTS=all $(TOOLS)/ginkgo run --procs=$(SUITE_PROCS) $(BUILD_TESTS) --timeout=8h --poll-progress-after=5m $(SUITE_FLAGS) ./test/suites/faults
 
 .PHONY: fuzz
 fuzz: ## Run the fuzz tests that match FUZZ (all) for FUZZ_TIME (1m) each, which may be a count such as 1000x
-	@GO='$(GO)' test/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
+	@GO='$(GO)' test/tools/check/verify/fuzz.sh $(or $(FUZZ_TIME),1m) '$(or $(FUZZ),.)'
 
 .PHONY: test-mutation
 test-mutation: $(TOOLS)/gremlins ## Change MUTATION_FILES (20) random files, bit by bit, and list what no unit test notices; takes up to an hour
-	@GREMLINS=$(TOOLS)/gremlins test/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),20)
+	@GREMLINS=$(TOOLS)/gremlins test/tools/check/verify/mutation.sh $(or $(MUTATION_SEED),$(shell date +%s)) $(or $(MUTATION_FILES),20)
 
 .PHONY: bench
 bench: $(TOOLS)/bench $(ASSETS) ## Compare the cost of the operator with that of other controllers; BENCH_FLAGS=-help lists more
@@ -253,7 +255,7 @@ bench: $(TOOLS)/bench $(ASSETS) ## Compare the cost of the operator with that of
 
 .PHONY: bench-ssa
 bench-ssa: $(ASSETS) ## Compare the requests and CPU of applyconfigs/ssa with Flux's library and a plain apply
-	$(GO) -C test/gitops test $(BUILD_TESTS) -run='^$$' -bench=. -benchtime=500x $(TEST_FLAGS) ./ssabench
+	$(GO) -C test/suites/gitops test $(BUILD_TESTS) -run='^$$' -bench=. -benchtime=500x $(TEST_FLAGS) ./ssabench
 
 .PHONY: test-load
 test-load: $(TOOLS)/bench $(ASSETS) ## Edit a tenth of LOAD_SIZE (2000) Applications a minute, for LOAD_MINUTES (10), beside some that fail and a hot one
@@ -283,7 +285,7 @@ generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations
 	cp deploy/crd/application.mycompany.io_applications.yaml cmd/kubectl-application/internal/manifest/zz_generated.crd.yaml
 	$(TOOLS)/controller-gen rbac:roleName=application-operator paths=./controllers/... output:rbac:dir=deploy/rbac
 	$(TOOLS)/controller-gen rbac:roleName=application-operator-cluster,fileName=cluster_role.yaml paths=./cmd/application-operator/... output:rbac:dir=deploy/rbac
-	$(GO) run ./test/metricstable > deploy/components/monitoring/metrics.md
+	$(GO) run ./test/tools/generate/metricstable > deploy/components/monitoring/metrics.md
 	$(TOOLS)/chart deploy
 	$(TOOLS)/crdreference deploy/crd/application.mycompany.io_applications.yaml > apis/reference.md
 	rm -rf $(GENERATED) && mkdir -p $(GENERATED)/applyconfigs
@@ -301,7 +303,7 @@ generate: $(generators) ## Generate deep copies, CRD, RBAC, apply configurations
 	$(TOOLS)/informer-gen --go-header-file /dev/null --versioned-clientset-package $(CLIENT)/clientset/versioned --listers-package $(CLIENT)/listers \
 		$(call client-output,informers) $(API)
 	rm -rf apis/client && cp -R $(GENERATED)/client apis/client
-	$(GO) run ./test/typeschemas > $(GENERATED)/schemas.go
+	$(GO) run ./test/tools/generate/typeschemas > $(GENERATED)/schemas.go
 	mv $(GENERATED)/schemas.go applyconfigs/schemas/zz_generated.types.go
 
 API := $(MODULE)/apis/application/v1alpha1
@@ -323,60 +325,60 @@ fmt: $(TOOLS)/golangci-lint ## Format the Go code
 
 .PHONY: tidy
 tidy: ## Tidy go.mod and go.sum of every module, and align the versions of shared dependencies
-	@GO='$(GO)' test/verify/align.sh $(ALIGNED)
+	@GO='$(GO)' test/tools/check/verify/align.sh $(ALIGNED)
 	@for module in $(MODULES); do $(GO) -C $$module mod tidy || exit; done
 
 ##@ Check
 
 .PHONY: lint
 lint: $(TOOLS)/golangci-lint ## Run the linters
-	@test/verify/lint.sh $(CODE)
+	@test/tools/check/verify/lint.sh $(CODE)
 
 .PHONY: verify
 verify: verify-generate verify-tidy verify-deploy verify-crd verify-api verify-scripts verify-plugin vet lint verify-lint ## Check everything that needs no test run
 
 .PHONY: vet
 vet: ## Vet the control plane's module, which is too large for the linter; that vets the others
-	@echo 'vet: test/controlplane'; $(GO) -C test/controlplane vet ./...
+	@echo 'vet: test/tools/dev/controlplane'; $(GO) -C test/tools/dev/controlplane vet ./...
 
 .PHONY: verify-generate
 verify-generate: $(generators)
-	@MAKE="$(MAKE)" test/verify/generate.sh
+	@MAKE="$(MAKE)" test/tools/check/verify/generate.sh
 
 .PHONY: verify-tidy
 verify-tidy:
-	@test/verify/tidy.sh $(MODULES)
-	@test/verify/align.sh --check $(ALIGNED)
+	@test/tools/check/verify/tidy.sh $(MODULES)
+	@test/tools/check/verify/align.sh --check $(ALIGNED)
 
 .PHONY: verify-deploy
 verify-deploy: $(TOOLS)/kustomize
-	@test/verify/deploy.sh
+	@test/tools/check/verify/deploy.sh
 
 # What an upgrade of the CRD would break, compared with each recorded release.
 .PHONY: verify-crd
 verify-crd: $(TOOLS)/crdcompat
-	@$(TOOLS)/crdcompat test/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/upgrade/testdata/accepted-changes.txt
+	@$(TOOLS)/crdcompat test/suites/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/suites/upgrade/testdata/accepted-changes.txt
 
 # Compares the exported Go API with every recorded release. Only the oldest one has accepted differences.
 .PHONY: verify-api-go
 verify-api-go: $(TOOLS)/apicompat
-	@$(TOOLS)/apicompat check . test/api/testdata test/api/testdata/2a943c5/go-api-accepted.txt
+	@$(TOOLS)/apicompat check . test/tools/check/api/testdata test/tools/check/api/testdata/2a943c5/go-api-accepted.txt
 
 .PHONY: record-api-go
 record-api-go: $(TOOLS)/apicompat
 	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
-	$(TOOLS)/apicompat record . test/api/testdata/$(VERSION)
+	$(TOOLS)/apicompat record . test/tools/check/api/testdata/$(VERSION)
 
 .PHONY: verify-api
 verify-api: verify-api-go verify-api-surface ## Check that no released Go name, flag, command, metric or other stable name was removed or changed
 
 .PHONY: verify-api-surface
 verify-api-surface: build
-	@$(GO) run ./test/apisurface -bin $(BIN)
+	@$(GO) run ./test/tools/check/apisurface -bin $(BIN)
 
 .PHONY: verify-scripts
 verify-scripts:
-	@test/verify/scripts.sh
+	@test/tools/check/verify/scripts.sh
 
 # People run the plugin on systems that no test here runs on. It is kept, so that Go finds it up to date the next time.
 # Nothing runs these binaries, so they are not optimized.
@@ -390,7 +392,7 @@ verify-plugin:
 .PHONY: verify-lint
 verify-lint: $(TOOLS)/golangci-lint
 	@echo "lint: the rules themselves"
-	@GOLANGCI_LINT=$(TOOLS)/golangci-lint $(GO) test -count=1 ./test/verify
+	@GOLANGCI_LINT=$(TOOLS)/golangci-lint $(GO) test -count=1 ./test/tools/check/verify
 
 .PHONY: help
 help: ## List the targets
@@ -401,30 +403,30 @@ help: ## List the targets
 # Tools
 
 # A tool is built again when its module changed. What `go tool` links is kept in Go's build cache, for all clones.
-tools-inputs := test/tools/go.mod test/tools/go.sum
+tools-inputs := test/tools/pinned/go.mod test/tools/pinned/go.sum
 $(TOOLS)/controller-gen: $(tools-inputs)
-	$(call install-tool,test/tools)
+	$(call install-tool,test/tools/pinned)
 $(addprefix $(TOOLS)/,applyconfiguration-gen client-gen lister-gen informer-gen): $(tools-inputs)
-	$(call install-tool,test/tools)
+	$(call install-tool,test/tools/pinned)
 $(TOOLS)/kustomize: $(tools-inputs)
-	$(call install-tool,test/tools)
+	$(call install-tool,test/tools/pinned)
 $(TOOLS)/gremlins: $(tools-inputs)
-	$(call install-tool,test/tools)
-$(TOOLS)/crdschema: $(tools-inputs) $(wildcard test/tools/crdschema/*.go)
-	$(call install-tool,test/tools)
-$(TOOLS)/crdpartial: $(tools-inputs) $(wildcard test/tools/crdpartial/*.go)
-	$(call install-tool,test/tools)
-$(TOOLS)/crdreference: $(tools-inputs) $(wildcard test/tools/crdreference/*.go)
-	$(call install-tool,test/tools)
-$(TOOLS)/chart: $(tools-inputs) $(wildcard test/tools/chart/*)
-	$(call install-tool,test/tools)
-$(TOOLS)/crdcompat: $(tools-inputs) $(wildcard test/tools/crdcompat/*.go)
-	$(call install-tool,test/tools)
-$(TOOLS)/apicompat: $(tools-inputs) $(wildcard test/tools/apicompat/*.go)
-	$(call install-tool,test/tools)
+	$(call install-tool,test/tools/pinned)
+$(TOOLS)/crdschema: $(tools-inputs) $(wildcard test/tools/pinned/crdschema/*.go)
+	$(call install-tool,test/tools/pinned)
+$(TOOLS)/crdpartial: go.mod go.sum $(wildcard test/tools/generate/crdpartial/*.go)
+	@$(GO) build -o $@ ./test/tools/generate/crdpartial && touch $@
+$(TOOLS)/crdreference: go.mod go.sum $(wildcard test/tools/generate/crdreference/*.go)
+	@$(GO) build -o $@ ./test/tools/generate/crdreference && touch $@
+$(TOOLS)/chart: go.mod go.sum $(wildcard test/tools/generate/chart/*)
+	@$(GO) build -o $@ ./test/tools/generate/chart && touch $@
+$(TOOLS)/crdcompat: go.mod go.sum $(wildcard test/tools/check/crdcompat/*.go)
+	@$(GO) build -o $@ ./test/tools/check/crdcompat && touch $@
+$(TOOLS)/apicompat: $(tools-inputs) $(wildcard test/tools/pinned/apicompat/*.go)
+	$(call install-tool,test/tools/pinned)
 # On its own: the linter's hundreds of dependencies must not choose the generators' ones.
-$(TOOLS)/golangci-lint: test/tools/lint/go.mod test/tools/lint/go.sum
-	$(call install-tool,test/tools/lint)
+$(TOOLS)/golangci-lint: test/tools/pinned/lint/go.mod test/tools/pinned/lint/go.sum
+	$(call install-tool,test/tools/pinned/lint)
 
 define install-tool
 	@echo "building $(@F)"

@@ -29,7 +29,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 func TestDeprecatedOptions(t *testing.T) {

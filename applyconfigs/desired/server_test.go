@@ -28,7 +28,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 var (

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // maximal has a value in each field of a spec that children come from, and a partial child of either kind that shares

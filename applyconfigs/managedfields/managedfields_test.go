@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 
-	"mycompany.io/application-operator/test/corpus"
+	"mycompany.io/application-operator/test/support/corpus"
 )
 
 const (

@@ -3,7 +3,7 @@ package ownership
 import (
 	"testing"
 
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 func TestSortAndGroupConflicts(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 var (

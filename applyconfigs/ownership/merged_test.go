@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 func TestMerge(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// The limits of quantities, as the CustomResourceDefinition has them for the fields of its own (test/tools/crdpartial).
+// The limits of quantities, as the CustomResourceDefinition has them for the fields of its own (test/tools/generate/crdpartial).
 const (
 	maxQuantity = 400
 	maxExponent = len("e-999")

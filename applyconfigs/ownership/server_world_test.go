@@ -22,7 +22,7 @@ import (
 	applicationv1alpha1 "mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/test/corpus"
+	"mycompany.io/application-operator/test/support/corpus"
 )
 
 // unknownField is what is said of a field like no other.

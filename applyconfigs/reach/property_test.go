@@ -21,9 +21,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/schemas"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/fixture"
-	"mycompany.io/application-operator/test/portedits"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/fixture"
+	"mycompany.io/application-operator/test/support/portedits"
 )
 
 // TestEveryPortKeepsEndpoints is invariant I13. The operator reconciles after each step of a modelled rollout, and restarts at random.

@@ -7,7 +7,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestWhoHasTheStatus reads the entries of an Application whose status has been reported.

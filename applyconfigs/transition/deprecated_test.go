@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 func TestFor(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestInvalidPartial: neither child is touched, whichever the partial object is of, and nothing is left to be tried again.

@@ -13,7 +13,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestReportFailureTwice: a status that differed at each report of one failure would be a write, and that an event, and

@@ -11,7 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 const finalizerField = `{"f:metadata":{"f:finalizers":{"v:\"application.mycompany.io/orphan\"":{}}}}`

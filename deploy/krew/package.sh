@@ -40,7 +40,7 @@ for platform in $all; do
 		continue
 		;;
 	esac
-	$GO run ./test/release --version="$VERSION" --commit="$COMMIT" --plugin=cmd/kubectl-application --only-plugin="$os/$arch" --output="$folder/release"
+	$GO run ./test/tools/release/artifacts --version="$VERSION" --commit="$COMMIT" --plugin=cmd/kubectl-application --only-plugin="$os/$arch" --output="$folder/release"
 	archive=$output/$(basename "$folder"/release/*)
 	mv "$folder"/release/* "$archive"
 	sed "s|<sha256_$platform>|$(checksum "$archive")|" "$output/application.yaml" >"$folder/manifest"

@@ -21,8 +21,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/bench/compare"
-	"mycompany.io/application-operator/test/cluster"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // patience is how long a population may take to settle.

@@ -15,9 +15,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/test/bench/workload"
-	"mycompany.io/application-operator/test/cluster"
-	"mycompany.io/application-operator/test/contests"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/contests"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // lasting is how long each phase takes.

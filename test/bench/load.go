@@ -17,8 +17,8 @@ import (
 
 	"mycompany.io/application-operator/test/bench/compare"
 	"mycompany.io/application-operator/test/bench/workload"
-	"mycompany.io/application-operator/test/cluster"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // minutes is how long Applications are edited.

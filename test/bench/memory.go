@@ -15,7 +15,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/bench/workload"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // many is the size of the largest population of ordinary Applications.

@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/test/bench/compare"
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 const (

@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/test/terraform"
+	"mycompany.io/application-operator/test/support/terraform"
 )
 
 // print prints the figures, and what people and tools get from each definition.

@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/test/corpus"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/corpus"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestMovedContainer: a container that others have a part in moves to the init containers, where none may have its name.

@@ -9,7 +9,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/internal/planner"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestMostEditsArePlain: the shortcut changes no result, so no other test would notice if it were never taken.

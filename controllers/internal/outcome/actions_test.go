@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestVocabularyIsComplete: a reason that the API has and the vocabulary lacks would be counted as one of somebody else's.

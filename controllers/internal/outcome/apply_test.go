@@ -3,7 +3,7 @@ package outcome
 import (
 	"testing"
 
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 func TestOfApply(t *testing.T) {

@@ -23,7 +23,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
 	"mycompany.io/application-operator/controllers/internal/pace"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // failureCases has what the API server and the way to it can answer to the apply of a child.

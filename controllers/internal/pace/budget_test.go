@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // afford returns how many writes of a priority can be sent at once.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 var (

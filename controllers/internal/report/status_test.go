@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs"
 	"mycompany.io/application-operator/controllers/internal/pace"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // TestContestedStatusIsOthersOwn: a condition of another controller, and what it needs to have one, is no contest.

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/controllers/internal/outcome"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 // rollouts are the states in which a Deployment can be seen, and what `kubectl rollout status` says of them.

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/test/fixture"
+	"mycompany.io/application-operator/test/support/fixture"
 )
 
 func TestSpecField(t *testing.T) {

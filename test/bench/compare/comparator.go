@@ -12,8 +12,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 
 	"mycompany.io/application-operator/test/bench/comparator/limit"
-	"mycompany.io/application-operator/test/cluster"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // comparators is the group that all sides but the operator are in.

@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"os"
 
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // Options say what to measure.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 // Figures are what one side needed for one phase.

@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	auditv1 "k8s.io/apiserver/pkg/apis/audit/v1"
 
-	"mycompany.io/application-operator/test/cluster"
+	"mycompany.io/application-operator/test/support/cluster"
 )
 
 // TestDelays: an edit has arrived with the first successful write of its Deployment that began after it.

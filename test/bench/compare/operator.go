@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"mycompany.io/application-operator/test/bench/comparator/limit"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // operator is the real binary, under the rights that it has in production.

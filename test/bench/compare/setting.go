@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // Setting is what there is.

@@ -10,8 +10,8 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/test/cluster"
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 const shardLabel = "application.mycompany.io/shard"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"mycompany.io/application-operator/test/harness"
+	"mycompany.io/application-operator/test/support/harness"
 )
 
 // turn is the time in which one side alone runs, with a namespace of its own.

@@ -18,8 +18,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/spec"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // TestKeepMany: however many fields are contested, the API server is asked once, and a few times more where it refuses one of them.

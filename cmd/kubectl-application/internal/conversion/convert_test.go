@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/tracker"
-	"mycompany.io/application-operator/test/golden"
-	"mycompany.io/application-operator/test/manifests"
+	"mycompany.io/application-operator/test/support/golden"
+	"mycompany.io/application-operator/test/support/manifests"
 )
 
 var types = cli.TypesOf(cli.DeploymentObject)

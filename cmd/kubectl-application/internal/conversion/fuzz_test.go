@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
-	"mycompany.io/application-operator/test/corpus"
+	"mycompany.io/application-operator/test/support/corpus"
 )
 
 var hostileTexts = []string{"plain", "\x1b[2J", "a\nb: c", "\u202e", "\u009b\u0085", "\u2028\ufeff", "a\nspec: {}\n# ", "\r\t", " leading\n  more"}

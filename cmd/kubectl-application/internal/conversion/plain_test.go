@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 // TestPlain: what an export prints has no mark of the operator, and an import makes the same Application of it.

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // TestChangedMeanwhile: what others change between the read and the dry run is not told as the Application's doing, unless the object never

@@ -21,9 +21,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/fixture"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/fixture"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 const (

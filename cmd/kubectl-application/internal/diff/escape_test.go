@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // hostile is what a diff would show of a contested field if this text were wherever a person can put one.

@@ -8,7 +8,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/test/corpus"
+	"mycompany.io/application-operator/test/support/corpus"
 )
 
 // FuzzEncode: everything in the documents can be seen, and they say what they were made of.

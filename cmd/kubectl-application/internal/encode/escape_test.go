@@ -7,7 +7,7 @@ import (
 
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/test/corpus"
+	"mycompany.io/application-operator/test/support/corpus"
 )
 
 func FuzzEscape(f *testing.F) {

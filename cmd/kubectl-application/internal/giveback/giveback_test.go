@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // TestGivenBack: whoever applies the Application can change afterwards what the plugin has changed for them, and their old file

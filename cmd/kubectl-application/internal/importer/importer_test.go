@@ -11,8 +11,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/test/golden"
-	"mycompany.io/application-operator/test/manifests"
+	"mycompany.io/application-operator/test/support/golden"
+	"mycompany.io/application-operator/test/support/manifests"
 )
 
 // run runs the command without any cluster.

@@ -21,8 +21,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/transfer"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/manifests"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/manifests"
 )
 
 // adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 // run runs the command on what is given as the standard input.

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 func must(t *testing.T, err error) {

@@ -22,9 +22,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
-	"mycompany.io/application-operator/test/fieldserver"
-	"mycompany.io/application-operator/test/fixture"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/fixture"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 var moment = fixture.Start.Truncate(time.Second)

@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 func TestPrinted(t *testing.T) {

@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/words"
-	"mycompany.io/application-operator/test/fieldserver"
+	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 const (

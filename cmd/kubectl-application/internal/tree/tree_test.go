@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/state"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 // world is a file of testdata: the objects that a cluster has.

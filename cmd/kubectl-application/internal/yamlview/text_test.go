@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/yamlview"
-	"mycompany.io/application-operator/test/golden"
+	"mycompany.io/application-operator/test/support/golden"
 )
 
 func write(t *testing.T, tree *fieldtree.Tree, terminal cli.Terminal) []byte {

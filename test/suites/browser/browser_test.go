@@ -1,0 +1,198 @@
+package browser
+
+import (
+	"context"
+	_ "embed" // the audit
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+// browsers are the names under which systems have Chromium and its kin.
+var browsers = []string{"chromium", "chromium-browser", "google-chrome", "google-chrome-stable"}
+
+//go:embed audit.js
+var audit string
+
+// screens are what the page is looked at on.
+var screens = map[string]struct {
+	width  int64
+	scheme string
+}{
+	"light": {width: 1280, scheme: "light"},
+	"dark":  {width: 1280, scheme: "dark"},
+	"phone": {width: 390, scheme: "light"},
+}
+
+// screenshots, if set, is the folder that gets a picture of what each screen shows first.
+var screenshots = os.Getenv("SCREENSHOTS")
+
+func TestPages(t *testing.T) {
+	browser := open(t)
+	w := newWorld(t)
+	live := w.ui(t)
+	for name, address := range map[string]string{"list": live, "live": live + "shop/web", "file": w.file(t)} {
+		for screen, s := range screens {
+			t.Run(name+"-"+screen, func(t *testing.T) {
+				tab := newTab(t, browser)
+				scheme := emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: s.scheme}}}
+				if _, err := chromedp.Call(tab, emulation.SetEmulatedMedia, scheme); err != nil {
+					t.Fatal(err)
+				}
+				do(t, tab, chromedp.EmulateViewport(s.width, 1000), chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("h1")))
+				for _, complaint := range evaluate[[]string](t, tab, audit) {
+					t.Error(complaint)
+				}
+				picture(t, tab, name+"-"+screen)
+			})
+		}
+	}
+	t.Run("keyboard", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
+	t.Run("changes", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
+	t.Run("300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
+}
+
+// filters finds Applications in a long list, whose colours follow the severity. The filter outlasts an update.
+func filters(t *testing.T, w *world, tab context.Context, address string) {
+	t.Helper()
+	apply := func(name, spec string) {
+		if err := w.ApplyYAML(t.Context(), "author", namespace, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i := range 300 {
+		apply(fmt.Sprint("many-", i), "{image: registry.example/many, paused: true}")
+	}
+	apply("invalid", "{image: registry.example/odd, deployment: {spec: {strategy: {type: Sometimes}}}}")
+	do(t, tab, chromedp.EmulateViewport(1280, 1000), chromedp.Navigate(address), chromedp.WaitVisible(`//a[.="many-299"]`),
+		chromedp.WaitVisible(`//tr[.//a[.="invalid"]][td[.="Failed"][@class="bad"]]//summary[contains(., "Sometimes")]`),
+		chromedp.WaitVisible(`//tr[.//a[.="many-0"]]/td[.="Paused"][@class="passing"]`))
+	picture(t, tab, "list-300")
+	if cluster := evaluate[string](t, tab, `document.getElementById("cluster").textContent`); cluster == "" {
+		t.Error("the page does not name the cluster")
+	}
+	do(t, tab, chromedp.SendKeys(chromedp.CSS("#search"), "ODD"))
+	apply("added", "{image: registry.example/odd, paused: true}")
+	do(t, tab, chromedp.WaitVisible(`//a[.="added"]`))
+	shown := evaluate[[]string](t, tab, `[...document.querySelectorAll("#list a")].filter((e) => e.checkVisibility()).map((e) => e.textContent).sort()`)
+	if !slices.Equal(shown, []string{"added", "invalid"}) {
+		t.Errorf("the filter shows %q", shown)
+	}
+}
+
+// reachesAll goes through the page by the tabulator alone, and comes by everything that can be used.
+func reachesAll(t *testing.T, tab context.Context, address string) {
+	t.Helper()
+	const usable = `[...document.querySelectorAll("a, button, summary, [tabindex], input:checked")].filter((e) => e.checkVisibility())`
+	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")))
+	all := evaluate[int](t, tab, `document.addEventListener("focusin", (e) => (e.target.reached = true)), `+usable+`.length`)
+	for range all {
+		do(t, tab, chromedp.KeyEvent(kb.Tab))
+	}
+	if missed := evaluate[[]string](t, tab, usable+`.filter((e) => !e.reached).map((e) => e.outerHTML.slice(0, 80))`); len(missed) > 0 {
+		t.Errorf("of %d, no way leads to\n%s", all, strings.Join(missed, "\n"))
+	}
+}
+
+// keepsUp chooses a filter and copies a command. A change then shows by itself, and the filter stays.
+func keepsUp(t *testing.T, w *world, tab context.Context, address string) {
+	t.Helper()
+	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")), chromedp.Click(`//label[contains(., "in conflict")]`))
+	// The button says so for a moment only, in which this test may not be running.
+	evaluate[bool](t, tab, `new MutationObserver((changes) => {
+		if (changes.some((c) => c.target.textContent === "Copied")) document.documentElement.dataset.copied = "";
+	}).observe(document.body, {childList: true, subtree: true}), true`)
+	do(t, tab, chromedp.Click(chromedp.CSS(".command button")), chromedp.WaitReady(chromedp.CSS("html[data-copied]")))
+	began := time.Now()
+	w.kubectl(t, "scale", "deployment/web", "--replicas=4")
+	do(t, tab, chromedp.WaitVisible(`//td[@data-is="live"]//b[text()="4"]`))
+	t.Logf("the change was shown %s after kubectl began", time.Since(began))
+	lines := evaluate[[]string](t, tab, `[...document.querySelectorAll(".line")].filter((e) => e.checkVisibility()).map((e) => e.querySelector("code").firstChild.data.trim())`)
+	if want := []string{"spec:", "replicas: 4", "template:", "spec:", "containers:", "- name: app", "image: nginx:1.30"}; !slices.Equal(lines, want) {
+		t.Errorf("the filter for conflicts shows %q, not %q", lines, want)
+	}
+}
+
+// open starts a browser, or skips the test if there is none.
+func open(t *testing.T) context.Context {
+	t.Helper()
+	for _, name := range browsers {
+		path, err := exec.LookPath(name)
+		if err != nil {
+			continue
+		}
+		// The sandbox needs rights that root and containers do not have; the pages are the test's own.
+		browser, cancel := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.ExecPath(path), chromedp.NoSandbox))
+		t.Cleanup(cancel)
+		do(t, browser)
+		return browser
+	}
+	t.Skipf("no browser to look at the pages with: install Chromium, so that one of %s is on PATH", strings.Join(browsers, ", "))
+	return nil
+}
+
+// newTab opens a tab. Whatever its console says fails the test.
+func newTab(t *testing.T, browser context.Context) context.Context {
+	t.Helper()
+	tab, cancel := chromedp.NewContext(browser)
+	do(t, tab)
+	tab, stop := context.WithTimeout(tab, harness.Patience)
+	messages := chromedp.Console(tab)
+	var console sync.WaitGroup
+	console.Go(func() {
+		for message, err := range messages {
+			if err != nil {
+				return
+			}
+			t.Errorf("the console says %s", message)
+		}
+	})
+	t.Cleanup(func() {
+		stop()
+		cancel()
+		console.Wait()
+	})
+	return tab
+}
+
+func do(t *testing.T, tab context.Context, steps ...chromedp.Action[chromedp.Void]) {
+	t.Helper()
+	if err := chromedp.Do(tab, steps...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func evaluate[T any](t *testing.T, tab context.Context, script string) T {
+	t.Helper()
+	result, err := chromedp.Run(tab, chromedp.Evaluate[T](script))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return result
+}
+
+func picture(t *testing.T, tab context.Context, name string) {
+	t.Helper()
+	if screenshots == "" {
+		return
+	}
+	png, err := chromedp.Run(tab, chromedp.CaptureScreenshot())
+	if err == nil {
+		err = os.WriteFile(filepath.Join(screenshots, name+".png"), png, 0o644)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}

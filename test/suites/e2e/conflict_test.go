@@ -1,0 +1,126 @@
+package e2e
+
+import (
+	"context"
+	"os/exec"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+// restartedAt is the annotation by which kubectl restarts a roll-out.
+const restartedAt = "kubectl.kubernetes.io/restartedAt"
+
+var _ = Describe("People at the Deployment", func() {
+	var (
+		s *space
+		w *witness
+	)
+	BeforeEach(func(ctx context.Context) {
+		s = newSpace(ctx)
+		w = s.watch()
+	})
+
+	It("FR-07: restart it, and the annotation stays; undo it, and that is a conflict", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
+		s.expectReady(ctx, "web")
+		before, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+
+		s.kubectl(ctx, "rollout", "restart", "deployment/web")
+		s.forceReconciles(ctx, "web", 3)
+		s.kubectl(ctx, "rollout", "status", "deployment/web", "--timeout=3m")
+		after, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(after).To(HaveLen(4))
+		Expect(uids(after)).NotTo(ContainElements(uids(before)))
+		restarted := s.deployment(ctx, "web").Spec.Template.Annotations[restartedAt]
+		Expect(restarted).NotTo(BeEmpty())
+		s.expectReady(ctx, "web")
+
+		By("changing the image in the Application")
+		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 4")
+		s.expectReady(ctx, "web")
+		Expect(s.deployment(ctx, "web").Spec.Template.Annotations).To(HaveKeyWithValue(restartedAt, restarted))
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
+
+		By("undoing that behind the Application's back")
+		undone := mark()
+		s.kubectl(ctx, "rollout", "undo", "deployment/web")
+		s.expectConflict(ctx, "web", `.spec.template.spec.containers[name="app"].image`, "kubectl", "")
+		s.kubectl(ctx, "rollout", "status", "deployment/web", "--timeout=3m")
+		Expect(s.deployment(ctx, "web").Spec.Template.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:1")))
+		Expect(operatorWrites(undone, cluster.InNamespace(s.name), cluster.OnResource("deployments"))).To(BeEmpty())
+
+		By("agreeing to it")
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
+		s.expectReady(ctx, "web")
+		w.expectSteadyTimes(ctx, s, "web")
+	})
+
+	It("roll it back as the manual says, and the next release is no conflict", func(ctx context.Context) {
+		for _, image := range []string{"web:1", "web:2"} {
+			s.apply(ctx, "web", "image: 'registry.example/"+image+"'")
+			s.expectReady(ctx, "web")
+		}
+		s.kubectl(ctx, "patch", "appl/web", "--type=merge", `--patch={"spec": {"paused": true}}`)
+		s.expectCondition(ctx, "web", v1alpha1.ConditionSynced, "True Paused")
+		s.kubectl(ctx, "rollout", "undo", "deployment/web")
+		s.apply(ctx, "web", "image: 'registry.example/web:1'")
+		s.kubectl(ctx, "patch", "appl/web", "--type=merge", `--patch={"spec": {"paused": false}}`)
+		s.expectReady(ctx, "web")
+		plugin, err := harness.BuildPlugin(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		like, err := env.KubectlCommand(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		take := exec.CommandContext(ctx, plugin, "take", "web", "--namespace="+s.name, "--all", "--manager=kubectl", "--yes")
+		take.Env = like.Env
+		output, err := take.CombinedOutput()
+		Expect(err).NotTo(HaveOccurred(), string(output))
+		expectRest(ctx) // it has heard of that
+
+		s.apply(ctx, "web", "image: 'registry.example/web:3'")
+		s.expectReady(ctx, "web")
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).NotTo(ContainElement("False FieldConflict"))
+	})
+})
+
+// expectConflict waits until an Application tells of exactly this contested field of its Deployment, in every way that
+// people and tools read.
+func (s *space) expectConflict(ctx context.Context, name, field, manager, subresource string) {
+	GinkgoHelper()
+	for conditionType, want := range map[string]string{
+		v1alpha1.ConditionReady:   "False FieldConflict",
+		v1alpha1.ConditionSynced:  "False FieldConflict",
+		v1alpha1.ConditionStalled: "True FieldConflict",
+	} {
+		s.expectCondition(ctx, name, conditionType, want)
+	}
+	app := s.application(ctx, name)
+	Expect(app.Status.Conflicts).To(HaveExactElements(v1alpha1.FieldConflict{
+		Kind:        "Deployment",
+		Name:        name,
+		Field:       field,
+		Manager:     manager,
+		Operation:   metav1.ManagedFieldsOperationUpdate,
+		Subresource: subresource,
+		APIVersion:  "apps/v1",
+	}))
+	Expect(app.Status.Message).To(And(ContainSubstring("Deployment "+name), ContainSubstring(field), ContainSubstring(manager), ContainSubstring(subresource)))
+	Expect(kstatus(app)).To(Equal(statusFailed))
+}
+
+// expectSteadyTimes asserts that the time of each condition moved just when its status did.
+func (w *witness) expectSteadyTimes(ctx context.Context, s *space, name string) {
+	GinkgoHelper()
+	w.catchUp(ctx, s)
+	versions := history[*v1alpha1.Application](w.applications, name)
+	for i := 1; i < len(versions); i++ {
+		expectSteadyTimes(versions[i-1], versions[i])
+	}
+}

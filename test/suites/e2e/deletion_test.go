@@ -1,0 +1,118 @@
+package e2e
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// webApplication names the Application for kubectl, by its group: others have a kind of this name, too.
+const webApplication = "applications.application.mycompany.io/web"
+
+var _ = Describe("Deleting an Application", func() {
+	var (
+		s *space
+		w *witness
+		// deleted is the point from which on nothing may be written for the Application.
+		deleted cluster.Mark
+	)
+	BeforeEach(func(ctx context.Context) {
+		s = newSpace(ctx)
+		w = s.watch()
+		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
+		s.expectReady(ctx, "web")
+		expectNothingQueued(ctx)
+		deleted = mark()
+	})
+
+	for _, cascade := range []string{"background", "foreground"} {
+		It("takes its children with it: "+cascade, func(ctx context.Context) {
+			s.kubectl(ctx, "delete", webApplication, "--cascade="+cascade, "--timeout=3m")
+			for _, kind := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
+				Eventually(s.exists).WithContext(ctx).WithArguments("web", kind).Should(BeFalse())
+			}
+			Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(BeEmpty())
+
+			expectNothingQueued(ctx)
+			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).To(BeEmpty(), "there is only to tell what the Application waits for")
+			w.catchUp(ctx, s)
+			w.expectOneLife("web")
+		})
+	}
+
+	It("takes children with it, too, that are made a moment too late", func(ctx context.Context) {
+		var creates []*unstructured.Unstructured
+		for _, e := range operatorWrites(begin, cluster.InNamespace(s.name), cluster.WithCode(201)) {
+			creates = append(creates, &unstructured.Unstructured{Object: decode[map[string]any](e.RequestBody())})
+		}
+		Expect(creates).To(HaveLen(2))
+		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
+		for _, kind := range []client.Object{&appsv1.Deployment{}, &corev1.Service{}} {
+			Eventually(s.exists).WithContext(ctx).WithArguments("web", kind).Should(BeFalse())
+		}
+		for _, create := range creates {
+			Expect(env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(create), client.FieldOwner(v1alpha1.FieldManager))).To(Succeed())
+		}
+		for _, kind := range []client.Object{&appsv1.Deployment{}, &corev1.Service{}} {
+			Eventually(s.exists).WithContext(ctx).WithArguments("web", kind).Should(BeFalse())
+		}
+	})
+})
+
+var _ = Describe("Deleting a child", func() {
+	It("brings back another, once the first is really gone", func(ctx context.Context) {
+		s := newSpace(ctx)
+		w := s.watch()
+		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
+		s.expectReady(ctx, "web")
+		deployment, service := s.deployment(ctx, "web"), s.service(ctx, "web")
+
+		s.kubectl(ctx, "delete", "deployment/web", "--cascade=foreground")
+		s.kubectl(ctx, "delete", "service/web")
+		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeTrue())
+		Eventually(s.exists).WithContext(ctx).WithArguments("web", &corev1.Service{}).Should(BeTrue())
+		s.expectReady(ctx, "web")
+		Expect(s.deployment(ctx, "web").UID).NotTo(Equal(deployment.UID))
+		Expect(s.service(ctx, "web").UID).NotTo(Equal(service.UID))
+		w.catchUp(ctx, s)
+		Expect(w.deployments.lives("web")).To(HaveLen(2))
+		Expect(w.services.lives("web")).To(HaveLen(2))
+	})
+
+	It("keeps its pods, however many they were scaled to, if they are orphaned", func(ctx context.Context) {
+		s := newSpace(ctx)
+		s.apply(ctx, "web", "image: '"+goodImage+"'")
+		s.expectReady(ctx, "web")
+		s.kubectl(ctx, "scale", "deployment/web", "--replicas=4")
+		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(4))
+		Eventually(s.application).WithContext(ctx).WithArguments("web").
+			Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(4)), "the operator has seen them")
+		before, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+		deployment := s.deployment(ctx, "web")
+
+		s.kubectl(ctx, "delete", "deployment/web", "--cascade=orphan")
+		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeTrue())
+		s.expectReady(ctx, "web")
+		expectNothingQueued(ctx)
+		Expect(s.deployment(ctx, "web").UID).NotTo(Equal(deployment.UID))
+		after, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(uids(after)).To(ConsistOf(uids(before)))
+	})
+})
+
+// expectOneLife asserts that no child of an Application was ever replaced.
+func (w *witness) expectOneLife(name string) {
+	GinkgoHelper()
+	Expect(w.deployments.lives(name)).To(HaveLen(1), "Deployments")
+	Expect(w.services.lives(name)).To(HaveLen(1), "Services")
+}

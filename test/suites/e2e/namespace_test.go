@@ -1,0 +1,103 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("A namespace that is being deleted", func() {
+	const (
+		applications = 8
+		// An Application is looked at when either child ends, when its status is written, and when another Application ends. Each time the
+		// operator may try to create both.
+		tries = 10
+		// held is longer than the next retries would take.
+		held = 12 * time.Second
+	)
+
+	It("FR-40: is left in peace, however long it takes", func(ctx context.Context) {
+		s := newSpace(ctx)
+		w := s.watch()
+		for n := range applications {
+			s.apply(ctx, fmt.Sprint("web-", n), "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
+		}
+		for n := range applications {
+			s.expectReady(ctx, fmt.Sprint("web-", n))
+		}
+		By("putting something into it that holds it, and keeping the Applications from being deleted with the rest")
+		anchor := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "anchor", Finalizers: []string{"test.example/anchor"}}}
+		Expect(env.Client.Create(ctx, anchor)).To(Succeed())
+		release, err := env.KeepApplications(ctx, s.name)
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(release)
+		expectRest(ctx)
+		deleted := mark()
+		Expect(env.Client.Delete(ctx, s.namespace())).To(Succeed())
+		Eventually(s.items).WithContext(ctx).WithArguments(&appsv1.DeploymentList{}).Should(BeZero())
+		Eventually(s.items).WithContext(ctx).WithArguments(&corev1.ServiceList{}).Should(BeZero())
+		for n := range applications {
+			name := fmt.Sprint("web-", n)
+			for _, children := range []string{"deployments", "services"} {
+				Eventually(func() cluster.Events {
+					return operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.OnResource(children), cluster.WithCode(403))
+				}).WithContext(ctx).ShouldNot(BeEmpty(), "it has heard of the end of each child")
+			}
+			s.expectCondition(ctx, name, v1alpha1.ConditionReady, "False "+v1alpha1.ReasonTerminating)
+		}
+		expectRest(ctx)
+		rest := mark()
+		Consistently(func() cluster.Events { return operatorRequests(rest, cluster.InNamespace(s.name)) }).
+			WithContext(ctx).WithTimeout(held).WithPolling(time.Second).Should(BeEmpty(), "no retry")
+
+		By("editing an Application elsewhere")
+		elsewhere := newSpace(ctx)
+		for replicas := range 2 {
+			elsewhere.apply(ctx, "bystander", fmt.Sprintf("image: '%s', replicas: %d", goodImage, replicas+1))
+			elsewhere.expectReady(ctx, "bystander")
+		}
+
+		By("letting the Applications go as well")
+		Expect(release(ctx)).To(Succeed())
+		Eventually(s.items).WithContext(ctx).WithArguments(&v1alpha1.ApplicationList{}).Should(BeZero())
+		expectNothingQueued(ctx)
+
+		By("reading what the operator did meanwhile")
+		for n := range applications {
+			name := fmt.Sprint("web-", n)
+			w.expectOneLife(name)
+			refused := operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.WithCode(403))
+			Expect(len(refused)).To(BeNumerically("<=", tries), "a few tries at most: %s", refused)
+		}
+		Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.WithCode(201))).To(BeEmpty())
+		Expect(requestsOfAnyone(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Events into a dying namespace")
+
+		By("letting it go")
+		Expect(env.MergeYAML(ctx, userManager, anchor, "metadata: {finalizers: null}")).To(Succeed())
+		Eventually(func() error {
+			return env.Client.Get(ctx, client.ObjectKey{Name: s.name}, &corev1.Namespace{})
+		}).WithContext(ctx).Should(MatchError(ContainSubstring("not found")))
+	})
+})
+
+func (s *space) namespace() *corev1.Namespace {
+	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}
+}
+
+// items counts the objects of a kind in the space.
+func (s *space) items(ctx context.Context, list client.ObjectList) (int, error) {
+	err := env.Client.List(ctx, list, client.InNamespace(s.name))
+	return apimeta.LenList(list), err
+}

@@ -1,0 +1,181 @@
+package e2e
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// progressing is what Ready says on its way.
+const progressing = "False " + v1alpha1.ReasonProgressing
+
+var _ = Describe("Rolling out", func() {
+	var (
+		s *space
+		w *witness
+	)
+	BeforeEach(func(ctx context.Context) {
+		s = newSpace(ctx)
+		w = s.watch()
+	})
+
+	It("turns an Application into serving pods and a Service that reaches them", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 8080, expose: ClusterIP")
+		s.kubectl(ctx, "wait", "--for=condition=Ready", "--timeout=3m", "applications.application.mycompany.io/web")
+
+		By("believing nothing but the cluster itself")
+		pods, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(pods).To(HaveLen(3))
+		for _, pod := range pods {
+			Expect(podReady(&pod)).To(BeTrue(), pod.Name)
+			Expect(pod.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:1")))
+		}
+		s.kubectl(ctx, "rollout", "status", "deployment/web", "--timeout=3m")
+		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080, 8080))
+
+		By("reading the Application's own account")
+		app := s.expectReady(ctx, "web")
+		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"))
+		Eventually(func(g Gomega) {
+			status := s.application(ctx, "web").Status
+			g.Expect(status.DeploymentStatus).To(HaveValue(Equal(s.deployment(ctx, "web").Status)))
+			g.Expect(ptr.Deref(status.ServiceStatus, corev1.ServiceStatus{})).To(Equal(s.service(ctx, "web").Status))
+		}).WithContext(ctx).Should(Succeed())
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(progressing, rolledOut))
+		Expect(w.phases(ctx, s, "web")).To(HaveExactElements(v1alpha1.PhasePending, v1alpha1.PhaseRunning))
+		w.expectTruth(ctx, s, "web")
+		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(ConsistOf("Normal RolledOut"))
+	})
+
+	It("waits while somebody has paused the Deployment, and says who", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 1")
+		s.expectReady(ctx, "web")
+		s.kubectl(ctx, "rollout", "pause", "deployment/web")
+		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 1")
+		Eventually(func() string { return s.application(ctx, "web").Status.Message }).WithContext(ctx).Should(Equal(
+			`Deployment web is paused by field manager "kubectl-rollout": its rollout continues once its .spec.paused is no longer true`))
+		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, progressing)
+		s.kubectl(ctx, "rollout", "resume", "deployment/web")
+		s.expectReady(ctx, "web")
+		w.expectTruth(ctx, s, "web")
+	})
+
+	It("rolls out a new image by one new ReplicaSet and is Ready only after it", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4, port: 8080, expose: ClusterIP")
+		before := s.expectReady(ctx, "web")
+		Expect(s.replicaSets(ctx, "web")).To(HaveLen(1))
+
+		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 4, port: 8080, expose: ClusterIP")
+		s.kubectl(ctx, "wait", "--for=condition=Ready", "--timeout=3m", "applications.application.mycompany.io/web")
+		pods, err := s.pods(ctx, "web")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(pods).To(HaveLen(4))
+		for _, pod := range pods {
+			Expect(pod.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:2")))
+		}
+		s.kubectl(ctx, "rollout", "status", "deployment/web", "--timeout=3m")
+
+		after := s.expectReady(ctx, "web")
+		Expect(after.Generation).To(Equal(before.Generation + 1))
+		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2))
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(
+			progressing, rolledOut, progressing, rolledOut))
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
+		w.expectTruth(ctx, s, "web")
+	})
+
+	It("moves to another port, and each pod is reached on its own port meanwhile", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 8080, expose: ClusterIP")
+		s.expectReady(ctx, "web")
+		clusterIP := s.service(ctx, "web").Spec.ClusterIP
+
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 9090, expose: ClusterIP")
+		s.expectReady(ctx, "web")
+		service := s.service(ctx, "web")
+		Expect(service.Spec.ClusterIP).To(Equal(clusterIP))
+		Expect(service.Spec.Ports).To(HaveExactElements(And(
+			HaveField("Name", v1alpha1.DefaultPortName),
+			HaveField("Port", int32(9090)),
+			HaveField("TargetPort", intstr.FromString(v1alpha1.DefaultPortName)),
+		)))
+		Expect(s.deployment(ctx, "web").Spec.Template.Spec.Containers[0].Ports).To(HaveExactElements(HaveField("ContainerPort", int32(9090))))
+		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(9090, 9090, 9090))
+		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2))
+		w.expectTruth(ctx, s, "web")
+	})
+
+	It("renames its port beside a broken image, and is reached by the number meanwhile", func(ctx context.Context) {
+		const byNumber = ", service: {spec: {ports: [{port: 8080, targetPort: 8080}]}}"
+		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP")
+		s.expectReady(ctx, "web")
+		s.apply(ctx, "web", "image: '"+brokenImage+"', replicas: 2, port: 8080, expose: ClusterIP, portName: http"+byNumber)
+		Eventually(func() intstr.IntOrString { return s.service(ctx, "web").Spec.Ports[0].TargetPort }).Should(Equal(intstr.FromInt32(8080)))
+		Eventually(func() int { return len(s.replicaSets(ctx, "web")) }).Should(Equal(2))
+		expectRest(ctx)
+		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080))
+
+		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP, portName: http"+byNumber)
+		s.expectReady(ctx, "web")
+		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP, portName: http")
+		s.expectReady(ctx, "web")
+		Expect(s.service(ctx, "web").Spec.Ports[0].TargetPort).To(Equal(intstr.FromString("http")))
+		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080))
+	})
+
+	It("is not Ready while pods are ready but have yet to prove themselves", func(ctx context.Context) {
+		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 2")
+		s.expectReady(ctx, "web")
+		expectRest(ctx) // nothing claims what the next change makes untrue
+		s.applyAsPlatform(ctx, "web", "minReadySeconds: 2")
+		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
+		s.expectReady(ctx, "web")
+		w.expectTruth(ctx, s, "web")
+		Expect(s.deployment(ctx, "web").Spec.MinReadySeconds).To(BeEquivalentTo(2), "a field of somebody else survives")
+	})
+
+	It("tells the truth through a burst of changes", func(ctx context.Context) {
+		specs := []string{
+			"image: 'registry.example/web:1', replicas: 2",
+			"image: 'registry.example/web:2', replicas: 4",
+			"image: 'registry.example/web:3', replicas: 1",
+			"image: 'registry.example/web:1', replicas: 3",
+		}
+		for _, spec := range specs {
+			s.apply(ctx, "web", spec)
+			// Only that the operator began, so that changes meet rollouts half done.
+			Eventually(func(g Gomega) {
+				app := s.application(ctx, "web")
+				g.Expect(app.Status.ObservedGeneration).To(Equal(app.Generation))
+			}).WithContext(ctx).Should(Succeed())
+		}
+		s.expectReady(ctx, "web")
+		w.expectTruth(ctx, s, "web")
+		Expect(operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.Except(cluster.WithCode(409)))).
+			To(HaveLen(len(specs)), "one apply for each change, besides lost races")
+	})
+})
+
+// readyEndpoints returns the port of each endpoint of a Service that takes traffic.
+func (s *space) readyEndpoints(ctx context.Context, service string) ([]int, error) {
+	slices := &discoveryv1.EndpointSliceList{}
+	err := env.Client.List(ctx, slices, client.InNamespace(s.name), client.MatchingLabels{discoveryv1.LabelServiceName: service})
+	var ports []int
+	for _, slice := range slices.Items {
+		for _, endpoint := range slice.Endpoints {
+			if endpoint.Conditions.Ready != nil && *endpoint.Conditions.Ready {
+				ports = append(ports, int(*slice.Ports[0].Port))
+			}
+		}
+	}
+	return ports, err
+}

@@ -1,0 +1,57 @@
+package faults
+
+import (
+	"net/http"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+var _ = Describe("C5: edits arrive although meanwhile, for some seconds,", func() {
+	DescribeTable("there is only one answer:",
+		func(ctx SpecContext, match faultproxy.Match, fault faultproxy.Fault) {
+			names := numbered(20)
+			given(ctx, names, exposed)
+
+			By("editing")
+			begun := time.Now()
+			rule := proxy.Add(match, fault)
+			applyAll(ctx, names, newImage)
+			Eventually(func() []string { return spared(names, rule) }).Should(BeEmpty())
+			Consistently(func() bool { return rule.Hits() <= len(names)*fewTries(begun) }).WithTimeout(aWhile).Should(BeTrue(), "requests are bounded")
+
+			By("ending it")
+			proxy.Clear()
+			Eventually(ctx, unsettled).Should(BeEmpty())
+		},
+		Entry("404 on everything, of a load balancer", faultproxy.Match{}, faultproxy.NotServed()),
+		Entry("404 on everything, of the API server", faultproxy.Match{}, faultproxy.Status(http.StatusNotFound)),
+		// In the short form one Application meets this beside others that meet something else.
+		onlyLong(Entry("409 on the status", faultproxy.Match{Resource: "applications/status"}, faultproxy.Status(http.StatusConflict))),
+	)
+})
+
+// onlyLong leaves entries out of the short form.
+func onlyLong(entries ...TableEntry) []TableEntry {
+	if long() {
+		return entries
+	}
+	return nil
+}
+
+// spared returns those of the Applications that a rule has not met.
+func spared(names []string, rule *faultproxy.Rule) (rest []string) {
+	met := map[string]bool{}
+	for _, request := range rule.Met() {
+		met[applicationIn(request.Name)] = true
+	}
+	for _, name := range names {
+		if !met[name] {
+			rest = append(rest, name)
+		}
+	}
+	return rest
+}

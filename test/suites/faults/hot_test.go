@@ -1,0 +1,80 @@
+package faults
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+var _ = Describe("An Application that is edited without a pause", func() {
+	It("lets others have their turn, even if one at a time is reconciled", func(ctx SpecContext) {
+		runWith(ctx, slices.Concat(operatorFlags, []string{"--max-concurrent-reconciles=1"})...)
+		given(ctx, []string{"hot", "bystander"}, exposed)
+		version := heat(ctx)
+
+		var late []int // often only if this process, through which all requests pass, does not stand still
+		for n := range 10 {
+			mark := now()
+			Eventually(func() cluster.Events { return requests(mark, cluster.Named("hot"), childWrites) }).ShouldNot(BeEmpty(), "it is hot")
+			mark = now()
+			apply(ctx, "bystander", fmt.Sprintf(numberedImage, n+2))
+			// The operator hears of later edits only after it has heard of the bystander's.
+			later := version.Load() + 1
+			Eventually(func() cluster.Events { return requests(mark, cluster.Named("bystander"), childWrites) }).ShouldNot(BeEmpty(), "its turn comes")
+			if first := overtaking(requests(mark, childWrites), later); first > 5 {
+				late = append(late, first)
+			}
+		}
+		Expect(len(late)).To(BeNumerically("<=", 1), "later edits that came first: %v", late)
+	})
+})
+
+// numberedImage is exposed with any version of the image.
+const numberedImage = "{image: 'registry.example/web:%d', port: 8080, expose: ClusterIP}"
+
+// heat edits the hot Application until the spec ends. It returns the version of the newest edit that it has begun.
+func heat(ctx context.Context) *atomic.Int64 {
+	version, heating := &atomic.Int64{}, sync.WaitGroup{}
+	ctx, cool := context.WithCancel(ctx)
+	heating.Go(func() {
+		defer GinkgoRecover()
+		for ctx.Err() == nil {
+			err := env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(
+				"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: hot}, spec: "+numberedImage+"}", version.Add(1)))
+			if ctx.Err() == nil {
+				Expect(err).NotTo(HaveOccurred())
+			}
+		}
+	})
+	DeferCleanup(func() {
+		cool()
+		heating.Wait()
+	})
+	return version
+}
+
+// overtaking counts the writes for the hot Application of that version or a later one, up to the first for the bystander.
+func overtaking(writes cluster.Events, version int64) (count int) {
+	for _, e := range writes {
+		if cluster.Named("bystander")(e) {
+			break
+		}
+		var got int64
+		if _, image, found := strings.Cut(e.RequestBody(), "registry.example/web:"); found {
+			_, err := fmt.Sscanf(image, "%d", &got)
+			Expect(err).NotTo(HaveOccurred())
+		}
+		if got >= version {
+			count++
+		}
+	}
+	return count
+}

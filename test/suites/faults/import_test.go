@@ -1,0 +1,70 @@
+package faults
+
+import (
+	"context"
+	"fmt"
+	"os/exec"
+	"slices"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/client-go/rest"
+
+	"mycompany.io/application-operator/test/support/faultproxy"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("kubectl application import --adopt", func() {
+	It("finishes the adoption when it is repeated after an interruption at any write", func(ctx SpecContext) {
+		plugin := must(harness.BuildPlugin(ctx))
+		network := must(faultproxy.Start(env.Config()))
+		DeferCleanup(network.Close)
+		kubeconfig := must(env.KubeconfigOf("plugin", &rest.Config{Host: network.URL()}))
+		adopt := func(ctx context.Context, name string) *exec.Cmd {
+			command := exec.CommandContext(ctx, plugin, "import", "deployment/"+name, "service/"+name, "--adopt", "--yes", "--namespace="+namespace)
+			command.Env = append(must(env.KubectlCommand(ctx)).Env, "KUBECONFIG="+kubeconfig)
+			command.Stdout, command.Stderr = GinkgoWriter, GinkgoWriter
+			return command
+		}
+		const lives = "app-lives"
+		byHand(ctx, lives, "{}")
+		Expect(adopt(ctx, lives).Run()).To(Succeed())
+		Eventually(ctx, unsettled).Should(BeEmpty())
+
+		// Two consents, the Application, and then a takeover and a removal of the consent for each child.
+		for writes := range 7 {
+			name := fmt.Sprintf("app-dies-%d", writes)
+			byHand(ctx, name, "{}")
+			next := network.Add(faultproxy.Match{Verbs: []string{"apply", "patch"}, Stored: true},
+				faultproxy.InTurn(append(slices.Repeat([]faultproxy.Fault{faultproxy.Pass()}, writes), faultproxy.Hang(time.Minute))...))
+			command := adopt(ctx, name)
+			Expect(command.Start()).To(Succeed())
+			Eventually(next.Hits).Should(Equal(writes + 1))
+			Expect(command.Process.Kill()).To(Succeed())
+			Expect(command.Wait()).NotTo(Succeed())
+			network.Clear()
+			Expect(adopt(ctx, name).Run()).To(Succeed())
+			Eventually(ctx, unsettled).Should(BeEmpty())
+			expectAlike(ctx, name, lives)
+		}
+
+		By("losing the response to the creation of the Application")
+		const done = "app-done"
+		byHand(ctx, done, "{}")
+		network.Add(faultproxy.Match{Verbs: []string{"apply"}, Stored: true}, faultproxy.CutAfter())
+		Expect(adopt(ctx, done).Run()).NotTo(Succeed())
+		network.Clear()
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		Expect(adopt(ctx, done).Run()).To(Succeed())
+		expectAlike(ctx, done, lives)
+	})
+})
+
+// expectAlike compares the children of two Applications.
+func expectAlike(ctx context.Context, name, other string) {
+	GinkgoHelper()
+	for _, child := range []string{"Deployment", "Service"} {
+		Expect(essence(ctx, child, name)).To(MatchJSON(essence(ctx, child, other)), child)
+	}
+}

@@ -1,0 +1,59 @@
+package faults
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// observed is how long requests are counted. Back-off alone makes five tries meanwhile.
+const observed = 8 * time.Second
+
+var _ = Describe("What the API server refuses as invalid", func() {
+	It("C3: heals by itself when another object was in the way", func(ctx SpecContext) {
+		other := &corev1.Service{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
+			Spec: corev1.ServiceSpec{
+				Type:  corev1.ServiceTypeNodePort,
+				Ports: []corev1.ServicePort{{Port: 80, NodePort: 30080}},
+			},
+		}
+		Expect(env.Client.Create(ctx, other)).To(Succeed())
+		apply(ctx, "web", "{image: 'registry.example/web:1', port: 8080, expose: NodePort, service: {spec: {ports: [{port: 8080, nodePort: 30080}]}}}")
+		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
+		Consistently(ctx, synced).WithTimeout(aWhile).Should(HaveExactElements(HavePrefix("False/")))
+
+		Expect(env.Client.Delete(ctx, other)).To(Succeed())
+		Eventually(ctx, unsettled).Should(BeEmpty())
+	})
+
+	It("C1: is told once and tried by back-off alone, though it is told in another order each time", func(ctx SpecContext) {
+		runWith(ctx)
+		var keys []string
+		for _, letter := range "abcdefghij" {
+			keys = append(keys, fmt.Sprintf("'bad key %c': x", letter))
+		}
+		mark := now()
+		apply(ctx, "web", "{image: 'registry.example/web:1', deployment: {metadata: {annotations: {"+strings.Join(keys, ", ")+"}}}}")
+		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
+		Consistently(func(g Gomega) {
+			g.Expect(len(requests(mark, childWrites))).To(BeNumerically("<=", 7), "tries")
+			g.Expect(len(requests(mark, statusWrites))).To(BeNumerically("<=", 2), "writes of the status")
+			g.Expect(len(requests(mark, cluster.OnResource("events")))).To(BeNumerically("<=", 2), "Events")
+			g.Expect(len(requests(mark))).To(BeNumerically("<=", 25), "requests of all kinds")
+		}).WithTimeout(observed).Should(Succeed())
+		Expect(len(requests(mark, childWrites))).To(BeNumerically(">", 1), "it is tried again")
+
+		By("correcting the spec")
+		apply(ctx, "web", exposed)
+		Eventually(ctx, unsettled).Should(BeEmpty())
+	})
+})

@@ -1,0 +1,306 @@
+package faults
+
+import (
+	"context"
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+// kind is a kind of request that the operator sends.
+type kind struct {
+	name string
+	// match selects the requests.
+	match faultproxy.Match
+	// before brings Applications to where such a request comes next.
+	before func(ctx context.Context, names []string)
+	// cause makes the operator send it.
+	cause func(ctx context.Context, name string)
+	// unsettled tells what has not come of it yet. By default it is what specs want.
+	unsettled func(ctx context.Context) ([]string, error)
+	// children is for how many of them such a request is sent, if for more than one.
+	children int
+	// optional: how the operator works is its own affair. A request that it does not send can't fail.
+	optional bool
+	// repeats: an earlier kind is caused by the same edit.
+	repeats bool
+}
+
+// Specs as users write them.
+const (
+	internal = "{image: 'registry.example/web:1', port: 8080}"
+	exposed  = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
+	newImage = "{image: 'registry.example/web:2', port: 8080, expose: ClusterIP}"
+	newPort  = "{image: 'registry.example/web:1', port: 9090, expose: ClusterIP}"
+	orphaned = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP, deletionPolicy: Orphan}"
+	paused   = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP, paused: true}"
+	yielding = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP, replicas: 2, conflictPolicy: Yield}"
+	newCount = "{image: 'registry.example/web:2', port: 8080, expose: ClusterIP, replicas: 3, conflictPolicy: Yield}"
+	scaled   = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP, replicas: 3}"
+)
+
+// scaledTo is how many replicas scaled asks for.
+const scaledTo = 3
+
+// rivals is how many replicas somebody else insists on.
+const rivals = 5
+
+// kinds are all kinds of requests that name an Application. Lists and watches are apart.
+var kinds = []kind{
+	{
+		name:   "an apply that creates a Deployment",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
+		before: nothing, cause: applying(exposed),
+	}, {
+		name:   "an apply that changes a Deployment",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
+		before: having(exposed), cause: applying(newImage),
+	}, {
+		name:   "an apply that adopts a Deployment",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
+		before: havingOthers, cause: applying(exposed),
+	}, {
+		name:   "an apply that yields a contested field",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
+		before: havingYielded, cause: applying(newCount), unsettled: notYielded,
+	}, {
+		name:   "an apply that takes a yielded field back",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
+		before: havingYielded, cause: releasing,
+	}, {
+		name:   "an apply that hands the replicas over",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments", FieldManager: v1alpha1.FieldManagerHandover},
+		before: having(scaled), cause: applying(exposed), unsettled: notHandedOver,
+	}, {
+		name:   "an apply that takes the replicas back",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments", FieldManager: v1alpha1.FieldManagerHandover},
+		before: havingHandedOver, cause: applying(scaled), unsettled: notHandedOver,
+	}, {
+		name:   "an apply that creates a Service",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "services"},
+		before: having(internal), cause: applying(exposed),
+	}, {
+		name:   "an apply that changes a Service",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "services"},
+		before: having(exposed), cause: applying(newPort),
+	}, {
+		name:   "the delete of a Service",
+		match:  faultproxy.Match{Verbs: []string{"delete"}, Resource: "services"},
+		before: having(exposed), cause: applying(internal),
+	}, {
+		name:   "an apply of the status",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications/status"},
+		before: having(exposed), cause: applying(newImage), repeats: true,
+	}, {
+		name:   "an apply that sets the finalizer",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications"},
+		before: having(exposed), cause: applying(orphaned),
+	}, {
+		name:   "an apply that gives the finalizer up",
+		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications"},
+		before: having(orphaned), cause: applying(newImage),
+	}, {
+		name:   "a patch of the record of a child that an older operator made",
+		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
+		before: havingOlder, cause: applying(newImage),
+	}, {
+		name:   "a patch of the record of a child that is orphaned",
+		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
+		before: having(orphaned), cause: deleting, unsettled: notOrphaned,
+	}, {
+		name:   "a patch that lets a deleted Application go",
+		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerFinalizer},
+		before: having(orphaned), cause: deleting, unsettled: notOrphaned, repeats: true,
+	}, {
+		name:   "a patch of the record of the status",
+		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerStatus},
+		before: having(exposed), cause: wiping,
+	}, {
+		name:   "a get",
+		match:  faultproxy.Match{Verbs: []string{"get"}},
+		before: nothing, cause: applying(exposed), children: 2, optional: true,
+	}, {
+		name:   "a write of an Event",
+		match:  faultproxy.Match{Verbs: []string{"create", "patch"}, Resource: "events"},
+		before: havingPaused, cause: applying(exposed),
+	},
+}
+
+func nothing(context.Context, []string) {}
+
+func having(spec string) func(context.Context, []string) {
+	return func(ctx context.Context, names []string) {
+		GinkgoHelper()
+		given(ctx, names, spec)
+	}
+}
+
+func applying(spec string) func(context.Context, string) {
+	return func(ctx context.Context, name string) {
+		GinkgoHelper()
+		apply(ctx, name, spec)
+	}
+}
+
+// havingPaused makes Applications that have no children yet.
+func havingPaused(ctx context.Context, names []string) {
+	GinkgoHelper()
+	applyAll(ctx, names, paused)
+	Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonPaused))
+}
+
+// havingOlder makes children as an older operator did, by POST, of Applications that are paused.
+func havingOlder(ctx context.Context, names []string) {
+	GinkgoHelper()
+	havingPaused(ctx, names)
+	forEach(names, func(name string) {
+		app := application(ctx, name)
+		owner := fmt.Sprintf("{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true, blockOwnerDeletion: true}",
+			v1alpha1.SchemeGroupVersion, v1alpha1.Kind, name, app.UID)
+		labels := fmt.Sprintf("{app: %s, owner: application-operator}", name)
+		Expect(env.CreateYAML(ctx, v1alpha1.FieldManager, namespace, fmt.Sprintf(`
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: %[1]s, labels: %[2]s, ownerReferences: [%[3]s]}
+spec:
+  selector: {matchLabels: %[2]s}
+  template: {metadata: {labels: %[2]s}, spec: {containers: [{name: app, image: "registry.example/web:1"}]}}`, name, labels, owner))).To(Succeed())
+		Expect(env.CreateYAML(ctx, v1alpha1.FieldManager, namespace, fmt.Sprintf(`
+apiVersion: v1
+kind: Service
+metadata: {name: %[1]s, labels: %[2]s, ownerReferences: [%[3]s]}
+spec: {selector: %[2]s, ports: [{name: app, port: 8080}]}`, name, labels, owner))).To(Succeed())
+	})
+}
+
+// havingOthers makes children by hand that consent to their adoption.
+func havingOthers(ctx context.Context, names []string) {
+	GinkgoHelper()
+	forEach(names, func(name string) { byHand(ctx, name, fmt.Sprintf("{%s: %s}", v1alpha1.AnnotationAdopt, name)) })
+}
+
+// byHand makes what an Application would make, but for its owner.
+func byHand(ctx context.Context, name, annotations string) {
+	GinkgoHelper()
+	labels := fmt.Sprintf("{app: %s, owner: application-operator}", name)
+	Expect(env.ApplyYAML(ctx, "somebody", namespace, fmt.Sprintf(`
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: %s, annotations: %s}
+spec:
+  selector: {matchLabels: %[3]s}
+  template:
+    metadata: {labels: %[3]s}
+    spec: {containers: [{name: app, image: "registry.example/web:1", ports: [{name: app, containerPort: 8080}]}]}`, name, annotations, labels))).To(Succeed())
+	Expect(env.ApplyYAML(ctx, "somebody", namespace, fmt.Sprintf(`
+apiVersion: v1
+kind: Service
+metadata: {name: %s, annotations: %s}
+spec: {selector: %s, ports: [{name: app, port: 8080, targetPort: app}]}`, name, annotations, labels))).To(Succeed())
+}
+
+// havingYielded makes Applications that leave their replicas to somebody else.
+func havingYielded(ctx context.Context, names []string) {
+	GinkgoHelper()
+	given(ctx, names, yielding)
+	forEach(names, func(name string) { rival(ctx, name, fmt.Sprintf("{replicas: %d}", rivals)) })
+	Eventually(ctx, notYielded).Should(BeEmpty())
+}
+
+// havingHandedOver makes Applications that once set their replicas, and now leave them to whoever wants them.
+func havingHandedOver(ctx context.Context, names []string) {
+	GinkgoHelper()
+	given(ctx, names, scaled)
+	given(ctx, names, exposed)
+}
+
+// releasing has the other manager give the replicas up.
+func releasing(ctx context.Context, name string) {
+	GinkgoHelper()
+	rival(ctx, name, "{}")
+}
+
+// rival applies a part of the spec of a Deployment as another manager, who insists on it, and gives up what it had applied before.
+func rival(ctx context.Context, name, spec string) {
+	GinkgoHelper()
+	Expect(env.ApplyYAML(ctx, "rival", namespace, fmt.Sprintf("{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: %s}", name, spec),
+		client.ForceOwnership)).To(Succeed())
+}
+
+// wiping changes the image as clients do that see no use in managedFields.
+func wiping(ctx context.Context, name string) {
+	GinkgoHelper()
+	Expect(env.MergeYAML(ctx, "wiper", application(ctx, name), "{metadata: {managedFields: [{}]}, spec: {image: 'registry.example/web:2'}}")).To(Succeed())
+}
+
+func deleting(ctx context.Context, name string) {
+	GinkgoHelper()
+	Expect(env.Client.Delete(ctx, application(ctx, name))).To(Succeed())
+}
+
+func application(ctx context.Context, name string) *v1alpha1.Application {
+	GinkgoHelper()
+	app := &v1alpha1.Application{}
+	Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, app)).To(Succeed())
+	return app
+}
+
+// notYielded is unsettled for Applications that leave their replicas, and nothing else, to the other manager.
+func notYielded(ctx context.Context) ([]string, error) {
+	w, err := look(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := w.complaints("True/" + v1alpha1.ReasonFieldsYielded)
+	for name, child := range w.deployments {
+		if *child.Spec.Replicas != rivals {
+			all = append(all, fmt.Sprintf("%s: has %d replicas, and not those of the other manager", name, *child.Spec.Replicas))
+		}
+	}
+	return all, nil
+}
+
+// notHandedOver is unsettled for Applications whose Deployments keep their replicas, whoever owns them. If they once fell to the API
+// server's default, they stay there.
+func notHandedOver(ctx context.Context) ([]string, error) {
+	w, err := look(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := w.complaints("True/" + v1alpha1.ReasonSynced)
+	for name, child := range w.deployments {
+		if *child.Spec.Replicas != scaledTo {
+			all = append(all, fmt.Sprintf("%s: has %d replicas, and not %d", name, *child.Spec.Replicas, scaledTo))
+		}
+	}
+	return all, nil
+}
+
+// notOrphaned tells of Applications that are still there, and of children that have an owner.
+func notOrphaned(ctx context.Context) ([]string, error) {
+	w, err := look(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var all []string
+	for _, app := range w.applications {
+		all = append(all, app.Name+": is still there")
+	}
+	for name, child := range w.deployments {
+		if owner := metav1.GetControllerOf(child); owner != nil {
+			all = append(all, name+": its Deployment has an owner")
+		}
+	}
+	for name, child := range w.services {
+		if owner := metav1.GetControllerOf(child); owner != nil {
+			all = append(all, name+": its Service has an owner")
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,46 @@
+package faults
+
+import (
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+var _ = Describe("Writes that the network delivers after later ones", func() {
+	It("are undone", func(ctx SpecContext) {
+		names := numbered(5)
+		given(ctx, names, internal)
+		catchUp(ctx) // a status that is sent again would take the place of a late one
+
+		By("editing, with the first write of each kind under way for long")
+		resources := []string{"deployments", "services", "applications/status"}
+		late := map[string]*faultproxy.Rule{}
+		for _, name := range names {
+			for _, resource := range resources {
+				late[name+" "+resource] = proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Resource: resource, Namespace: namespace, Name: named(name)},
+					faultproxy.InTurn(faultproxy.Late()))
+			}
+		}
+		given(ctx, names, newImage)
+		Expect(without(late)).To(BeEmpty())
+
+		By("editing again: what the late writes want is not wanted any more")
+		given(ctx, names, internal)
+		mark := now()
+		proxy.Clear()
+		for _, resource := range resources {
+			Eventually(func() cluster.Events { return requests(mark, cluster.OnResource(resource), outdated) }).Should(HaveLen(len(names)), resource)
+		}
+		Eventually(ctx, unsettled).Should(BeEmpty())
+	})
+})
+
+// outdated selects what the operator wrote for newImage.
+func outdated(e cluster.Event) bool {
+	return slices.ContainsFunc([]string{"web:2", `"kind":"Service"`, `"observedGeneration":2`}, func(part string) bool { return strings.Contains(e.RequestBody(), part) })
+}

@@ -1,0 +1,100 @@
+package faults
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+// watched is what the operator lists and watches.
+var watched = []string{v1alpha1.Resource, "deployments", "services"}
+
+var _ = Describe("Edits that a broken list or watch hides arrive once it works", func() {
+	if !long() {
+		It("and had failed in several ways", func(ctx SpecContext) {
+			relist(ctx, map[string][]faultproxy.Fault{
+				v1alpha1.Resource: {faultproxy.Status(http.StatusGone), faultproxy.Status(http.StatusTooManyRequests), faultproxy.Truncated()},
+				"deployments":     {faultproxy.Status(http.StatusInternalServerError), faultproxy.CutAfter(), faultproxy.Status(http.StatusForbidden)},
+				"services":        {faultproxy.Status(http.StatusNotFound), faultproxy.CutBefore(), faultproxy.Hang(hanging)},
+			})
+		})
+		return
+	}
+	for _, fault := range everyFault {
+		It(fmt.Sprintf("and had failed: %s", fault), func(ctx SpecContext) {
+			runWith(ctx, operatorFlags...) // else back-off went on from one fault to the next
+			times := 3
+			if fault.String() == "slow" {
+				times = 1 // the watch that comes of it stays
+			}
+			faults := map[string][]faultproxy.Fault{}
+			for _, resource := range watched {
+				faults[resource] = slices.Repeat([]faultproxy.Fault{fault}, times)
+			}
+			relist(ctx, faults)
+		})
+	}
+})
+
+var _ = Describe("An API server that is behind", func() {
+	It("hides no edit where it lists old children", func(ctx SpecContext) {
+		listOld(ctx, "deployments", "services")
+		given(ctx, numbered(crowd), newPort)
+		given(ctx, numbered(crowd), exposed) // as the lists have it
+		proxy.Clear()
+		catchUp(ctx) // other specs need its watches
+	})
+
+	It("hides edits for as long as it lists old Applications, and undoes none", func(ctx SpecContext) {
+		edited := listOld(ctx, v1alpha1.Resource)
+		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(aWhile).Should(BeEmpty())
+		applyAll(ctx, numbered(crowd), newPort)
+		proxy.Clear()
+		Eventually(ctx, unsettled).Should(BeEmpty())
+	})
+})
+
+// listOld edits Applications, and has the operator list resources as they were before. It cannot watch them. It returns when the edits had been
+// applied.
+func listOld(ctx context.Context, resources ...string) cluster.Mark {
+	GinkgoHelper()
+	given(ctx, numbered(crowd), exposed)
+	before := &v1alpha1.ApplicationList{}
+	Expect(env.Client.List(ctx, before)).To(Succeed())
+	given(ctx, numbered(crowd), newImage)
+	edited := now()
+	lists := map[string]*faultproxy.Rule{}
+	for _, resource := range resources {
+		watches := faultproxy.Match{Verbs: []string{"watch"}, Resource: resource}
+		proxy.Add(watches, faultproxy.Status(http.StatusForbidden))
+		lists[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list"}, Resource: resource}, faultproxy.Old(before.ResourceVersion))
+		proxy.CutOff(watches)
+	}
+	Eventually(func() []string { return without(lists) }).Should(BeEmpty())
+	return edited
+}
+
+// relist edits Applications after all watches broke, while each list and watch of a resource meets the next fault.
+func relist(ctx context.Context, faults map[string][]faultproxy.Fault) {
+	GinkgoHelper()
+	names := numbered(crowd)
+	given(ctx, names, exposed)
+	rules := map[string]*faultproxy.Rule{}
+	for resource, some := range faults {
+		rules[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: resource}, faultproxy.InTurn(some...))
+	}
+	Expect(proxy.CutOff(faultproxy.Match{Verbs: []string{"watch"}})).To(BeNumerically(">=", len(watched)))
+	applyAll(ctx, names, newImage)
+	for resource, rule := range rules {
+		Eventually(rule.Hits).Should(BeNumerically(">=", len(faults[resource])), resource)
+	}
+	Eventually(ctx, unsettled).Should(BeEmpty())
+}

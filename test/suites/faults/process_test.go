@@ -1,0 +1,116 @@
+package faults
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+	certutil "k8s.io/client-go/util/cert"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("The operator goes on without a restart", func() {
+	It("when its log finds no space", func(ctx SpecContext) {
+		runInstead(ctx, must(env.KubeconfigFor(harness.OperatorUser)), " >/dev/full 2>&1")
+		given(ctx, numbered(3), exposed)
+		given(ctx, numbered(3), newImage)
+	})
+
+	It("when its token was revoked and there is a new one", func(ctx SpecContext) {
+		if !long() {
+			Skip("client-go reads the file once a minute")
+		}
+		file, config := filepath.Join(GinkgoT().TempDir(), "token"), env.Config()
+		bound := issueToken(ctx, file)
+		runInstead(ctx, must(env.KubeconfigOf("token", &rest.Config{
+			Host: config.Host, TLSClientConfig: rest.TLSClientConfig{CAData: config.CAData}, BearerTokenFile: file,
+		})), "")
+		names := numbered(3)
+		given(ctx, names, exposed)
+
+		By("deleting what the token is bound to, and editing until the API server does not accept it any more")
+		mark, version := now(), 1
+		Expect(env.Client.Delete(ctx, bound)).To(Succeed())
+		Eventually(ctx, func(ctx context.Context) cluster.Events {
+			version++
+			apply(ctx, names[0], strings.Replace(exposed, "web:1", fmt.Sprint("web:", version), 1))
+			return must(env.Audit().Since(mark, cluster.WithCode(http.StatusUnauthorized)))
+		}).WithPolling(500 * time.Millisecond).ShouldNot(BeEmpty())
+		applyAll(ctx, names, newPort)
+
+		By("writing a new one into the file, as the kubelet does")
+		issueToken(ctx, file)
+		Eventually(ctx, unsettled).Should(BeEmpty())
+	})
+
+	It("when another authority issues the API server's certificate", func(ctx SpecContext) {
+		if !long() {
+			Skip("client-go reads the file every five minutes")
+		}
+		file, serving := filepath.Join(GinkgoT().TempDir(), "ca.crt"), atomic.Pointer[tls.Config]{}
+		issue := func() {
+			certificate, key, err := certutil.GenerateSelfSignedCertKey("127.0.0.1", nil, nil)
+			Expect(err).NotTo(HaveOccurred())
+			serving.Store(&tls.Config{Certificates: []tls.Certificate{must(tls.X509KeyPair(certificate, key))}})
+			Expect(os.WriteFile(file, certificate, 0o600)).To(Succeed())
+		}
+		issue()
+		server := httptest.NewUnstartedServer(proxy)
+		server.TLS = &tls.Config{GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) { return serving.Load(), nil }}
+		server.Config.ErrorLog = log.New(GinkgoWriter, "", 0)
+		server.StartTLS()
+		DeferCleanup(server.Close)
+		runInstead(ctx, must(env.KubeconfigOf("authority", &rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{CAFile: file}})), "")
+		names := numbered(3)
+		given(ctx, names, exposed)
+
+		issue()
+		server.CloseClientConnections()
+		applyAll(ctx, names, newImage)
+		Eventually(ctx, unsettled).WithTimeout(8 * time.Minute).Should(BeEmpty())
+	})
+})
+
+// runInstead runs another process of the operator for the rest of the spec, with its output where the shell is told to send it.
+func runInstead(ctx context.Context, kubeconfig, redirection string) {
+	GinkgoHelper()
+	Expect(env.StopOperator()).To(Succeed())
+	DeferCleanup(func(ctx SpecContext) { start(ctx, operatorFlags...) })
+	command := env.OperatorCommand(ctx, append([]string{"--kubeconfig=" + kubeconfig, "--metrics-bind-address=0", "--health-probe-bind-address=0"}, operatorFlags...)...)
+	process, err := env.StartProcess(cluster.ProcessOptions{
+		Name: "application-operator-instead", Path: "/bin/sh", Args: append([]string{"-c", `exec "$0" "$@"` + redirection}, command.Args...),
+		Env: []string{"GORACE=halt_on_error=1 atexit_sleep_ms=0"},
+	})
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(process.Stop)
+}
+
+// issueToken writes a new token of the operator's into a file. It holds as long as the returned object is there.
+func issueToken(ctx context.Context, file string) *corev1.Secret {
+	GinkgoHelper()
+	bound := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.OperatorNamespace, GenerateName: "token-"}}
+	Expect(env.Client.Create(ctx, bound)).To(Succeed())
+	account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: harness.OperatorNamespace, Name: "application-operator"}}
+	request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{
+		BoundObjectRef: &authenticationv1.BoundObjectReference{APIVersion: "v1", Kind: "Secret", Name: bound.Name, UID: bound.UID},
+	}}
+	Expect(env.Client.SubResource("token").Create(ctx, account, request)).To(Succeed())
+	Expect(os.WriteFile(file, []byte(request.Status.Token), 0o600)).To(Succeed())
+	return bound
+}

@@ -1,0 +1,86 @@
+package faults
+
+import (
+	"net"
+	"net/http"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+var _ = Describe("C11: an etcd that is put back to an older copy", func() {
+	It("leaves no child behind, without a restart of the operator", func(ctx SpecContext) {
+		// Behind a load balancer, or the Service of the API server, nobody is let through before it is ready.
+		balancer := &balancer{address: must(env.ReserveAddress())}
+		balancer.open()
+		Expect(env.StopOperator()).To(Succeed())
+		Expect(env.StartOperatorThrough(ctx, "http://"+balancer.address, operatorFlags...)).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) {
+			Expect(env.StopOperator()).To(Succeed())
+			Expect(balancer.server.Close()).To(Succeed())
+			start(ctx, operatorFlags...)
+		})
+		names := numbered(10)
+		given(ctx, names, exposed)
+		older, err := env.CopyStore()
+		Expect(err).NotTo(HaveOccurred())
+
+		By("creating and deleting one, and editing all, then putting etcd back")
+		const created = "created"
+		deleted := names[len(names)-1]
+		given(ctx, []string{created}, exposed)
+		deleting(ctx, deleted)
+		for _, child := range []client.Object{&appsv1.Deployment{}, &corev1.Service{}} { // as the garbage collector does
+			child.SetNamespace(namespace)
+			child.SetName(deleted)
+			Expect(env.Client.Delete(ctx, child)).To(Succeed())
+		}
+		names = names[:len(names)-1]
+		applyAll(ctx, names, newImage)
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		for _, name := range names {
+			Expect(application(ctx, name)).To(HaveField("Generation", BeEquivalentTo(2)))
+		}
+		hidden := proxy.Add(faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: v1alpha1.Resource}, faultproxy.CutBefore())
+		mark := now()
+		Expect(balancer.server.Close()).To(Succeed())
+		Expect(env.RestoreStore(ctx, older)).To(Succeed())
+		balancer.open()
+		Eventually(func() cluster.Events { return requests(mark, cluster.Named(created)) }).ShouldNot(BeEmpty(), "it misses the children of what it still knows")
+		proxy.Remove(hidden)
+		Expect(application(ctx, names[0])).To(HaveField("Generation", BeEquivalentTo(1)))
+		names = append(names, deleted)
+
+		By("editing half of them in another way: each generation comes for the second time")
+		applyAll(ctx, names[:len(names)/2], "{image: 'registry.example/web:3', port: 9090, expose: ClusterIP}")
+		Expect(application(ctx, names[0])).To(HaveField("Generation", BeEquivalentTo(2)))
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		Consistently(ctx, unsettled).WithTimeout(2 * maxBackoff).Should(BeEmpty())
+
+		By("editing all once more")
+		applyAll(ctx, names, "{image: 'registry.example/web:4', port: 9090, expose: ClusterIP}")
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		Expect(must(look(ctx)).deployments).To(And(HaveLen(len(names)), Not(HaveKey(created))))
+	})
+})
+
+// balancer refuses connections unless it is open, and passes them to the proxy.
+type balancer struct {
+	address string
+	server  *http.Server
+}
+
+func (b *balancer) open() {
+	GinkgoHelper()
+	listener := must(net.Listen("tcp", b.address))
+	b.server = &http.Server{Handler: proxy, ReadHeaderTimeout: time.Minute}
+	go func(server *http.Server) { _ = server.Serve(listener) }(b.server) // returns when closed
+}

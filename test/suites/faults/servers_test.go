@@ -1,0 +1,38 @@
+package faults
+
+import (
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+var _ = Describe("Crashes of the API server and of etcd while everything is being edited", func() {
+	It("lose no edit, and leave peace", func(ctx SpecContext) {
+		crashes := 2
+		if long() {
+			crashes = 50
+		}
+		names := numbered(crowd)
+		given(ctx, names, exposed)
+		for n := range crashes {
+			applyAll(ctx, names, fmt.Sprintf("{image: 'registry.example/web:%d', port: %d, expose: ClusterIP}", n, 8080+n%2))
+			if n%2 == 0 {
+				Expect(env.StopAPIServer()).To(Succeed())
+				Expect(env.StartAPIServer(ctx)).To(Succeed())
+			} else {
+				Expect(env.CrashStore(ctx)).To(Succeed())
+			}
+		}
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		catchUp(ctx)
+		mark := now()
+		// An Event that got lost is sent again ten seconds later.
+		sent := func() cluster.Events {
+			return requests(mark, cluster.Writes(), cluster.Except(cluster.OnResource("events")))
+		}
+		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "nothing is sent at rest")
+	})
+})

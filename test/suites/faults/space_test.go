@@ -1,0 +1,53 @@
+package faults
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+var _ = Describe("An etcd that has no space left", func() {
+	It("is not asked too often, and edits arrive once it has room", func(ctx SpecContext) {
+		names := numbered(5)
+		given(ctx, names, exposed)
+		Expect(env.LimitStore(ctx, 1<<20)).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) {
+			if CurrentSpecReport().Failed() {
+				Expect(env.LimitStore(ctx, 0)).To(Succeed())
+			}
+		})
+
+		By("editing, and filling it before the operator can write")
+		held := proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Namespace: namespace}, faultproxy.CutBefore())
+		applyAll(ctx, names, newImage)
+		Eventually(func() []string { return spared(names, held) }).Should(BeEmpty())
+		Eventually(ctx, fill).Should(MatchError(ContainSubstring("space exceeded")))
+		mark, begun := now(), time.Now()
+		proxy.Clear()
+		refused := func(name string) int { return len(requests(mark, cluster.Named(name), cluster.WithCode(500))) }
+		for _, name := range names {
+			Eventually(refused).WithArguments(name).ShouldNot(BeZero(), name)
+		}
+		Consistently(func() int { return len(requests(mark)) }).WithTimeout(aWhile).Should(BeNumerically("<=", len(names)*fewTries(begun)), "requests are bounded")
+
+		By("making room")
+		Expect(env.LimitStore(ctx, 0)).To(Succeed())
+		Eventually(ctx, unsettled).Should(BeEmpty())
+		catchUp(ctx) // other specs need its watches
+	})
+})
+
+// fill stores half a megabyte.
+func fill(ctx context.Context) error {
+	return env.Client.Create(ctx, &corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "filler-"}, Data: map[string]string{"filler": strings.Repeat("x", 1<<19)},
+	})
+}

@@ -1,0 +1,68 @@
+package faults
+
+import (
+	"context"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	eventsv1 "k8s.io/api/events/v1"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+var _ = Describe("C10: requests about children that all die with their connection", func() {
+	DescribeTable("are told after a few tries, without the words of the network, and all heals",
+		func(ctx SpecContext, before string, fault faultproxy.Fault) {
+			names := numbered(5)
+			if before != "" {
+				given(ctx, names, before)
+			}
+			for _, resource := range []string{"deployments", "services"} {
+				proxy.Add(faultproxy.Match{Verbs: []string{"get", "apply", "patch", "delete"}, Resource: resource, Namespace: namespace}, fault)
+			}
+			mark := now()
+			applyAll(ctx, names, newImage)
+			Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonApplyFailed))
+
+			By("reading what users read")
+			for _, name := range names {
+				for _, conditionType := range []string{v1alpha1.ConditionSynced, v1alpha1.ConditionReady} {
+					c := apimeta.FindStatusCondition(application(ctx, name).Status.Conditions, conditionType)
+					Expect(c).NotTo(BeNil(), conditionType)
+					Expect(c.Message).NotTo(Or(MatchRegexp(`\d+\.\d+\.\d+\.\d+`), MatchRegexp(`:\d+`), ContainSubstring("http")), "addresses and ports")
+				}
+			}
+			Eventually(ctx, eventsOf(v1alpha1.ReasonApplyFailed)).Should(ContainElements(names))
+
+			By("waiting: what is told once is not told again")
+			Consistently(func() int { return len(requests(mark, statusWrites)) }).WithTimeout(2 * maxBackoff).Should(BeNumerically("<=", 2*len(names)))
+
+			By("ending it")
+			proxy.Clear()
+			Eventually(ctx, unsettled).Should(BeEmpty())
+		},
+		Entry("when children are to be made", "", faultproxy.CutBefore()),
+		Entry("when children are to be changed", exposed, faultproxy.CutBefore()),
+		Entry("when nothing is ever answered", exposed, faultproxy.Hang(500*time.Millisecond)),
+	)
+})
+
+// eventsOf returns the names of the Applications that have an Event with that reason.
+func eventsOf(reason string) func(context.Context) ([]string, error) {
+	return func(ctx context.Context) (names []string, _ error) {
+		list := &eventsv1.EventList{}
+		if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
+			return nil, err
+		}
+		for i := range list.Items {
+			if event := &list.Items[i]; event.Reason == reason && event.Regarding.Kind == v1alpha1.Kind {
+				names = append(names, event.Regarding.Name)
+			}
+		}
+		return names, nil
+	}
+}

@@ -1,0 +1,130 @@
+package faults
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	admissionv1 "k8s.io/api/admission/v1"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("Random words: a webhook that denies Deployments with other words each time", func() {
+	DescribeTable("costs one write of the status, and tries by back-off alone, while it goes on; all heals when it is gone",
+		func(ctx SpecContext, before string, code int32, reason string) {
+			names := numbered(5)
+			if before != "" {
+				given(ctx, names, before)
+			}
+			babbler := serveBabbler(ctx, code)
+			mark, begun := now(), time.Now()
+			applyAll(ctx, names, newImage)
+
+			By("waiting for several tries of each")
+			const tries = 5 // with the last ones seconds apart
+			Eventually(func() []string { return babbler.spared(names, tries) }).Should(BeEmpty())
+			Eventually(ctx, synced).Should(HaveExactElements("False/" + reason))
+			// On a slow machine, the API server itself may be late. That is told, and then the denial again.
+			late := func(names ...string) int {
+				return len(requests(mark, statusWrites, func(e cluster.Event) bool {
+					return slices.Contains(names, e.ObjectRef.Name) && strings.Contains(e.RequestBody(), v1alpha1.ReasonApplyFailed)
+				}))
+			}
+			for _, name := range names {
+				named := cluster.Named(name)
+				Expect(len(requests(mark, named, statusWrites, cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1+2*late(name)), "writes of the status")
+				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", fewTries(begun)), "tries")
+			}
+			Expect(len(requests(mark, cluster.OnResource("events"), cluster.Writes()))).To(BeNumerically("<=", 2*(len(names)+late(names...))), "Events")
+
+			By("removing it")
+			Expect(babbler.webhook.Unregister(ctx)).To(Succeed())
+			Eventually(ctx, unsettled).Should(BeEmpty())
+		},
+		Entry("for new Applications", "", int32(0), v1alpha1.ReasonForbidden),
+		Entry("for edited Applications", exposed, int32(0), v1alpha1.ReasonForbidden),
+		Entry("and a code of its own", exposed, int32(http.StatusUnprocessableEntity), v1alpha1.ReasonForbidden),
+	)
+})
+
+// babbler denies what it reviews.
+type babbler struct {
+	code    int32
+	webhook *harness.Webhook
+
+	mu      sync.Mutex
+	reviews map[string]int // by the name of the object
+}
+
+func (b *babbler) review(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.reviews[request.Name]++
+	return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: b.code, Message: babble()}}
+}
+
+// babble returns a few words in any order, and a number.
+func babble() string {
+	words := []string{"not", "on", "a", "Friday"}
+	rand.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
+	return fmt.Sprint("ticket ", rand.Uint64(), ": ", words)
+}
+
+// spared returns those of the Applications whose Deployment was reviewed less often.
+func (b *babbler) spared(names []string, times int) (rest []string) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, name := range names {
+		if b.reviews[name] < times {
+			rest = append(rest, name)
+		}
+	}
+	return rest
+}
+
+// serveBabbler registers such a webhook for the Deployments of the spec's namespace. It goes with the spec at the latest.
+func serveBabbler(ctx context.Context, code int32) *babbler {
+	GinkgoHelper()
+	b := &babbler{code: code, reviews: map[string]int{}}
+	var err error
+	b.webhook, err = env.ServeValidating(ctx, namespace, b.review)
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(b.webhook.Close)
+	eventuallyDryRun(ctx, MatchError(ContainSubstring("ticket")))
+	return b
+}
+
+// eventuallyDryRun waits until a Deployment that somebody else would create meets with what the matcher wants: quotas and
+// webhooks take effect a little later.
+func eventuallyDryRun(ctx context.Context, matcher types.GomegaMatcher) {
+	GinkgoHelper()
+	labels := map[string]string{"probe": "probe"}
+	probe := &appsv1.Deployment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"},
+		Spec: appsv1.DeploymentSpec{
+			Selector: &metav1.LabelSelector{MatchLabels: labels},
+			Template: corev1.PodTemplateSpec{
+				ObjectMeta: metav1.ObjectMeta{Labels: labels},
+				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "probe", Image: "registry.example/probe:1"}}},
+			},
+		},
+	}
+	Eventually(ctx, func(ctx context.Context) error {
+		return env.Client.Create(ctx, probe.DeepCopy(), client.DryRunAll)
+	}).Should(matcher)
+}

@@ -1,0 +1,271 @@
+// Package gitops proves that GitOps tools take an Application for what it is: Argo CD by the script that deploy/samples has for it,
+// and Flux by its own library. The Applications are those of a real control plane, in which the operator is at work.
+package gitops
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/argoproj/gitops-engine/pkg/diff"
+	"github.com/fluxcd/cli-utils/pkg/kstatus/polling"
+	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
+	"github.com/fluxcd/pkg/ssa"
+	"github.com/go-logr/logr"
+	. "github.com/onsi/gomega"
+	lua "github.com/yuin/gopher-lua"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/watch"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+const healthScript = "resource.customizations.health.application.mycompany.io_Application"
+
+// states are how an Application can be, and what each tool makes of it.
+var states = []struct {
+	name, spec string
+	// synced is the reason of that condition, which tells that the state is reached.
+	synced string
+	argo   string
+	flux   status.Status
+}{
+	{name: "ready", spec: "{image: a, replicas: 1, deletionPolicy: Orphan}", synced: "Synced", argo: "Healthy", flux: status.CurrentStatus},
+	{name: "pending", spec: "{image: a, port: 80, expose: LoadBalancer}", synced: "Synced", argo: "Progressing", flux: status.CurrentStatus},
+	{name: "unreachable", spec: "{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: other}}}}", synced: "Synced", argo: "Degraded", flux: status.CurrentStatus},
+	{name: "contested", spec: "{image: a, replicas: 1}", synced: "FieldConflict", argo: "Degraded", flux: status.FailedStatus},
+	{name: "invalid", spec: "{image: a, deployment: {spec: {replica: 1}}}", synced: "Invalid", argo: "Degraded", flux: status.FailedStatus},
+	{name: "paused", spec: "{image: a, replicas: 1, paused: true}", synced: "Paused", argo: "Suspended", flux: status.InProgressStatus},
+}
+
+func TestGitOps(t *testing.T) {
+	g := NewWithT(t)
+	g.SetDefaultEventuallyTimeout(harness.Patience)
+	ctx := t.Context()
+	env, err := harness.Start(ctx, harness.Options{Controllers: true, Shipped: true, Output: t.Output()})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() {
+		env.KillOperator()
+		if err := env.Stop(); err != nil {
+			t.Error(err)
+		}
+	})
+	namespace, err := env.CreateNamespace(ctx)
+	g.Expect(err).NotTo(HaveOccurred())
+	flux := ssa.NewResourceManager(env.Client, polling.NewStatusPoller(env.Client, env.Client.RESTMapper(), polling.Options{}),
+		ssa.Owner{Field: "kustomize-controller", Group: "kustomize.toolkit.fluxcd.io"})
+
+	manifests := map[string]*unstructured.Unstructured{}
+	for _, s := range states {
+		manifests[s.name] = manifest(t, namespace, s.name, s.spec)
+		_, err := flux.Apply(ctx, manifests[s.name].DeepCopy(), ssa.DefaultApplyOptions())
+		g.Expect(err).NotTo(HaveOccurred())
+		unseen := live(ctx, g, env.Client, manifests[s.name])
+		g.Expect(health(t, unseen)).To(Equal("Progressing"), "no operator has seen it")
+		g.Expect(fluxStatus(g, unseen)).To(Equal(status.InProgressStatus))
+	}
+	g.Expect(env.StartOperator(ctx)).To(Succeed())
+	g.Eventually(func() error {
+		_, err := env.Kubectl(ctx, "scale", "deployment/contested", "--replicas=2", "--namespace="+namespace)
+		return err
+	}).Should(Succeed())
+
+	for _, s := range states {
+		t.Run(s.name, func(t *testing.T) {
+			g := NewWithT(t)
+			g.SetDefaultEventuallyTimeout(harness.Patience)
+			g.Eventually(func() string { return reason(live(ctx, g, env.Client, manifests[s.name]), "Synced") }).Should(Equal(s.synced))
+			g.Eventually(func() string { return health(t, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.argo))
+			g.Eventually(func() status.Status { return fluxStatus(g, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.flux))
+			switch s.flux {
+			case status.CurrentStatus:
+				g.Expect(waitFor(flux, manifests[s.name])).To(Succeed())
+			case status.FailedStatus:
+				g.Expect(waitFor(flux, manifests[s.name])).To(MatchError(ContainSubstring("Failed")))
+			default: // it would wait for ever
+			}
+			// Status, finalizer and defaults are no difference: nothing has to be ignored.
+			entry, _, _, err := flux.Diff(ctx, manifests[s.name].DeepCopy(), ssa.DefaultDiffOptions())
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(entry.Action).To(Equal(ssa.UnchangedAction))
+			g.Eventually(func(g Gomega) { // the operator may write the status between the read and the dry run
+				now := live(ctx, g, env.Client, manifests[s.name])
+				for _, serverSide := range []bool{false, true} {
+					difference, err := diff.Diff(manifests[s.name].DeepCopy(), now, diff.WithLogr(logr.Discard()),
+						diff.WithServerSideDiff(serverSide), diff.WithIgnoreMutationWebhook(false), diff.WithManager("argocd-controller"), diff.WithServerSideDryRunner(dryRunner{env}))
+					g.Expect(err).NotTo(HaveOccurred())
+					g.Expect(difference.Modified).To(BeFalse(), "%s instead of %s", difference.PredictedLive, difference.NormalizedLive)
+				}
+			}).Should(Succeed())
+		})
+	}
+	t.Run("drift", func(t *testing.T) {
+		g := NewWithT(t)
+		g.SetDefaultEventuallyTimeout(harness.Patience)
+		wanted := manifests["ready"]
+		image := func() (string, error) {
+			return env.Kubectl(ctx, "get", "deployment/ready", "--namespace="+namespace, "--output=jsonpath={.spec.template.spec.containers[0].image}")
+		}
+		g.Expect(env.MergeYAML(ctx, "kubectl-edit", wanted.DeepCopy(), "{spec: {image: b}}")).To(Succeed())
+		g.Eventually(image).Should(Equal("b"))
+		entry, _, _, err := flux.Diff(ctx, wanted.DeepCopy(), ssa.DefaultDiffOptions())
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(entry.Action).To(Equal(ssa.ConfiguredAction))
+		g.Expect(flux.Apply(ctx, wanted.DeepCopy(), ssa.DefaultApplyOptions())).Error().NotTo(HaveOccurred())
+		g.Eventually(image).Should(Equal("a"))
+	})
+	t.Run("a whole life", func(t *testing.T) {
+		g := NewWithT(t)
+		ctx, cancel := context.WithTimeout(ctx, harness.Patience)
+		defer cancel()
+		app := manifest(t, namespace, "life", "{image: a, replicas: 1, deletionPolicy: Orphan}")
+		watcher, err := client.NewWithWatch(env.Config(), client.Options{})
+		g.Expect(err).NotTo(HaveOccurred())
+		list := &unstructured.UnstructuredList{}
+		list.SetGroupVersionKind(app.GroupVersionKind())
+		life, err := watcher.Watch(ctx, list, client.InNamespace(namespace), client.MatchingFields{"metadata.name": app.GetName()})
+		g.Expect(err).NotTo(HaveOccurred())
+		defer life.Stop()
+		g.Expect(env.Client.Create(ctx, app.DeepCopy())).To(Succeed())
+
+		var seen []status.Status
+		for event := range life.ResultChan() {
+			if event.Type == watch.Deleted {
+				break
+			}
+			now := fluxStatus(g, event.Object.(*unstructured.Unstructured))
+			if len(seen) > 0 && seen[len(seen)-1] == now {
+				continue
+			}
+			switch seen = append(seen, now); len(seen) {
+			case 2:
+				g.Expect(env.MergeYAML(ctx, "user", app.DeepCopy(), "{spec: {image: b}}")).To(Succeed())
+			case 4:
+				g.Expect(env.Client.Delete(ctx, app.DeepCopy())).To(Succeed())
+			}
+		}
+		g.Expect(seen).To(HaveExactElements(status.InProgressStatus, status.CurrentStatus, status.InProgressStatus, status.CurrentStatus, status.TerminatingStatus))
+	})
+	t.Run("pruning", func(t *testing.T) {
+		g := NewWithT(t)
+		_, err := env.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join("..", "..", "..", "deploy", "crd"))
+		g.Expect(err).NotTo(HaveOccurred())
+		definition := &unstructured.Unstructured{}
+		definition.SetAPIVersion("apiextensions.k8s.io/v1")
+		definition.SetKind("CustomResourceDefinition")
+		definition.SetName("applications.application.mycompany.io")
+		// As the kustomize-controller does with what is no longer in Git.
+		entry, err := flux.Delete(ctx, definition, ssa.DeleteOptions{Exclusions: map[string]string{"kustomize.toolkit.fluxcd.io/prune": "disabled"}})
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(entry.Action).To(Equal(ssa.SkippedAction), "all Applications would go with it")
+	})
+}
+
+// dryRunner asks the API server what an apply of Argo CD would lead to.
+type dryRunner struct{ *harness.Environment }
+
+func (r dryRunner) Run(ctx context.Context, object *unstructured.Unstructured, manager string) (string, error) {
+	object = object.DeepCopy()
+	err := r.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), client.FieldOwner(manager), client.ForceOwnership, client.DryRunAll)
+	if err != nil {
+		return "", err
+	}
+	encoded, err := object.MarshalJSON()
+	return string(encoded), err
+}
+
+func manifest(t *testing.T, namespace, name, spec string) *unstructured.Unstructured {
+	t.Helper()
+	object := &unstructured.Unstructured{}
+	text := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: %s}, spec: %s}", name, namespace, spec)
+	if err := yaml.Unmarshal([]byte(text), &object.Object); err != nil {
+		t.Fatal(err)
+	}
+	return object
+}
+
+func live(ctx context.Context, g Gomega, c client.Client, object *unstructured.Unstructured) *unstructured.Unstructured {
+	found := object.DeepCopy()
+	g.Expect(c.Get(ctx, client.ObjectKeyFromObject(object), found)).To(Succeed())
+	return found
+}
+
+func reason(object *unstructured.Unstructured, conditionType string) string {
+	conditions, _, _ := unstructured.NestedSlice(object.Object, "status", "conditions")
+	for _, c := range conditions {
+		if condition, ok := c.(map[string]any); ok && condition["type"] == conditionType {
+			return fmt.Sprint(condition["reason"])
+		}
+	}
+	return ""
+}
+
+// waitFor waits as Flux does for a Kustomization with spec.wait.
+func waitFor(flux *ssa.ResourceManager, object *unstructured.Unstructured) error {
+	options := ssa.DefaultWaitOptions()
+	options.Interval, options.Timeout, options.FailFast = 100*time.Millisecond, harness.Patience, true
+	return flux.Wait([]*unstructured.Unstructured{object}, options)
+}
+
+// fluxStatus returns what Flux sees each time that it looks while it waits.
+func fluxStatus(g Gomega, object *unstructured.Unstructured) status.Status {
+	result, err := status.Compute(object)
+	g.Expect(err).NotTo(HaveOccurred())
+	return result.Status
+}
+
+// health runs the script of the sample as Argo CD does: the object is the global obj, and what is returned has status and message.
+func health(t *testing.T, object *unstructured.Unstructured) string {
+	t.Helper()
+	sample, err := os.ReadFile("../../../deploy/samples/gitops/argocd-cm.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	config := struct{ Data map[string]string }{}
+	if err := yaml.Unmarshal(sample, &config); err != nil || config.Data[healthScript] == "" {
+		t.Fatalf("the sample has no script, %v", err)
+	}
+	state := lua.NewState()
+	defer state.Close()
+	state.SetGlobal("obj", value(state, object.Object))
+	if err := state.DoString(config.Data[healthScript]); err != nil {
+		t.Fatal(err)
+	}
+	answer, ok := state.Get(-1).(*lua.LTable)
+	if !ok || answer.RawGetString("message").String() == "" {
+		t.Fatalf("the script returned %v", state.Get(-1))
+	}
+	return answer.RawGetString("status").String()
+}
+
+func value(state *lua.LState, of any) lua.LValue {
+	switch of := of.(type) {
+	case map[string]any:
+		table := state.NewTable()
+		for key, item := range of {
+			table.RawSetString(key, value(state, item))
+		}
+		return table
+	case []any:
+		table := state.NewTable()
+		for _, item := range of {
+			table.Append(value(state, item))
+		}
+		return table
+	case string:
+		return lua.LString(of)
+	case bool:
+		return lua.LBool(of)
+	case int64:
+		return lua.LNumber(of)
+	case float64:
+		return lua.LNumber(of)
+	default:
+		return lua.LNil
+	}
+}

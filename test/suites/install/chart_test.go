@@ -1,0 +1,164 @@
+package install
+
+import (
+	"context"
+	"os/exec"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+func charting(s *site) {
+	const template = "helm template application-operator deploy/chart --namespace " + harness.OperatorNamespace
+
+	It("passes Helm's linter, and refuses values that do not exist", func(ctx SpecContext) {
+		Expect(s.run(ctx, "helm lint --strict deploy/chart")).To(Succeed())
+		for _, values := range []string{"replica=2", "replicas=two", "guard=deny", "webhook.enabled=yes", "watchNamespaces={a/b}", "image.name=x"} {
+			Expect(s.run(ctx, template+" --set '"+values+"'")).NotTo(Succeed(), values)
+		}
+	})
+
+	It("makes what kustomize makes, field by field", func(ctx SpecContext) {
+		for _, c := range []struct {
+			values     string
+			components []string
+		}{
+			{"", nil},
+			{" --set webhook.enabled=true", []string{"webhook", "webhook-cert-manager"}},
+			{" --set guard=Warn", []string{"guard"}},
+			{" --set guard=Deny", []string{"guard-deny"}},
+			{" --set monitoring.enabled=true", []string{"monitoring"}},
+			{" --set networkPolicy.enabled=true", []string{"network-policy"}},
+			{" --set routes.enabled=true", []string{"routes"}},
+			{" --set guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,routes.enabled=true,webhook.enabled=true", together()},
+		} {
+			By("helm template" + c.values)
+			want := objects(s.output(ctx, "kubectl kustomize "+overlay("", c.components...)))
+			// Helm does not make the namespace that it keeps its records in.
+			delete(want, "Namespace  "+harness.OperatorNamespace)
+			definition := "CustomResourceDefinition  applications.application.mycompany.io"
+			annotations := want[definition]["metadata"].(map[string]any)["annotations"].(map[string]any)
+			annotations["helm.sh/resource-policy"] = "keep"
+			got := objects(s.output(ctx, template+c.values))
+			Expect(got).To(HaveLen(len(want)))
+			for id := range want {
+				Expect(got[id]).To(Equal(want[id]), id)
+			}
+		}
+	})
+
+	It("prints notes, which warn about the placeholder image", func(ctx SpecContext) {
+		const dryRun = "helm install application-operator deploy/chart --namespace " + harness.OperatorNamespace + " --dry-run=client"
+		_, notes, _ := strings.Cut(s.output(ctx, dryRun), "\nNOTES:")
+		Expect(notes).To(And(ContainSubstring("WARNING: image.repository is a placeholder"), ContainSubstring("kubectl rollout status")))
+		_, notes, _ = strings.Cut(s.output(ctx, dryRun+" --values values.yaml"), "\nNOTES:")
+		Expect(notes).To(And(Not(ContainSubstring("WARNING")), ContainSubstring("kubectl rollout status")))
+	})
+
+	It("sets what its values are for", func(ctx SpecContext) {
+		rendered := s.output(ctx, template+` --set image.repository=registry.example/operator,image.tag=v9 --set-string watchNamespaces='{shop,42}' --set enabled=true
+			--set applicationSelector='tier in (a\,b)' --set metrics.enabled=false --set webhook.enabled=true,webhook.caBundle=QQ== --set nodeSelector.disk=ssd
+			--set extraArgs='{--max-concurrent-reconciles=8}' --set networkPolicy.enabled=true,networkPolicy.apiServerPorts='{8443}' --set monitoring.enabled=true --set guard=Deny`)
+		found := objects(rendered)
+		deployment := &appsv1.Deployment{}
+		encoded, err := yaml.Marshal(found["Deployment "+harness.OperatorNamespace+" application-operator"])
+		Expect(err).NotTo(HaveOccurred())
+		Expect(yaml.UnmarshalStrict(encoded, deployment)).To(Succeed())
+		pod := deployment.Spec.Template.Spec
+		Expect(pod.NodeSelector).To(HaveKeyWithValue("disk", "ssd"))
+		Expect(pod.Containers[0].Image).To(Equal("registry.example/operator:v9"))
+		Expect(pod.Containers[0].Args).To(ContainElements("--watch-namespaces=shop,42", "--application-selector=tier in (a,b)", "--metrics-bind-address=0", "--max-concurrent-reconciles=8"))
+		output, err := s.OperatorCommand(ctx, append(pod.Containers[0].Args, "--version")...).CombinedOutput()
+		Expect(err).NotTo(HaveOccurred(), string(output))
+
+		Expect(found).To(And(HaveKey("RoleBinding shop application-operator"), HaveKey("RoleBinding 42 application-operator")))
+		Expect(found).NotTo(Or(HaveKey("ClusterRoleBinding  application-operator"), HaveKey("ClusterRole  application-operator-cluster"),
+			HaveKey("Certificate "+harness.OperatorNamespace+" application-operator-webhook"),
+			HaveKey("PrometheusRule "+harness.OperatorNamespace+" application-operator")), "without metrics, it would fire forever")
+		Expect(rendered).To(ContainSubstring("caBundle: QQ==\n"))
+		policy := found["NetworkPolicy "+harness.OperatorNamespace+" application-operator"]["spec"]
+		Expect(policy).To(HaveKeyWithValue("egress", ConsistOf(HaveKeyWithValue("ports", ConsistOf(HaveKeyWithValue("port", BeEquivalentTo(8443)))))))
+
+		watched := HaveKeyWithValue("namespaceSelector", HaveKeyWithValue("matchExpressions", ConsistOf(
+			Equal(map[string]any{"key": "kubernetes.io/metadata.name", "operator": "In", "values": []any{"shop", "42"}}))))
+		Expect(found["ValidatingWebhookConfiguration  application-operator-warnings"]["webhooks"]).To(ConsistOf(watched), "no others are its business")
+		for _, children := range []string{"deployments", "services"} {
+			binding := found["ValidatingAdmissionPolicyBinding  application-operator-guard-"+children]["spec"]
+			Expect(binding).To(HaveKeyWithValue("matchResources", watched), children)
+		}
+
+		found = objects(s.output(ctx, template+" --set monitoring.enabled=true,monitoring.labels.release=stack,monitoring.namespaces='{a,b}'"))
+		Expect(found["ServiceMonitor "+harness.OperatorNamespace+" application-operator"]["spec"]).To(
+			HaveKeyWithValue("namespaceSelector", Equal(map[string]any{"matchNames": []any{"a", "b"}})))
+		for _, kind := range []string{"ServiceMonitor", "PrometheusRule"} {
+			metadata := found[kind+" "+harness.OperatorNamespace+" application-operator"]["metadata"]
+			Expect(metadata).To(HaveKeyWithValue("labels", And(HaveLen(3), HaveKeyWithValue("release", "stack"))))
+		}
+	})
+
+	It("installs, upgrades, moves to kustomize and back, and uninstalls", func(ctx SpecContext) {
+		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
+		Expect(s.run(ctx, commands[0])).To(Succeed())
+		s.applications(ctx)
+		before, installed := s.children(ctx), s.operator(ctx)
+
+		By("upgrading")
+		Expect(s.run(ctx, upgrade+" --set replicas=3")).To(Succeed())
+		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+		By("moving to kustomize")
+		Expect(s.run(ctx, commands[1])).To(Succeed())
+		Expect(s.run(ctx, "! helm status application-operator --namespace "+harness.OperatorNamespace)).To(Succeed())
+		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+		By("moving back")
+		Expect(s.run(ctx, strings.TrimSpace(commands[0])+" --take-ownership --force-conflicts")).To(Succeed())
+		Expect(s.run(ctx, upgrade+" --set replicas=3 --force-conflicts")).To(Succeed())
+		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+		Expect(s.operator(ctx).UID).To(Equal(installed.UID))
+
+		By("uninstalling")
+		Expect(s.run(ctx, section("Uninstall with Helm")[0])).To(Succeed())
+		Expect(s.run(ctx, "kubectl wait --for=delete deployment/application-operator --timeout=5m --namespace "+harness.OperatorNamespace)).To(Succeed())
+		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-delete --namespace shop")).To(Succeed())
+		Expect(s.children(ctx)).To(Equal(before))
+	})
+}
+
+func (s *site) operator(ctx context.Context) *appsv1.Deployment {
+	GinkgoHelper()
+	deployment := &appsv1.Deployment{}
+	Expect(s.Client.Get(ctx, operatorKey, deployment)).To(Succeed())
+	return deployment
+}
+
+// output returns what a command prints.
+func (s *site) output(ctx context.Context, command string) string {
+	GinkgoHelper()
+	shell := exec.CommandContext(ctx, "sh", "-ec", strings.Join(strings.Fields(command), " "))
+	shell.Dir, shell.Stderr = s.root, GinkgoWriter
+	shell.Env = append(shell.Environ(), "PATH="+s.path)
+	output, err := shell.Output()
+	Expect(err).NotTo(HaveOccurred())
+	return string(output)
+}
+
+// objects returns the objects of manifests by kind, namespace and name.
+func objects(manifests string) map[string]map[string]any {
+	GinkgoHelper()
+	found := map[string]map[string]any{}
+	for document := range strings.SplitSeq("\n"+manifests, "\n---\n") {
+		object := map[string]any{}
+		Expect(yaml.UnmarshalStrict([]byte(document), &object)).To(Succeed(), document)
+		if len(object) == 0 {
+			continue
+		}
+		metadata := object["metadata"].(map[string]any)
+		namespace, _ := metadata["namespace"].(string)
+		found[strings.Join([]string{object["kind"].(string), namespace, metadata["name"].(string)}, " ")] = object
+	}
+	return found
+}

@@ -1,0 +1,109 @@
+package install
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("Three shards", func() {
+	It("have Applications of their own, which move by a label and without a write", func(ctx SpecContext) {
+		const perShard = 3
+		shards := []string{"red", "green", "blue"}
+		account := func(shard string) string {
+			return fmt.Sprintf("system:serviceaccount:application-operator-%s:application-operator-%s", shard, shard)
+		}
+		namespace, err := env.CreateNamespace(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		begin, err := env.Audit().Mark()
+		Expect(err).NotTo(HaveOccurred())
+
+		By("restricting the operator that is there, as the manual says")
+		installed = false // the default is changed from here on
+		install(ctx, kustomization("resources: [DEPLOY/default]\n"+example("!application.mycompany.io/shard")))
+		args := container(ctx).Args
+		first, err := env.StartOperatorAs(ctx, harness.OperatorUser, args[len(args)-1])
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(first.Stop)
+
+		By("installing each of the others")
+		for _, shard := range shards {
+			install(ctx, kustomization(strings.NewReplacer("blue", shard, "deploy/", "DEPLOY/").Replace(example("nameSuffix: -blue"))))
+			operator, err := env.StartOperatorAs(ctx, account(shard), append(selection(ctx, "application-operator-"+shard, "application-operator-"+shard),
+				"--leader-elect", "--leader-election-namespace=application-operator-"+shard)...)
+			Expect(err).NotTo(HaveOccurred())
+			DeferCleanup(operator.Stop)
+		}
+		apply := func(name, shard, image string) {
+			GinkgoHelper()
+			Expect(env.ApplyYAML(ctx, "user", namespace, fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
+				metadata: {name: %s, labels: {application.mycompany.io/shard: application-operator-%s}}, spec: {image: "registry.example/%s"}}`, name, shard, image))).To(Succeed())
+		}
+		image := func(name string) func(context.Context) (string, error) {
+			return func(ctx context.Context) (string, error) {
+				deployment := &appsv1.Deployment{}
+				if err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, deployment); err != nil {
+					return "", err
+				}
+				return deployment.Spec.Template.Spec.Containers[0].Image, nil
+			}
+		}
+		Expect(env.ApplyYAML(ctx, "user", namespace, `{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
+			metadata: {name: unlabelled}, spec: {image: "registry.example/web:1"}}`)).To(Succeed())
+		for _, shard := range shards {
+			for n := range perShard {
+				apply(fmt.Sprint(shard, "-", n), shard, "web:1")
+			}
+		}
+		expectWrites := func(user, prefix string) {
+			GinkgoHelper()
+			sent, err := env.Audit().Since(begin, cluster.ByUser(user), cluster.InNamespace(namespace), cluster.Writes(), cluster.Except(cluster.OnResource("events")))
+			Expect(err).NotTo(HaveOccurred())
+			Expect(sent).NotTo(BeEmpty())
+			for _, request := range sent {
+				Expect(request.ObjectRef.Name).To(HavePrefix(prefix), request.String())
+			}
+		}
+		Eventually(image("unlabelled")).WithContext(ctx).Should(Equal("registry.example/web:1"))
+		for _, shard := range shards {
+			for n := range perShard {
+				Eventually(image(fmt.Sprint(shard, "-", n))).WithContext(ctx).Should(Equal("registry.example/web:1"))
+			}
+			expectWrites(account(shard), shard)
+		}
+		expectWrites(harness.OperatorUser, "unlabelled")
+
+		By("moving one")
+		Eventually(func(ctx context.Context) (int64, error) {
+			app := &v1alpha1.Application{}
+			err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "red-0"}, app)
+			return app.Status.ObservedGeneration, err
+		}).WithContext(ctx).Should(BeEquivalentTo(1))
+		moved, err := env.Audit().Mark()
+		Expect(err).NotTo(HaveOccurred())
+		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "red-0"}}
+		Expect(env.MergeYAML(ctx, "user", app, "{metadata: {labels: {application.mycompany.io/shard: application-operator-blue}}}")).To(Succeed())
+		writers := func() (writers []string, err error) {
+			sent, err := env.Audit().Since(moved, cluster.Named("red-0"), cluster.Writes(), cluster.OnResource("deployments"))
+			for _, request := range sent {
+				writers = append(writers, strings.TrimPrefix(request.User.Username, "system:serviceaccount:"))
+			}
+			return writers, err
+		}
+		Consistently(writers).WithTimeout(1500 * time.Millisecond).Should(BeEmpty())
+		apply("red-0", "blue", "web:2")
+		Eventually(image("red-0")).WithContext(ctx).Should(Equal("registry.example/web:2"))
+		Eventually(writers).Should(ConsistOf("application-operator-blue:application-operator-blue"))
+	})
+})

@@ -1,0 +1,170 @@
+package install
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+// site is a cluster of its own, with all controllers, on which people type what the manual says. The other specs
+// need a CustomResourceDefinition that stays.
+type site struct {
+	*harness.Environment
+	root string // like that of the repository, with the files that people save there
+	path string // of the programs that people have
+}
+
+const (
+	// shop is the namespace of the site's Applications.
+	shop = "shop"
+	// onSite labels the specs that use nothing but the site.
+	onSite = "site"
+)
+
+// It takes longest, and so begins first.
+var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriority(1), func() {
+	var s site
+	BeforeAll(func(ctx SpecContext) {
+		manifests, err := filepath.Abs(deploy)
+		Expect(err).NotTo(HaveOccurred())
+		s.root = GinkgoT().TempDir()
+		Expect(os.Symlink(manifests, filepath.Join(s.root, "deploy"))).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(s.root, "kustomization.yaml"), []byte(example("newName:")), 0o600)).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(s.root, "values.yaml"), []byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
+		plugin, err := harness.BuildPlugin(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		helm := strings.TrimSpace(build(ctx, "-C", "test/tools/pinned/helm", "tool", "-n", "helm"))
+		kubectl, err := cluster.KubectlPath()
+		Expect(err).NotTo(HaveOccurred())
+		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")}, string(os.PathListSeparator))
+
+		DeferCleanup(s.leave)
+	})
+	BeforeEach(func(ctx SpecContext) {
+		DeferCleanup(func() {
+			if CurrentSpecReport().Failed() { // nobody knows what is left there, and another attempt begins with nothing
+				s.leave()
+			}
+		})
+		if s.Environment != nil {
+			return
+		}
+		var err error
+		s.Environment, err = harness.Start(ctx, harness.Options{Controllers: true, Shipped: true, Output: GinkgoWriter})
+		Expect(err).NotTo(HaveOccurred())
+		Expect(s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: shop}})).To(Succeed())
+		Expect(s.run(ctx, "kubectl delete --ignore-not-found -k deploy/default")).To(Succeed(), "what the harness has installed for the operator")
+	})
+	Describe("U1: uninstalling", func() { uninstalling(&s) })
+	Describe("A program that Helm ships as an Application", func() { releasing(&s) })
+	Describe("A Helm release without the operator", func() { upgradingAfterEdits(&s) })
+	Describe("With Helm", func() { charting(&s) })
+})
+
+// leave ends the cluster, if there is one.
+func (s *site) leave() {
+	GinkgoHelper()
+	if s.Environment == nil {
+		return
+	}
+	s.KillOperator()
+	stopped := s.Stop()
+	s.Environment = nil
+	Expect(stopped).NotTo(HaveOccurred())
+}
+
+// build runs the Go command at the root of the repository and returns what it printed.
+func build(ctx context.Context, args ...string) string {
+	GinkgoHelper()
+	command := exec.CommandContext(ctx, "go", args...)
+	command.Dir, command.Stderr = filepath.Join("..", "..", ".."), GinkgoWriter
+	output, err := command.Output()
+	Expect(err).NotTo(HaveOccurred())
+	return string(output)
+}
+
+// run runs commands as a person pastes them at the root of the repository.
+func (s *site) run(ctx context.Context, commands string) error {
+	GinkgoHelper()
+	kubectl, err := s.KubectlCommand(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	shell := exec.CommandContext(ctx, "sh", "-ec", commands)
+	shell.Dir = s.root
+	shell.Env = slices.Concat(kubectl.Env, []string{"PATH=" + s.path, "HELM_CACHE_HOME=" + s.Dir(), "HELM_CONFIG_HOME=" + s.Dir(), "HELM_DATA_HOME=" + s.Dir()})
+	shell.Stdout, shell.Stderr = GinkgoWriter, GinkgoWriter
+	return shell.Run()
+}
+
+// applications starts the operator, as the installed Deployment would, and has it look after an Application of either policy.
+func (s *site) applications(ctx context.Context) {
+	GinkgoHelper()
+	DeferCleanup(func(ctx SpecContext) {
+		Expect(s.run(ctx, "kubectl delete deployments,services --all --namespace shop")).To(Succeed())
+	})
+	Expect(s.StartOperator(ctx)).To(Succeed())
+	for name, policy := range map[string]string{"policy-delete": "Delete", "policy-orphan": "Orphan"} {
+		s.apply(ctx, name, policy)
+	}
+	Expect(s.run(ctx, "kubectl wait --for=condition=Ready appl --all --namespace shop --timeout=5m")).To(Succeed())
+}
+
+// apply applies an Application with a deletionPolicy.
+func (s *site) apply(ctx context.Context, name, policy string) {
+	GinkgoHelper()
+	Expect(s.ApplyYAML(ctx, "user", shop, `{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: `+name+`},
+		spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: `+policy+`}}`)).To(Succeed())
+}
+
+// children returns the Deployments and Services that are there, by name.
+func (s *site) children(ctx context.Context) map[string][]types.UID {
+	GinkgoHelper()
+	found := map[string][]types.UID{}
+	deployments, services := &appsv1.DeploymentList{}, &corev1.ServiceList{}
+	Expect(s.Client.List(ctx, deployments, client.InNamespace(shop))).To(Succeed())
+	for _, child := range deployments.Items {
+		found[child.Name] = append(found[child.Name], child.UID)
+	}
+	Expect(s.Client.List(ctx, services, client.InNamespace(shop))).To(Succeed())
+	for _, child := range services.Items {
+		found[child.Name] = append(found[child.Name], child.UID)
+	}
+	return found
+}
+
+// expectGone awaits that nothing is left of the installation but these children, which have no owner.
+func (s *site) expectGone(ctx context.Context, kept map[string][]types.UID) {
+	GinkgoHelper()
+	Expect(s.StopOperator()).To(Succeed()) // as its pods were, with their namespace
+	Expect(s.run(ctx, `kubectl wait --for=delete --timeout=5m crd/applications.application.mycompany.io namespace/`+harness.OperatorNamespace)).To(Succeed())
+	Eventually(s.children).WithContext(ctx).Should(Equal(kept))
+	Expect(s.run(ctx, `test -z "$(kubectl get deployments,services --namespace shop --output jsonpath='{.items[*].metadata.ownerReferences}')"`)).To(Succeed())
+}
+
+// section returns the commands in a section of the manual, without its subsections, a block at a time.
+func section(title string) []string {
+	GinkgoHelper()
+	_, text, found := strings.Cut(manual(), "# "+title+"\n")
+	Expect(found).To(BeTrue(), title)
+	text = regexp.MustCompile(`(?m)^#+ `).Split(text, 2)[0]
+	var blocks []string
+	for _, match := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(text, -1) {
+		blocks = append(blocks, match[1])
+	}
+	Expect(blocks).NotTo(BeEmpty(), title)
+	return blocks
+}

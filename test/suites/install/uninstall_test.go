@@ -1,0 +1,96 @@
+package install
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
+
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+func uninstalling(s *site) {
+	var before map[string][]types.UID
+	BeforeEach(func(ctx SpecContext) {
+		check := strings.TrimSpace(section("Uninstall")[0]) + " --check"
+		Expect(s.run(ctx, check)).To(Succeed(), "nothing is there to be lost")
+		Expect(s.run(ctx, section("With kustomize")[0])).To(Succeed())
+		s.applications(ctx)
+		before = s.children(ctx)
+		Expect(before).To(And(HaveLen(2), HaveEach(HaveLen(2))))
+		Expect(s.run(ctx, check)).To(MatchError("exit status 1"))
+	})
+
+	It("keeps what runs, also after a backup was restored", func(ctx SpecContext) {
+		commands := section("With the operator stopped")
+		Expect(s.run(ctx, commands[0])).To(Succeed())
+		Expect(s.StopOperator()).To(Succeed()) // as its pods were
+		// A restored Application has another UID, and its children no owner reference.
+		Expect(s.run(ctx, "kubectl delete appl/policy-delete --namespace shop --cascade=orphan")).To(Succeed())
+		s.apply(ctx, "policy-delete", "Delete")
+		Expect(s.run(ctx, commands[1])).To(Succeed())
+		Expect(s.StartOperator(ctx)).To(Succeed())
+		Expect(s.run(ctx, commands[2])).To(Succeed())
+		Expect(s.children(ctx)).To(Equal(before))
+
+		Expect(s.run(ctx, section("Keep what runs")[0])).To(Succeed())
+		s.expectGone(ctx, before)
+	})
+
+	It("deletes everything but what its policy keeps", func(ctx SpecContext) {
+		Expect(s.run(ctx, section("Delete everything")[0])).To(Succeed())
+		delete(before, "policy-delete")
+		s.expectGone(ctx, before)
+	})
+
+	It("removes the operator of one namespace without touching the others", func(ctx SpecContext) {
+		const folder, elsewhere = "one", "store"
+		Expect(os.MkdirAll(filepath.Join(s.root, folder), 0o700)).To(Succeed())
+		content := strings.ReplaceAll(example("deploy/components/single-namespace"), "deploy/", "../deploy/")
+		Expect(os.WriteFile(filepath.Join(s.root, folder, "kustomization.yaml"), []byte(content), 0o600)).To(Succeed())
+		Expect(s.run(ctx, "kubectl apply --server-side -k "+folder+"; kubectl create namespace "+elsewhere)).To(Succeed())
+		Expect(s.ApplyYAML(ctx, "user", elsewhere, `{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web},
+			spec: {image: registry.example/web:1}}`)).To(Succeed())
+		Expect(s.run(ctx, "kubectl wait --for=condition=Ready appl/web --timeout=5m --namespace "+elsewhere)).To(Succeed())
+
+		Expect(s.run(ctx, strings.ReplaceAll(section("An operator for one namespace")[0], "-k .", "-k "+folder))).To(Succeed())
+		Expect(s.run(ctx, `test "$(kubectl get appl --all-namespaces --output=name)" = application.application.mycompany.io/web`)).To(Succeed())
+		Expect(s.run(ctx, "kubectl get deployment/web clusterrole/application-operator-edit --namespace "+elsewhere)).To(Succeed())
+
+		Expect(s.run(ctx, section("Delete everything")[0])).To(Succeed())
+		delete(before, "policy-delete")
+		s.expectGone(ctx, before)
+	})
+
+	// half removes the installation the wrong way round: the operator first, and with the definition all Applications.
+	half := func(ctx context.Context) {
+		GinkgoHelper()
+		Expect(s.StopOperator()).To(Succeed())
+		Expect(s.run(ctx, "kubectl delete -k deploy/default --wait=false")).To(Succeed())
+		delete(before, "policy-delete")
+		Eventually(s.children).WithContext(ctx).Should(Equal(before))
+		Expect(s.run(ctx, "kubectl wait --for=delete namespace/"+harness.OperatorNamespace+" --timeout=5m")).To(Succeed())
+		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-orphan --namespace shop")).To(Succeed(), "it waits for an operator")
+	}
+
+	It("comes back from half of it with another operator", func(ctx SpecContext) {
+		half(ctx)
+		commands := strings.SplitAfterN(section("Recover from a partial uninstall")[0], "\n", 2)
+		Expect(s.run(ctx, commands[0])).To(Succeed())
+		Expect(s.StartOperator(ctx)).To(Succeed())
+		Expect(s.run(ctx, commands[1])).To(Succeed())
+		s.expectGone(ctx, before)
+	})
+
+	It("comes back from half of it without an operator", func(ctx SpecContext) {
+		half(ctx)
+		commands := strings.SplitAfterN(strings.ReplaceAll(section("Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
+		Expect(s.run(ctx, commands[0])).To(Succeed())
+		Eventually(func() error { return s.run(ctx, commands[1]) }).Should(Succeed())
+		s.expectGone(ctx, before)
+	})
+}

@@ -1,0 +1,494 @@
+package integration
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync/atomic"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/types"
+	admissionv1 "k8s.io/api/admission/v1"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("What stands between the operator and the API server's store", func() {
+	It("FR-37, R23: may be a quota: reported, tried again, and overcome when it is raised", func(ctx SpecContext) {
+		setQuota := createQuota(ctx, "count/deployments.apps")
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("exceeded quota")))
+
+		write(ctx, exposedSpec)
+		Eventually(ctx, application).Should(beForbidden("Deployment", "exceeded quota: few"))
+		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+
+		By("raising it")
+		setQuota("5")
+		eventuallySynced(ctx)
+	})
+
+	It("may be a policy that denies: reported in its words, and overcome when it goes", func(ctx SpecContext) {
+		name := addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.spec.replicas <= 3", message: "at most three, says the platform team"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("at most three")))
+
+		write(ctx, "{image: registry.example/web:1, replicas: 4, port: 8080, expose: ClusterIP}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
+		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+
+		By("obeying: an edit helps at once")
+		given(ctx, "{image: registry.example/web:1, replicas: 3, port: 8080, expose: ClusterIP}")
+
+		By("asking for too many again, and then getting rid of the policy")
+		write(ctx, "{image: registry.example/web:1, replicas: 4, port: 8080, expose: ClusterIP}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
+		kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", name)
+		eventuallySynced(ctx)
+		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+	})
+
+	It("may be a policy that the Deployment violates: if it blocks the hand-over of the replicas, the status asks for two edits", func(ctx SpecContext) {
+		given(ctx, "{image: old.example/web:1, replicas: 3}")
+		counted := countReplicas(ctx)
+		addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.spec.template.spec.containers.all(c, c.image.startsWith('new.example/'))", message: "only images of new.example"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("only images of new.example")))
+
+		By("leaving the replicas to an autoscaler in the same edit")
+		write(ctx, "{image: new.example/web:1}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
+
+		By("following the advice")
+		given(ctx, "{image: new.example/web:1, replicas: 3}")
+		given(ctx, "{image: new.example/web:1}")
+		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		Expect(liveImage(ctx)).To(Equal("new.example/web:1"))
+		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+	})
+
+	It("may be a policy that the Deployment violates: if it stands against a change of the strategy, the status says what to do", func(ctx SpecContext) {
+		given(ctx, "{image: old.example/web:1}")
+		addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.spec.template.spec.containers.all(c, c.image.startsWith('new.example/'))", message: "only images of new.example"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("only images of new.example")))
+
+		const recreating = "{image: new.example/web:1, deployment: {spec: {strategy: {type: Recreate}}}}"
+		write(ctx, recreating)
+		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
+		given(ctx, "{image: new.example/web:1}")
+		given(ctx, recreating)
+	})
+
+	It("B2: may be a policy that denies a release: the message omits a conflict that has ended", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1, replicas: 2, conflictPolicy: Yield}")
+		addPolicy(ctx, "Validating", `
+  validations: [{expression: "object.metadata.name != 'probe' && !object.spec.template.spec.containers[0].image.endsWith(':2')", message: "not this one"}]`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("not this one")))
+		scale(ctx, "kubectl", 3)
+		write(ctx, "{image: registry.example/web:2, replicas: 2, conflictPolicy: Yield}")
+		Eventually(ctx, application).Should(beForbidden("Deployment", ".spec.replicas is owned by"))
+
+		scale(ctx, "kubectl", 2)
+		Eventually(ctx, application).Should(And(haveNoConflicts(), haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
+			And(ContainSubstring("not this one"), Not(ContainSubstring(".spec.replicas"))))))
+		given(ctx, "{image: registry.example/web:3, replicas: 2, conflictPolicy: Yield}")
+	})
+
+	It("B5: is not inferred from a value in the spec", func(ctx SpecContext) {
+		write(ctx, `{image: registry.example/web:1, deployment: {spec: {template: {spec: {nodeSelector: {a: "ValidatingAdmissionPolicy x"}}}}}}`)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("nodeSelector")))
+	})
+
+	It("may be a policy that fails: reported in its words, and overcome when it goes", func(ctx SpecContext) {
+		name := addPolicy(ctx, "Mutating", `
+  failurePolicy: Fail
+  reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration:
+      expression: >-
+        Object{spec: Object.spec{replicas: int(object.metadata.labels["no-such-label"])}}`)
+		eventuallyDryRun(ctx, MatchError(ContainSubstring("no such key")))
+
+		write(ctx, exposedSpec)
+		Eventually(ctx, application).Should(beForbidden("Deployment", "no such key"))
+		kubectl(ctx, "delete", "mutatingadmissionpolicy,mutatingadmissionpolicybinding", name)
+		eventuallySynced(ctx)
+	})
+
+	DescribeTable("FR-33: may be what pulls all images through a mirror, and leaves a note: no loop, no conflict", func(ctx SpecContext, rewrite func(context.Context)) {
+		rewrite(ctx)
+		Eventually(ctx, func(ctx context.Context) (string, error) {
+			probe := probeDeployment()
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Template.Spec.Containers[0].Image, err
+		}).Should(HavePrefix("mirror.example/"))
+
+		// The status does not claim that the live image is the spec's.
+		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(`containers[name="app"].image`))
+		write(ctx, "{image: registry.example/web:1}")
+		Eventually(ctx, application).Should(mutated)
+		before := the(ctx, deployment)
+		Expect(before.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:1"))
+		rollOut(ctx)
+		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
+		before = the(ctx, deployment)
+
+		By("waking the operator twenty times by the Application, and as often by the Deployment")
+		waitForQuiet()
+		mark := now()
+		for i := range 20 {
+			touch(ctx, strconv.Itoa(i))
+			edit(ctx, "somebody", theDeployment(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations are part of the generation
+		}
+		waitForQuiet()
+		Expect(appliesTo("deployments", mark)).To(BeZero())
+		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
+		Expect(the(ctx, application)).To(mutated)
+
+		By("deleting the Deployment: that is mended at once")
+		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(before.UID))))
+		rollOut(ctx)
+		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
+		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
+		before = the(ctx, deployment)
+
+		By("changing the image: one new generation, that is one roll-out")
+		write(ctx, "{image: registry.example/web:2}")
+		Eventually(ctx, application).Should(mutated)
+		waitForQuiet()
+		after := the(ctx, deployment)
+		Expect(after.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:2"))
+		Expect(after.Generation).To(Equal(before.Generation + 1))
+		Expect(the(ctx, application)).To(mutated)
+	},
+		Entry("a webhook", func(ctx context.Context) {
+			rewriteDeployments(ctx, func(d *appsv1.Deployment) {
+				metav1.SetMetaDataAnnotation(&d.ObjectMeta, "mirror.example/by", "webhook")
+				image := &d.Spec.Template.Spec.Containers[0].Image
+				*image = strings.Replace(*image, "registry.example", "mirror.example", 1)
+			})
+		}),
+		Entry("a policy", func(ctx context.Context) {
+			addPolicy(ctx, "Mutating", `
+  failurePolicy: Fail
+  reinvocationPolicy: Never
+  mutations:
+  - patchType: ApplyConfiguration
+    applyConfiguration:
+      expression: >-
+        Object{
+          metadata: Object.metadata{annotations: {"mirror.example/by": "policy"}},
+          spec: Object.spec{template: Object.spec.template{spec: Object.spec.template.spec{containers:
+            object.spec.template.spec.containers.map(c, Object.spec.template.spec.containers{
+              name: c.name, image: c.image.replace("registry.example", "mirror.example")})}}}
+        }`)
+		}),
+	)
+
+	It("leaves nothing behind once it is gone, not even beside a variable that is empty", func(ctx SpecContext) {
+		const image = "registry.example/web:1"
+		webhook := rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "mirror.example/web:1" })
+		imageOfProbe := func(ctx context.Context) (string, error) {
+			probe := probeDeployment()
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Template.Spec.Containers[0].Image, err
+		}
+		Eventually(ctx, imageOfProbe).Should(Equal("mirror.example/web:1"))
+		write(ctx, "{image: '"+image+"', env: [{name: EMPTY, value: ''}]}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("image")))
+		waitForQuiet()
+
+		Expect(webhook.Unregister(ctx)).To(Succeed())
+		Eventually(ctx, imageOfProbe).ShouldNot(HavePrefix("mirror.example"))
+		edit(ctx, "somebody", theDeployment(), "{metadata: {annotations: {note: a}}}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", Not(BeEmpty())))
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
+	})
+
+	It("may be a webhook that sets a least count: replicas come back to the spec, and the rest of the spec is applied", func(ctx SpecContext) {
+		given(ctx, scaledSpec)
+		given(ctx, unscaledSpec)
+		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Replicas = new(max(*d.Spec.Replicas, 2)) })
+		Eventually(ctx, func(ctx context.Context) (*int32, error) {
+			probe := probeDeployment()
+			probe.Spec.Replicas = new(int32(1))
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Replicas, err
+		}).Should(HaveValue(BeEquivalentTo(2)))
+
+		counted := countReplicas(ctx)
+		write(ctx, "{image: registry.example/web:2, replicas: 1}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(replicasField)))
+		eventuallyOwned(ctx, v1alpha1.FieldManager)
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(counted.course(ctx)).To(Equal([]int32{3, 2}))
+		expectNoFailures()
+	})
+
+	It("may be a webhook that has an order of its own: that is no contest", func(ctx SpecContext) {
+		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
+			slices.SortFunc(d.Spec.Template.Spec.Containers[0].Env, func(a, b corev1.EnvVar) int { return strings.Compare(b.Name, a.Name) })
+		})
+		Eventually(ctx, func(ctx context.Context) (string, error) {
+			probe := probeDeployment()
+			probe.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "A"}, {Name: "B"}}
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Template.Spec.Containers[0].Env[0].Name, err
+		}).Should(Equal("B"))
+		write(ctx, "{image: registry.example/web:1, env: [{name: A, value: a}, {name: B, value: b}]}")
+		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("the order of"))
+		Eventually(ctx, application).Should(mutated)
+
+		By("changing the Deployment more often than the operator restores an order")
+		for i := range 4 {
+			kubectl(ctx, "label", "--overwrite", "deployment/web", fmt.Sprintf("n=%d", i))
+			waitForQuiet()
+		}
+		Expect(the(ctx, application)).To(mutated)
+	})
+
+	It("may be a webhook that drops a false: the status says that it is not as the spec wants", func(ctx SpecContext) {
+		rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Template.Spec.AutomountServiceAccountToken = nil })
+		Eventually(ctx, func(ctx context.Context) (*bool, error) {
+			probe := probeDeployment()
+			probe.Spec.Template.Spec.AutomountServiceAccountToken = new(false)
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Template.Spec.AutomountServiceAccountToken, err
+		}).Should(BeNil())
+		write(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {automountServiceAccountToken: false}}}}}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("automountServiceAccountToken")))
+		expectRest(ctx)
+	})
+
+	It("may be a webhook that adds: the status calls that no leftover of the spec alone", func(ctx SpecContext) {
+		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
+			pod := &d.Spec.Template.Spec
+			if len(pod.Containers) == 1 {
+				pod.Containers = append(pod.Containers, corev1.Container{Name: "mesh", Image: "registry.example/mesh:1"})
+			}
+		})
+		Eventually(ctx, func(ctx context.Context) ([]corev1.Container, error) {
+			probe := probeDeployment()
+			err := env.Client.Create(ctx, probe, client.DryRunAll)
+			return probe.Spec.Template.Spec.Containers, err
+		}).Should(HaveLen(2))
+		write(ctx, "{image: registry.example/web:1}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", ContainSubstring(
+			`no owner on record: .spec.template.spec.containers[name="mesh"]. They are left over from an earlier spec, or set by a webhook or policy`)))
+		expectRest(ctx)
+	})
+
+	It("may be a webhook that pins tags to digests: a tag that is pushed again replaces no pods", func(ctx SpecContext) {
+		webhook, push := pinImages(ctx)
+		const pods = "image: registry.example/web:1, port: 8080, env: [{name: A, value: a}]"
+		write(ctx, "{"+pods+"}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
+		waitForQuiet()
+
+		By("pushing the tag again, changing the child otherwise, and starting the operator anew")
+		push("@sha256:b")
+		mark := now()
+		kubectl(ctx, "label", "deployment/web", "note=mine")
+		waitForQuiet()
+		whileOperatorIsDown(ctx, func() {})
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+		Expect(writesSince(mark)).To(BeEmpty())
+
+		By("removing a variable, which the operator restores")
+		kubectl(ctx, "set", "env", "deployment/web", "A-")
+		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveExactElements(HaveField("Env", HaveLen(1)))))
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("taking the variable over, which is a conflict, and then removing it")
+		kubectl(ctx, "set", "env", "deployment/web", "A=x")
+		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict"))
+		kubectl(ctx, "set", "env", "deployment/web", "A-")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("pausing the Application, and starting the operator anew")
+		write(ctx, "{"+pods+", paused: true}")
+		waitForQuiet()
+		whileOperatorIsDown(ctx, func() {})
+		waitForQuiet()
+		Expect(the(ctx, application)).To(haveCondition("Synced", "True", "FieldsMutated"))
+		write(ctx, "{"+pods+"}")
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("scaling the Application while no operator runs")
+		whileOperatorIsDown(ctx, func() { kubectl(ctx, "scale", "application/web", "--replicas=5") })
+		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(5))))
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("changing the strategy, which takes another apply before")
+		write(ctx, "{"+pods+", deployment: {spec: {strategy: {type: Recreate}}}}")
+		Eventually(ctx, deployment).Should(HaveField("Spec.Strategy.Type", BeEquivalentTo("Recreate")))
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("starting the operator anew while a conflict at the Service is the worst that there is to tell")
+		write(ctx, "{"+pods+", expose: ClusterIP}")
+		Eventually(ctx, service).ShouldNot(BeNil())
+		applyService(ctx, "other", "spec: {sessionAffinity: ClientIP}")
+		write(ctx, "{"+pods+", expose: ClusterIP, service: {spec: {sessionAffinity: None}}}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict"))
+		waitForQuiet()
+		whileOperatorIsDown(ctx, func() {})
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("changing something else of the pods, which replaces them anyway")
+		write(ctx, "{image: registry.example/web:1, port: 8080, deployment: {spec: {template: {metadata: {annotations: {release: again}}}}}}")
+		Eventually(ctx, liveImage).Should(Equal("registry.example/web:1@sha256:b"))
+
+		By("changing the image")
+		write(ctx, "{image: registry.example/web:2}")
+		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
+		waitForQuiet()
+
+		By("removing the webhook: what it changed comes back")
+		Expect(webhook.Unregister(ctx)).To(Succeed())
+		Eventually(ctx, probedImage).ShouldNot(ContainSubstring("@"))
+		whileOperatorIsDown(ctx, func() {})
+		eventuallySynced(ctx)
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:2"))
+	})
+
+	It("may be a webhook that pins tags to digests: an image that had to wait for the Service is deployed after a restart", func(ctx SpecContext) {
+		_, push := pinImages(ctx)
+		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
+		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
+		write(ctx, "{image: registry.example/web:2, port: 8080, portName: http, expose: ClusterIP}")
+		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict", ContainSubstring("until the Service can follow")))
+		waitForQuiet()
+		whileOperatorIsDown(ctx, func() { push("@sha256:b") })
+		waitForQuiet()
+		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
+
+		By("settling the conflict")
+		edit(ctx, "kubectl-patch", theService(), "{spec: {type: ClusterIP}}")
+		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
+		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort.StrVal", "http"))))
+		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
+	})
+})
+
+// pinImages registers a webhook that pins the tags of images to the digest that was pushed last, which is @sha256:a at first. It goes with
+// the spec.
+func pinImages(ctx context.Context) (webhook *harness.Webhook, push func(digest string)) {
+	GinkgoHelper()
+	var digest atomic.Value
+	push = func(pushed string) { digest.Store(pushed) }
+	push("@sha256:a")
+	webhook = rewriteDeployments(ctx, func(d *appsv1.Deployment) {
+		if image := &d.Spec.Template.Spec.Containers[0].Image; !strings.Contains(*image, "@") {
+			*image += digest.Load().(string)
+		}
+	})
+	Eventually(ctx, probedImage).Should(HaveSuffix("@sha256:a"))
+	return webhook, push
+}
+
+// probedImage returns what admission makes of an image.
+func probedImage(ctx context.Context) (string, error) {
+	probe := probeDeployment()
+	err := env.Client.Create(ctx, probe, client.DryRunAll)
+	return probe.Spec.Template.Spec.Containers[0].Image, err
+}
+
+// liveImage returns the image of the Deployment.
+func liveImage(ctx context.Context) string {
+	return the(ctx, deployment).Spec.Template.Spec.Containers[0].Image
+}
+
+// rewriteDeployments registers a webhook that changes the Deployments of the spec's namespace. It goes with the spec.
+func rewriteDeployments(ctx context.Context, change func(*appsv1.Deployment)) *harness.Webhook {
+	GinkgoHelper()
+	webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+		object := &appsv1.Deployment{}
+		if err := json.Unmarshal(request.Object.Raw, object); err != nil {
+			return &admissionv1.AdmissionResponse{Result: &metav1.Status{Message: err.Error()}}
+		}
+		change(object)
+		patch, err := json.Marshal([]map[string]any{
+			{"op": "replace", "path": "/metadata", "value": object.ObjectMeta}, {"op": "replace", "path": "/spec", "value": object.Spec},
+		})
+		return &admissionv1.AdmissionResponse{Allowed: err == nil, PatchType: new(admissionv1.PatchTypeJSONPatch), Patch: patch}
+	})
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(webhook.Close)
+	return webhook
+}
+
+// addPolicy adds an admission policy, of kind Validating or Mutating, for the Deployments of the spec's namespace. It
+// goes with the spec.
+func addPolicy(ctx context.Context, kind, spec string) (name string) {
+	GinkgoHelper()
+	if kind == "Mutating" {
+		Expect(env.SkipBefore("1.36", "MutatingAdmissionPolicy is served", Skip)).To(Succeed())
+	}
+	By("adding a policy: " + kind)
+	name = namespace
+	const version = "admissionregistration.k8s.io/v1"
+	Expect(env.CreateYAML(ctx, "platform", "", fmt.Sprintf(`
+apiVersion: %s
+kind: %sAdmissionPolicy
+metadata: {name: %s}
+spec:
+  matchConstraints:
+    namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %s}}
+    resourceRules: [{apiGroups: [apps], apiVersions: [v1], resources: [deployments], operations: [CREATE, UPDATE]}]%s`,
+		version, kind, name, namespace, spec))).To(Succeed())
+	actions := ""
+	if kind == "Validating" {
+		actions = ", validationActions: [Deny]"
+	}
+	Expect(env.CreateYAML(ctx, "platform", "", fmt.Sprintf(
+		"{apiVersion: %s, kind: %sAdmissionPolicyBinding, metadata: {name: %s}, spec: {policyName: %s%s}}",
+		version, kind, name, name, actions))).To(Succeed())
+	DeferCleanup(func(ctx SpecContext) {
+		kubectl(ctx, "delete", "--ignore-not-found", fmt.Sprintf("%[1]sadmissionpolicybinding,%[1]sadmissionpolicy", kind), name)
+	})
+	return name
+}
+
+// createQuota creates a quota named few that allows nothing of a resource, and returns what changes its limit.
+func createQuota(ctx context.Context, of corev1.ResourceName) (set func(limit string)) {
+	GinkgoHelper()
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
+	Expect(env.Client.Create(ctx, quota)).To(Succeed())
+	set = func(limit string) {
+		GinkgoHelper()
+		// The quota controller, if there were one, would fill the status.
+		hard := corev1.ResourceList{of: resource.MustParse(limit)}
+		quota.Spec.Hard = hard
+		Expect(env.Client.Update(ctx, quota)).To(Succeed())
+		quota.Status = corev1.ResourceQuotaStatus{Hard: hard, Used: corev1.ResourceList{of: resource.MustParse("0")}}
+		Expect(env.Client.Status().Update(ctx, quota)).To(Succeed())
+	}
+	set("0")
+	return set
+}
+
+// eventuallyDryRun waits until a Deployment that somebody else would create meets with what the matcher wants: quotas
+// and policies take effect a little later.
+func eventuallyDryRun(ctx context.Context, matcher types.GomegaMatcher) {
+	GinkgoHelper()
+	Eventually(ctx, func(ctx context.Context) error { return env.Client.Create(ctx, probeDeployment(), client.DryRunAll) }).Should(matcher)
+}

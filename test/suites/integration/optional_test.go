@@ -1,0 +1,303 @@
+package integration
+
+import (
+	"context"
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+const autoscalerManager = "kube-controller-manager"
+
+func autoscaler(ctx context.Context) (*autoscalingv2.HorizontalPodAutoscaler, error) {
+	return get[autoscalingv2.HorizontalPodAutoscaler](ctx)
+}
+
+func route(ctx context.Context) (*gatewayv1.HTTPRoute, error) { return get[gatewayv1.HTTPRoute](ctx) }
+
+// optionalKind is a row of the table that every optional child passes.
+type optionalKind struct {
+	object client.Object
+	// first and second are two values of its field in the spec. edit changes field of the live object, and own is the spec of a user's object.
+	first, second, edit, field, own string
+}
+
+func expectFullChild(ctx SpecContext, k optionalKind) {
+	GinkgoHelper()
+	kind, err := env.Client.GroupVersionKindFor(k.object)
+	Expect(err).NotTo(HaveOccurred())
+	spec := func(rest string) string {
+		return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, " + rest + "}"
+	}
+	live := func(ctx context.Context) (client.Object, error) {
+		object := k.object.DeepCopyObject().(client.Object)
+		return object, env.Client.Get(ctx, key(), object)
+	}
+	target := func() client.Object { return stub(k.object.DeepCopyObject().(client.Object)) }
+
+	By("leaving the user's own object alone, until it has the consent")
+	Expect(env.ApplyYAML(ctx, "user", namespace, childManifest(kind.GroupVersion().String(), kind.Kind, "spec: "+k.own))).To(Succeed())
+	given(ctx, spec(""))
+	write(ctx, spec(k.first))
+	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
+	Expect(env.MergeYAML(ctx, "user", target(), "{metadata: {annotations: {"+v1alpha1.AnnotationAdopt+": web}}}")).To(Succeed())
+	eventuallySynced(ctx)
+	Expect(the(ctx, live)).To(beControlledBy(the(ctx, application)))
+
+	By("re-creating it, and sending nothing at rest or after a restart")
+	Expect(env.Client.Delete(ctx, target())).To(Succeed())
+	Eventually(ctx, live).Should(beControlledBy(the(ctx, application)))
+	waitForQuiet()
+	atRest := now()
+	touch(ctx, "again")
+	whileOperatorIsDown(ctx, func() {})
+	expectNoWrites(atRest)
+
+	By("reporting a conflict, and yielding")
+	Expect(env.MergeYAML(ctx, "ops", target(), k.edit)).To(Succeed())
+	contested := conflict(kind.Kind, kind.GroupVersion().String(), k.field, "ops", byUpdate, nil)
+	Eventually(ctx, application).Should(haveConflicts(contested))
+	write(ctx, spec("conflictPolicy: Yield, "+k.first))
+	Eventually(ctx, application).Should(haveYielded(contested))
+	given(ctx, spec(k.second))
+
+	By("pruning it only after a pause, and after a restart")
+	write(ctx, spec("paused: true"))
+	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, ContainSubstring(kind.Kind+" web is no longer wanted")))
+	whileOperatorIsDown(ctx, func() { write(ctx, spec("")) })
+	eventuallyGone(ctx, target())
+	Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.OptionalChildren", BeEmpty())))
+
+	By("orphaning it")
+	given(ctx, spec("deletionPolicy: Orphan, "+k.first))
+	Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+	eventuallyGone(ctx, theApplication())
+	Expect(the(ctx, live).GetOwnerReferences()).To(BeEmpty())
+}
+
+var _ = DescribeTable("An optional kind is a full child:", expectFullChild,
+	Entry("the autoscaler", optionalKind{
+		object: &autoscalingv2.HorizontalPodAutoscaler{},
+		first:  "autoscaling: {maxReplicas: 4, behavior: {scaleDown: {stabilizationWindowSeconds: 0}}, metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 1024Mi}}}]}",
+		second: "autoscaling: {maxReplicas: 9, targetCPUUtilizationPercentage: 50}",
+		edit:   "{spec: {maxReplicas: 9}}", field: ".spec.maxReplicas", own: "{maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}",
+	}),
+	Entry("the disruption budget", optionalKind{
+		object: &policyv1.PodDisruptionBudget{}, first: "disruptionBudget: {}", second: "disruptionBudget: {maxUnavailable: 2}",
+		edit: "{spec: {maxUnavailable: 2}}", field: ".spec.maxUnavailable", own: "{maxUnavailable: 1}",
+	}),
+)
+
+var _ = Describe("spec.route", func() {
+	const routeCRD = "crd/httproutes.gateway.networking.k8s.io"
+	const routed = "{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP, serviceName: front, " +
+		"route: {parentRefs: [{name: public}], hostnames: ['*.example', shop.example], pathPrefix: /cart}}"
+	grantRoutes := func(ctx context.Context) {
+		kubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")
+		DeferCleanup(func(ctx context.Context) {
+			whileOperatorIsDown(ctx, func() {
+				kubectl(ctx, "delete", "--ignore-not-found", routeCRD)
+				kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--filename=../../../deploy/rbac/role.yaml")
+			})
+		})
+	}
+	answer := func(ctx context.Context, accepted, reason string) {
+		GinkgoHelper()
+		condition := fmt.Sprintf(`{"type": "%%s", "status": "%%s", "reason": "%%s", "message": "", "observedGeneration": %d, "lastTransitionTime": "2026-01-01T00:00:00Z"}`, the(ctx, route).Generation)
+		kubectl(ctx, "patch", "httproute/web", "--subresource=status", "--type=merge", fmt.Sprintf(
+			`--patch={"status": {"parents": [{"controllerName": "example.com/gateway", "parentRef": {"name": "public", "namespace": %q}, "conditions": [%s, %s]}]}}`,
+			namespace, fmt.Sprintf(condition, "Accepted", accepted, reason), fmt.Sprintf(condition, "ResolvedRefs", "True", "ResolvedRefs")))
+	}
+
+	It("reports the missing CRD and right, recovers without a restart, and feeds Reachable", func(ctx SpecContext) {
+		mayBeDenied = true
+		write(ctx, routed)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing, ContainSubstring("remove spec.route")))
+		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("the component routes")))
+		grantRoutes(ctx)
+		Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.Address", "shop.example"),
+			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRoutePending, ContainSubstring("Gateway public"))))
+		rule := the(ctx, route).Spec.Rules[0]
+		Expect(rule.Matches[0].Path.Value).To(HaveValue(Equal("/cart")))
+		Expect(rule.BackendRefs).To(HaveExactElements(And(HaveField("Name", BeEquivalentTo("front")), HaveField("Port", HaveValue(BeEquivalentTo(80))))))
+
+		answer(ctx, "False", "NotAllowedByListeners")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected, ContainSubstring("NotAllowedByListeners")))
+		answer(ctx, "True", "Accepted")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
+
+		By("removing the CRD again, and then the route from the spec")
+		kubectl(ctx, "delete", routeCRD)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing))
+		given(ctx, "{image: registry.example/web:1}")
+	})
+
+	It("changes its port only together with the Service", func(ctx SpecContext) {
+		mayBeDenied = true
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		grantRoutes(ctx)
+		spec := func(port int, hostname, expose string) string {
+			return fmt.Sprintf("{image: a, port: 8080, servicePort: %d, expose: %s, route: {parentRefs: [{name: public}], hostnames: [%s]}}", port, expose, hostname)
+		}
+		expectPort := func(port int) {
+			GinkgoHelper()
+			Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("Port", BeEquivalentTo(port))))
+			Expect(the(ctx, route).Spec.Rules[0].BackendRefs[0].Port).To(HaveValue(BeEquivalentTo(port)))
+		}
+		given(ctx, spec(80, "a.example", "ClusterIP"))
+		edit(ctx, "ops", theService(), "{spec: {type: NodePort}}")
+		write(ctx, spec(81, "a.example", "ClusterIP"))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("HTTPRoute web is not applied")))
+		expectPort(80)
+		given(ctx, spec(81, "a.example", "NodePort"))
+
+		Expect(env.MergeYAML(ctx, "ops", stub(&gatewayv1.HTTPRoute{}), "{spec: {hostnames: [b.example]}}")).To(Succeed())
+		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(1)))
+		write(ctx, spec(82, "a.example", "NodePort"))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("until HTTPRoute web can follow")))
+		expectPort(81)
+		given(ctx, spec(82, "b.example", "NodePort"))
+		expectPort(82)
+	})
+
+	It("is a full child", func(ctx SpecContext) {
+		mayBeDenied = true // the authorizer takes a moment to see the right
+		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
+		grantRoutes(ctx)
+		expectFullChild(ctx, optionalKind{
+			object: &gatewayv1.HTTPRoute{},
+			first:  "route: {parentRefs: [{name: public}], hostnames: [a.example]}", second: "route: {parentRefs: [{name: other, sectionName: https}], hostnames: [b.example]}",
+			edit: "{spec: {hostnames: [b.example]}}", field: ".spec.hostnames", own: "{hostnames: [a.example]}",
+		})
+	})
+})
+
+var _ = Describe("spec.autoscaling", func() {
+	const autoscaled = "{image: registry.example/web:1, autoscaling: {minReplicas: 2, maxReplicas: 6}}"
+	replicas := func(count int) OmegaMatcher { return HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(count))) }
+
+	It("starts a Deployment at minReplicas, and says when the autoscaler cannot scale", func(ctx SpecContext) {
+		given(ctx, autoscaled)
+		Expect(the(ctx, deployment)).To(replicas(2))
+		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(replicasField))
+		rollOut(ctx)
+		kubectl(ctx, "patch", "hpa/web", "--subresource=status", "--type=merge",
+			`--patch={"status": {"desiredReplicas": 0, "conditions": [{"type": "ScalingActive", "status": "False", "reason": "FailedGetResourceMetric"}]}}`)
+		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("HorizontalPodAutoscaler web cannot scale (FailedGetResourceMetric)")))
+	})
+
+	It("creates no autoscaler for a Deployment of somebody else", func(ctx SpecContext) {
+		applyDeployment(ctx, "somebody", fittingSpec)
+		write(ctx, autoscaled)
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
+		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
+	})
+
+	DescribeTable("gives the count to spec.replicas and takes it back, although the operator ends", func(ctx SpecContext, verb, group, resource string) {
+		given(ctx, autoscaled)
+		scale(ctx, autoscalerManager, 5)
+		grant := revoke(ctx, verb, group, resource)
+		write(ctx, "{image: registry.example/web:1, replicas: 3}")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden))
+		Expect(*the(ctx, deployment).Spec.Replicas).To(BeNumerically(">=", 3))
+		whileOperatorIsDown(ctx, func() {
+			scale(ctx, autoscalerManager, the(ctx, autoscaler).Spec.MaxReplicas)
+			grant()
+		})
+		eventuallySynced(ctx)
+		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
+		Expect(the(ctx, deployment)).To(replicas(3))
+
+		given(ctx, "{image: registry.example/web:2, replicas: 4}")
+		given(ctx, autoscaled)
+		Expect(the(ctx, deployment)).To(replicas(4))
+	},
+		Entry("before it drops the claim", "patch", "apps", "deployments"),
+		Entry("before it pins the autoscaler", "patch", "autoscaling", "horizontalpodautoscalers"),
+		Entry("before it deletes the autoscaler", "delete", "autoscaling", "horizontalpodautoscalers"),
+	)
+
+	It("holds back pruning and Orphan while the autoscaler cannot be read", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: Orphan, autoscaling: {maxReplicas: 2}}")
+		grantList, grantGet := revoke(ctx, "list", "autoscaling", "horizontalpodautoscalers"), revoke(ctx, "get", "autoscaling", "horizontalpodautoscalers")
+		whileOperatorIsDown(ctx, func() { write(ctx, "{image: registry.example/web:2, deletionPolicy: Orphan}") })
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("Service web is not deleted")))
+		Expect(podSpec(ctx).Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("waits for the operator to release HorizontalPodAutoscaler web")))
+		grantGet()
+		grantList()
+		eventuallyGone(ctx, theApplication())
+		Expect(the(ctx, autoscaler).OwnerReferences).To(BeEmpty())
+	})
+})
+
+var _ = Describe("spec.serviceName", func() {
+	named := func(name string) string {
+		return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, serviceName: " + name + "}"
+	}
+	serviceNames := func(ctx context.Context) (names []string, err error) {
+		list := &corev1.ServiceList{}
+		err = env.Client.List(ctx, list, client.InNamespace(namespace))
+		for i := range list.Items {
+			names = append(names, list.Items[i].Name+" of "+list.Items[i].OwnerReferences[0].Name)
+		}
+		return names, err
+	}
+
+	It("names the Service, which is pruned by its owner after a restart", func(ctx SpecContext) {
+		given(ctx, exposedSpec)
+		Expect(env.ApplyYAML(ctx, author, namespace, manifest(named("front")))).To(MatchError(ContainSubstring("spec.serviceName cannot be changed")))
+		for _, name := range []string{"front", "back"} {
+			whileOperatorIsDown(ctx, func() {
+				write(ctx, "{image: registry.example/web:1}")
+				write(ctx, named(name))
+			})
+			Eventually(ctx, serviceNames).Should(ConsistOf(name + " of web"))
+			Eventually(ctx, application).Should(And(beSynced(), haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable)))
+		}
+		given(ctx, "{image: registry.example/web:1}")
+		Expect(serviceNames(ctx)).To(BeEmpty())
+	})
+
+	It("goes to the second Application that wants it once the first has given it up", func(ctx SpecContext) {
+		first := "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: first}, spec: %s}"
+		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, named("front")))).To(Succeed())
+		Eventually(ctx, serviceNames).Should(ConsistOf("front of first"))
+		write(ctx, named("front"))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("controlled by Application first")))
+		expectRest(ctx)
+		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, "{image: a}"))).To(Succeed())
+		Eventually(ctx, serviceNames).Should(ConsistOf("front of web"))
+	})
+
+	It("does not prune a Service that a user has tied to the Application", func(ctx SpecContext) {
+		given(ctx, exposedSpec)
+		tied := the(ctx, service)
+		tied.Name, tied.ResourceVersion, tied.UID, tied.ManagedFields, tied.Spec.ClusterIP, tied.Spec.ClusterIPs = "copy", "", "", nil, "", nil
+		Expect(env.Client.Create(ctx, tied, client.FieldOwner("user"))).To(Succeed())
+		catchUp()
+		given(ctx, "{image: registry.example/web:1}")
+		Expect(serviceNames(ctx)).To(ConsistOf("copy of web"))
+	})
+})
+
+var _ = DescribeTable("The CRD rejects", func(ctx SpecContext, rest, message string) {
+	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, "+rest+"}"))).To(MatchError(ContainSubstring(message)))
+},
+	Entry("autoscaling beside replicas", "replicas: 1, autoscaling: {maxReplicas: 2}", "both decide the number of pods"),
+	Entry("a minimum above the maximum", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "minReplicas is above maxReplicas"),
+	Entry("both limits of a budget", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "both minAvailable and maxUnavailable"),
+	Entry("a percentage above 100", "disruptionBudget: {minAvailable: 101%}", "from 0% to 100%"),
+	Entry("a route without a Service", "route: {parentRefs: [{name: a}]}", "spec.route needs spec.expose"),
+)

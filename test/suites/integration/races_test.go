@@ -1,0 +1,161 @@
+package integration
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"sync/atomic"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admission/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// theirSpec is that of a Deployment with which an Application of its selector and image does not conflict.
+const theirSpec = `
+spec:
+  selector: {matchLabels: {app: theirs}}
+  template:
+    metadata: {labels: {app: theirs}}
+    spec: {containers: [{name: app, image: "registry.example/web:1"}]}`
+
+var _ = Describe("Races that are no matter of ownership", func() {
+	// neverConflicted claims that nobody was ever told of a conflict.
+	neverConflicted := func(ctx SpecContext) {
+		GinkgoHelper()
+		for _, write := range writesSince(begin, cluster.OnResource("applications/status")) {
+			Expect(write.RequestBody()).NotTo(ContainSubstring(v1alpha1.ReasonFieldConflict))
+		}
+		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonFieldConflict)))
+	}
+
+	It("FR-10: pass quietly: labels of the Application that change while its status is written", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:0}")
+		for i := range 60 {
+			touch(ctx, strconv.Itoa(i))
+			if i%6 == 0 {
+				write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", i+1))
+			}
+		}
+		eventuallySynced(ctx)
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:55"))
+		neverConflicted(ctx)
+	})
+
+	It("FR-10: pass quietly: a child that is deleted while it is changed", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:0, port: 8080, expose: ClusterIP}")
+		for i := range 30 {
+			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: %d, expose: ClusterIP}", i+1, 8081+i))
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theDeployment()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theService()))).To(Succeed())
+		}
+		catchUp() // the last that it said may be from before the last deletion
+		eventuallySynced(ctx)
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:30"))
+		Expect(the(ctx, service).Spec.Ports[0].Port).To(BeEquivalentTo(8110))
+		neverConflicted(ctx)
+	})
+
+	DescribeTable("D11: keep a child that the garbage collector orphans during its apply", func(ctx SpecContext, resource string, child func() client.Object) {
+		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+		waitForQuiet()
+		orphaned := make(chan struct{})
+		addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
+			defer close(orphaned)
+			Expect(env.Client.Delete(ctx, theApplication(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
+			// In place of the garbage collector.
+			Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "collector", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
+			return true
+		})
+		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
+		Eventually(orphaned).Should(BeClosed())
+		waitForQuiet()
+		live := child()
+		Expect(env.Client.Get(ctx, key(), live)).To(Succeed())
+		Expect(live.GetOwnerReferences()).To(BeEmpty())
+	},
+		Entry("the Deployment", "deployments", func() client.Object { return theDeployment() }),
+		Entry("the Service", "services", func() client.Object { return theService() }),
+	)
+
+	It("B6: keep the status moving while each generation is overtaken by the next edit", func(ctx SpecContext) {
+		given(ctx, "{image: registry.example/web:1}")
+		waitForQuiet()
+		logged, err := env.OperatorLog()
+		Expect(err).NotTo(HaveOccurred())
+		var overtaken atomic.Int64
+		g := addGate(ctx)
+		g.set(func(request *admissionv1.AdmissionRequest) bool {
+			app := &v1alpha1.Application{}
+			if statusApply(request) && json.Unmarshal(request.Object.Raw, app) == nil && overtaken.Swap(app.Status.ObservedGeneration) != app.Status.ObservedGeneration {
+				write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", app.Generation+1))
+			}
+			return true
+		})
+		write(ctx, "{image: registry.example/web:2}")
+		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeNumerically(">", 6)))
+		g.set(func(*admissionv1.AdmissionRequest) bool { return true })
+		waitForQuiet()
+		eventuallySynced(ctx)
+		log, err := env.OperatorLog()
+		Expect(err).NotTo(HaveOccurred())
+		Expect(log[len(logged):]).NotTo(ContainSubstring("Reconciler error"))
+	})
+
+	It("leave alone what somebody creates while the operator is about to", func(ctx SpecContext) {
+		By("having a webhook create a Deployment of that name while it reviews the operator's")
+		var asked, created atomic.Bool
+		webhook, err := env.ServeValidating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+			asked.Store(true)
+			if request.Name == web && created.CompareAndSwap(false, true) {
+				applyDeployment(ctx, "somebody", theirSpec)
+			}
+			return &admissionv1.AdmissionResponse{Allowed: true}
+		})
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(webhook.Close)
+		Eventually(ctx, func(ctx SpecContext) bool {
+			Expect(env.Client.Create(ctx, probeDeployment(), client.DryRunAll)).To(Succeed())
+			return asked.Load()
+		}).Should(BeTrue())
+
+		write(ctx, "{image: registry.example/web:1, selector: {matchLabels: {app: theirs}}, env: [{name: MINE, value: mine}]}")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("does not belong to this Application")))
+		theirs := the(ctx, deployment)
+		Expect(theirs.OwnerReferences).To(BeEmpty())
+		Expect(theirs.Labels).To(BeEmpty())
+		Expect(theirs.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Env", BeEmpty())))
+		Expect(theirs.ManagedFields).To(HaveEach(HaveField("Manager", "somebody")))
+	})
+
+	It("FR-25: make nothing for an Application that is gone, and its successor's children are its own", func(ctx SpecContext) {
+		for i := range 20 {
+			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: 8080, expose: ClusterIP}", i))
+			Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+			// In place of the garbage collector.
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theDeployment()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theService()))).To(Succeed())
+		}
+		write(ctx, "{image: registry.example/web:last, port: 8080, expose: ClusterIP}")
+		By("collecting what was made a moment too late, if anything was")
+		Eventually(ctx, func(g Gomega, ctx SpecContext) {
+			app, err := application(ctx)
+			g.Expect(err).NotTo(HaveOccurred())
+			for _, child := range []client.Object{theDeployment(), theService()} {
+				g.Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
+				if child.GetOwnerReferences()[0].UID != app.UID {
+					g.Expect(env.Client.Delete(ctx, child)).To(Succeed())
+				}
+				g.Expect(child.GetOwnerReferences()[0].UID).To(Equal(app.UID))
+			}
+			g.Expect(app).To(beSynced())
+		}).WithArguments(ctx).Should(Succeed())
+		neverConflicted(ctx)
+	})
+})

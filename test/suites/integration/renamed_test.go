@@ -1,0 +1,69 @@
+package integration
+
+import (
+	"fmt"
+	"os/exec"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("A container that somebody else has renamed", func() {
+	const spec = `{image: "registry.example/web:2", port: 8080, env: [{name: A, value: a}], conflictPolicy: %s}`
+
+	// rollBack does to the Deployment what kubectl rollout undo does.
+	rollBack := func(ctx SpecContext) {
+		GinkgoHelper()
+		const patch = `[{"op": "replace", "path": "/spec/template", "value": {
+			"metadata": {"labels": {"app": "web", "owner": "application-operator"}},
+			"spec": {"containers": [{"name": "old", "image": "registry.example/web:1",
+				"env": [{"name": "A", "value": "a"}], "ports": [{"name": "app", "containerPort": 8080}]}]}}}]`
+		Expect(env.Client.Patch(ctx, theDeployment(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.FieldOwner("kubectl"))).To(Succeed())
+	}
+
+	DescribeTable("never runs beside the operator's own, under either policy:",
+		func(ctx SpecContext, policy v1alpha1.ConflictPolicy, end func(ctx SpecContext), container, image string) {
+			given(ctx, fmt.Sprintf(spec, policy))
+			containers := countOf(ctx, func(child *appsv1.Deployment) int32 { return int32(len(child.Spec.Template.Spec.Containers)) })
+			rollBack(ctx)
+			const contested = `.spec.template.spec.containers[name="old"].image`
+			Eventually(ctx, application).Should(And(
+				haveConflicts(onDeployment(contested, "kubectl", byUpdate)),
+				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
+					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
+						"For each field, take the field (kubectl application take)", contested))))
+
+			end(ctx)
+			eventuallySynced(ctx)
+			Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(And(HaveField("Name", container), HaveField("Image", image))))
+			Expect(containers.course(ctx)).To(Equal([]int32{1}))
+			expectNoFailures()
+		},
+		Entry("until it is taken, as the message says", v1alpha1.ConflictAbort, takeAll, "app", "registry.example/web:2"),
+		Entry("until it is taken, as the message says, under Yield", v1alpha1.ConflictYield, takeAll, "app", "registry.example/web:2"),
+		Entry("until its manager is off the record", v1alpha1.ConflictAbort, func(ctx SpecContext) { forget(ctx, "kubectl", theDeployment()) },
+			"app", "registry.example/web:2"),
+		Entry("until the spec has the same", v1alpha1.ConflictYield, func(ctx SpecContext) {
+			write(ctx, `{image: "registry.example/web:1", port: 8080, env: [{name: A, value: a}], containerName: old}`)
+		}, "old", "registry.example/web:1"),
+	)
+})
+
+// takeAll takes everything that is contested, by the plugin.
+func takeAll(ctx SpecContext) {
+	GinkgoHelper()
+	plugin, err := harness.BuildPlugin(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	like, err := env.KubectlCommand(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	take := exec.CommandContext(ctx, plugin, "take", web, "--namespace="+namespace, "--all", "--yes")
+	take.Env = like.Env
+	output, err := take.CombinedOutput()
+	Expect(err).NotTo(HaveOccurred(), string(output))
+}

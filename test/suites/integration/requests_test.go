@@ -1,0 +1,67 @@
+package integration
+
+import (
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// Each request is the API server's work, too. How long it takes is for `make bench`; how many there are does not depend on the
+// machine.
+var _ = Describe("What 50 Applications take", func() {
+	const many = 50
+	each := func(do func(name string)) {
+		for n := range many {
+			do(fmt.Sprint("web-", n))
+		}
+	}
+	// took counts the requests since a mark once all Applications have a status of the generation.
+	took := func(ctx SpecContext, mark cluster.Mark, generation int64) map[string]int {
+		GinkgoHelper()
+		Eventually(ctx, func(g Gomega, ctx SpecContext) {
+			applications := &v1alpha1.ApplicationList{}
+			g.Expect(env.Client.List(ctx, applications, client.InNamespace(namespace))).To(Succeed())
+			g.Expect(applications.Items).To(HaveLen(many))
+			g.Expect(applications.Items).To(HaveEach(HaveField("Status.ObservedGeneration", generation)))
+		}).WithArguments(ctx).Should(Succeed())
+		waitForQuiet()
+		requests, err := env.OperatorRequests(mark, cluster.InNamespace(namespace))
+		Expect(err).NotTo(HaveOccurred())
+		counts := map[string]int{}
+		for _, request := range requests {
+			counts[request.Verb+" "+request.ObjectRef.Resource]++
+		}
+		return counts
+	}
+
+	It("is one request for each change, and none at rest", func(ctx SpecContext) {
+		By("creating them")
+		mark := now()
+		each(func(name string) {
+			Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
+				metadata: {name: %s}, spec: {image: "registry.example/web:1", port: 8080, expose: ClusterIP}}`, name))).To(Succeed())
+		})
+		Expect(took(ctx, mark, 1)).To(Equal(map[string]int{"patch deployments": many, "patch services": many, "patch applications": many}))
+
+		By("editing them")
+		mark = now()
+		each(func(name string) {
+			app := theApplication()
+			app.Name = name
+			Expect(env.MergeYAML(ctx, author, app, "{spec: {image: 'registry.example/web:2'}}")).To(Succeed())
+		})
+		Expect(took(ctx, mark, 2)).To(Equal(map[string]int{"patch deployments": many, "patch applications": many}))
+
+		By("touching their children, and starting the operator anew")
+		mark = now()
+		kubectl(ctx, "label", "deployments,services", "--all", "note=mine")
+		Expect(took(ctx, mark, 2)).To(BeEmpty())
+		whileOperatorIsDown(ctx, func() {})
+		Expect(took(ctx, mark, 2)).To(BeEmpty())
+	})
+})

@@ -1,0 +1,520 @@
+package plugin
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// shop is a program with names, ports and a selector of its own, and a Service for it.
+const shop = `
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: web
+  labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: Helm}
+  annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: default}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app.kubernetes.io/name: shop}}
+  template:
+    metadata:
+      labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: Helm}
+    spec:
+      initContainers:
+      - {name: migrate, image: 'registry.example/shop:1', args: [migrate]}
+      containers:
+      - {name: proxy, image: 'registry.example/proxy:3', ports: [{name: admin, containerPort: 9901}]}
+      - name: server
+        image: registry.example/shop:1
+        env: [{name: MODE, value: live}, {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+        ports: [{name: metrics, containerPort: 9102}, {name: http, containerPort: 8080}]
+        readinessProbe: {httpGet: {path: /ready, port: http}}
+        volumeMounts: [{name: tmp, mountPath: /tmp}, {name: settings, mountPath: /etc/shop}]
+      volumes:
+      - {name: tmp, emptyDir: {}}
+      - {name: settings, configMap: {name: shop, optional: true}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, labels: {app.kubernetes.io/name: shop}}
+spec:
+  selector: {app.kubernetes.io/name: shop}
+  ports: [{name: web, port: 80, targetPort: http}]
+`
+
+// hpa scales the program, once there are metrics.
+const hpa = `
+---
+apiVersion: autoscaling/v1
+kind: HorizontalPodAutoscaler
+metadata: {name: web}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 9}
+`
+
+// isSettled waits until the Deployment has rolled out, so that whatever replaces its pods later is told from that.
+func isSettled(ctx context.Context) {
+	GinkgoHelper()
+	Eventually(ctx, func(ctx context.Context) int32 { return theDeployment(ctx).Status.AvailableReplicas }).Should(BeEquivalentTo(2))
+}
+
+// replicaSets returns the ReplicaSets of the namespace.
+func replicaSets(ctx context.Context) []apitypes.UID {
+	GinkgoHelper()
+	list := &appsv1.ReplicaSetList{}
+	Expect(env.Client.List(ctx, list, client.InNamespace(namespace))).To(Succeed())
+	uids := make([]apitypes.UID, 0, len(list.Items))
+	for _, item := range list.Items {
+		uids = append(uids, item.UID)
+	}
+	return uids
+}
+
+func mustKubectl(ctx context.Context, args ...string) {
+	GinkgoHelper()
+	r := kubectl(ctx, "", append(args, "--namespace="+namespace)...)
+	Expect(r.code).To(BeZero(), r.stderr)
+}
+
+func createDeployment(ctx context.Context, name string) {
+	GinkgoHelper()
+	mustKubectl(ctx, "create", "deployment", name, "--image=registry.example/web:1")
+}
+
+// expectRelease gives an Application a new image, and waits until the operator has applied it.
+func expectRelease(ctx context.Context, name string) {
+	GinkgoHelper()
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
+	Eventually(ctx, func(g Gomega, ctx context.Context) {
+		g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(app), app)).To(Succeed())
+		g.Expect(app.Status.Conditions).To(ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced),
+			HaveField("Reason", v1alpha1.ReasonSynced), HaveField("ObservedGeneration", app.Generation))))
+	}).Should(Succeed())
+}
+
+var _ = Describe("import", func() {
+	DescribeTable("adopts live objects without a change, and the next release and field removals roll out", withControllers, func(ctx SpecContext, args ...string) {
+		args = append(args, "--filename=-", "--namespace="+namespace)
+		Expect(kubectl(ctx, shop, args...).code).To(BeZero())
+		isSettled(ctx)
+		deployment, service, before := theDeployment(ctx).Spec, theService(ctx).Spec, replicaSets(ctx)
+
+		By("previewing the import")
+		shown := plugin(ctx, "import", "deployment/web")
+		Expect(shown.code).To(BeZero(), shown.stderr)
+		Expect(shown.stderr).To(And(
+			ContainSubstring("Adopting deployment/web changes nothing in its spec. No pods will restart."),
+			ContainSubstring("deployment/web gets the labels app.kubernetes.io/instance=web, app=web, owner=application-operator."),
+			ContainSubstring("Adopting service/web changes nothing in its spec.")))
+		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"), ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
+			ContainSubstring("protocol: TCP"), ContainSubstring("Helm keeps track of Deployment web")))
+		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "last-applied", "revision"} {
+			Expect(shown.stdout).NotTo(ContainSubstring(absent))
+		}
+		Expect(apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "web"}, &v1alpha1.Application{}))).To(BeTrue())
+
+		By("adopting the objects")
+		adopted := plugin(ctx, "import", "deployment/web", "service/web", "--adopt", "--yes")
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		app := theApplication(ctx)
+		Expect(metav1.IsControlledBy(theDeployment(ctx), app)).To(BeTrue())
+		Expect(metav1.IsControlledBy(theService(ctx), app)).To(BeTrue())
+		Expect(theDeployment(ctx).Spec).To(Equal(deployment))
+		Expect(theService(ctx).Spec).To(Equal(service))
+		Expect(replicaSets(ctx)).To(Equal(before), "the same pods")
+		Expect(app.Status.Conflicts).To(BeEmpty())
+
+		By("applying the reviewed file")
+		again := kubectl(ctx, shown.stdout, "apply", "--server-side", "--filename=-")
+		Expect(again.code).To(BeZero(), again.stderr)
+		Expect(theApplication(ctx).Generation).To(Equal(app.Generation))
+		Expect(theDeployment(ctx).Annotations).To(And(Not(HaveKey(v1alpha1.AnnotationAdopt)), HaveKey("meta.helm.sh/release-name")))
+		Expect(theService(ctx).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
+		Expect(adopted.stderr).To(MatchRegexp(`(?s)Take the imported fields from .*deployment/web: adopted.*helm.sh/resource-policy: keep`))
+
+		By("releasing a new image, and removing containers, variables, volumes and a probe")
+		Expect(env.MergeYAML(ctx, "kubectl", app, `{spec: {image: "registry.example/shop:2", env: null, readinessProbe: null,
+			deployment: {spec: {template: {spec: null}}}}}`)).To(Succeed())
+		Eventually(ctx, func(ctx context.Context) corev1.PodSpec { return theDeployment(ctx).Spec.Template.Spec }).Should(And(
+			HaveField("InitContainers", BeEmpty()), HaveField("Volumes", BeEmpty()),
+			HaveField("Containers", ConsistOf(And(HaveField("Image", "registry.example/shop:2"), HaveField("Env", BeEmpty()),
+				HaveField("VolumeMounts", BeEmpty()), HaveField("ReadinessProbe", BeNil()))))))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+	},
+		Entry("with kubectl apply", "apply"),
+		Entry("with kubectl create", "create"),
+		Entry("with Helm 4, which applies on the server's side", "apply", "--server-side", "--field-manager=helm"),
+	)
+
+	DescribeTable("leaves the number of pods to an autoscaler", func(ctx SpecContext, replicas, what string) {
+		manifests := strings.Replace(shop, "  replicas: 2\n", replicas, 1)
+		Expect(kubectl(ctx, manifests+hpa, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		scale(ctx, "kube-controller-manager", 5)
+		adopted := pluginWithInput(ctx, manifests, "import", what, "--adopt", "--yes")
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(succeeds(ctx, "export", "web")).NotTo(ContainSubstring("replicas:"))
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Subresource", "scale")))
+
+		scale(ctx, "kube-controller-manager", 6)
+		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), `{spec: {deployment: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
+		Eventually(ctx, theDeployment).Should(HaveField("Annotations", HaveKeyWithValue("is", "new")))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
+	},
+		Entry("that has taken it from somebody", "  replicas: 2\n", "deployment/web"),
+		Entry("that was the first to say one", "", "deployment/web"),
+		Entry("that is not in the imported file", "  replicas: 2\n", "--filename=-"),
+	)
+
+	It("leaves controllers' annotations and variables with their owners", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		Expect(kubectl(ctx, "", "set", "env", "deployment/web", "--containers=server", "LEVEL=debug", "--namespace="+namespace).code).To(BeZero())
+		restart := func(when string) {
+			edit(ctx, "rancher", theDeployment(ctx), "{spec: {template: {metadata: {annotations: {cattle.io/timestamp: "+when+"}}}}}")
+			edit(ctx, "vault-secrets-operator", theDeployment(ctx), "{spec: {template: {metadata: {annotations: {vso.secrets.hashicorp.com/restartedAt: "+when+"}}}}}")
+			edit(ctx, "Reloader", theDeployment(ctx), "{spec: {template: {spec: {containers: [{name: server, env: [{name: STAKATER_DB_SECRET, value: "+when+"}]}]}}}}")
+			edit(ctx, "controller", theService(ctx), "{metadata: {annotations: {metallb.io/ip-allocated-from-pool: "+when+"}}}")
+		}
+		restart("monday")
+		before := theDeployment(ctx).Spec
+		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes")
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		Expect(adopted.stdout).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
+			ContainSubstring("The pods keep the annotation cattle.io/timestamp: it is for Rancher to write."),
+			ContainSubstring("Container server keeps the variable STAKATER_DB_SECRET: it is for Reloader to write.")))
+		Expect(adopted.stderr).To(And(ContainSubstring("Adopting deployment/web changes nothing"), ContainSubstring("Adopting service/web changes nothing"),
+			ContainSubstring("kubectl-set"), Not(ContainSubstring("Reloader")), Not(ContainSubstring("vault"))))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec).To(Equal(before))
+
+		Expect(theDeployment(ctx).ManagedFields).To(And(Not(ContainElement(HaveField("Manager", "kubectl-set"))),
+			ContainElements(HaveField("Manager", "rancher"), HaveField("Manager", "vault-secrets-operator"), HaveField("Manager", "Reloader"))))
+
+		restart("friday")
+		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), `{spec: {deployment: {metadata: {annotations: {is: new}}}, service: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
+		isNew := HaveField("Annotations", HaveKeyWithValue("is", "new"))
+		Eventually(ctx, theDeployment).Should(isNew)
+		Eventually(ctx, theService).Should(And(isNew, HaveField("Annotations", HaveKeyWithValue("metallb.io/ip-allocated-from-pool", "friday"))))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template).To(And(
+			HaveField("Annotations", And(HaveKeyWithValue("cattle.io/timestamp", "friday"), HaveKeyWithValue("vso.secrets.hashicorp.com/restartedAt", "friday"))),
+			HaveField("Spec.Containers", ContainElement(HaveField("Env", ContainElement(corev1.EnvVar{Name: "STAKATER_DB_SECRET", Value: "friday"}))))))
+	})
+
+	It("leaves out the defaults of a Service without address and ports", func(ctx SpecContext) {
+		headless, _, _ := strings.Cut(shop, "  ports: [{name: web,")
+		Expect(kubectl(ctx, headless+"  clusterIP: None\n", "apply", "--server-side", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		r := plugin(ctx, "import", "deployment/web")
+		Expect(r.code).To(BeZero())
+		Expect(r.stderr).To(And(Not(ContainSubstring("Warning")), ContainSubstring("Adopting service/web changes nothing")))
+		Expect(r.stdout).To(And(ContainSubstring("clusterIP: None"), Not(ContainSubstring("ipFamil")), Not(ContainSubstring("sessionAffinity"))))
+	})
+
+	It("leaves the Application to the tool that will apply it", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--field-manager="+toolManager)
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		edited := strings.NewReplacer("image: registry.example/shop:1\n", "image: registry.example/shop:2\n", "  replicas: 2\n", "").Replace(adopted.stdout)
+		again := kubectl(ctx, edited, "apply", "--server-side", "--field-manager="+toolManager, "--filename=-")
+		Expect(again.code).To(BeZero(), again.stderr)
+		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "registry.example/shop:2"), HaveField("Replicas", BeNil())))
+	})
+
+	It("takes no more rights than administrators of a namespace have, also on OpenShift", func(ctx SpecContext) {
+		everything := []string{rbacv1.VerbAll}
+		allow(ctx, "owner",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: everything},
+			rbacv1.PolicyRule{APIGroups: []string{"", "apps", "autoscaling"}, Resources: []string{"*"}, Verbs: everything},
+		)
+		Eventually(func() string { // rights arrive a little later
+			return pluginWithInput(ctx, manifest("{image: 'registry.example/web:1'}"), "diff", "--filename=-", "--as=owner").stdout
+		}).Should(ContainSubstring("blockOwnerDeletion: true"))
+
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--as=owner")
+		Expect(adopted.code).To(BeZero(), adopted.stderr)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+	})
+
+	It("prints the remaining step if a policy denies the takeover, for a user who may not read Applications", func(ctx SpecContext) {
+		allow(ctx, "creator",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"create", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{"", "apps", "autoscaling"}, Resources: []string{"*"}, Verbs: []string{rbacv1.VerbAll}},
+		)
+		createDeployment(ctx, "web")
+		policy := fmt.Sprintf(`{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: %[1]s}, spec: {
+			matchConstraints: {resourceRules: [{apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments]}]},
+			validations: [{message: denied by the test, expression: "request.userInfo.username != 'creator' || request.namespace != '%[1]s' ||
+			!has(oldObject.metadata.ownerReferences) && !has(object.spec.paused)"}]}}
+---
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: %[1]s}, spec: {policyName: %[1]s, validationActions: [Deny]}}`, namespace)
+		policy = "---\n" + strings.ReplaceAll(policy, "\t", " ")
+		Expect(kubectl(ctx, policy, "create", "--filename=-").code).To(BeZero())
+		DeferCleanup(func(ctx SpecContext) { Expect(kubectl(ctx, policy, "delete", "--filename=-").code).To(BeZero()) })
+		Eventually(func() string { // policies and rights take effect after a delay
+			return kubectl(ctx, "", "patch", "deployment/web", `--patch={"spec":{"paused":true}}`, "--dry-run=server", "--as=creator", "--namespace="+namespace).stderr
+		}).Should(ContainSubstring("denied by the test"))
+
+		r := plugin(ctx, "import", "web", "--adopt", "--yes", "--as=creator")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(MatchRegexp(`deployment/web: pending: .*denied by the test`))
+		Expect(commandsIn(r.stderr)).To(ConsistOf(HavePrefix("kubectl application import deployment/web --adopt")))
+		succeeds(ctx, "import", "web", "--adopt", "--yes")
+		expectRelease(ctx, "web")
+	})
+
+	It("shows a change of a value, and does not make it with --yes", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		r := pluginWithInput(ctx, strings.Replace(shop, "replicas: 2", "replicas: 3", 1), "import", "--filename=-", "--adopt", "--yes")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring(`deployment/web: .spec.replicas has another value, and is owned by "kubectl-client-side-apply" (Update)`),
+			ContainSubstring("nothing was changed, because the adoption would change values")))
+		Expect(realWrites(begin)).To(BeEmpty())
+	})
+
+	It("adopts the objects of kubectl create and expose, with their own owner label, and can remove the load balancer", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		mustKubectl(ctx, "label", "deployment/web", "owner=payments")
+		mustKubectl(ctx, "expose", "deployment/web", "--port=80", "--type=LoadBalancer")
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).To(And(ContainSubstring("\n  replicas: 1\n"),
+			Not(ContainSubstring("externalTrafficPolicy")), Not(ContainSubstring("allocateLoadBalancerNodePorts"))))
+
+		Expect(env.MergeYAML(ctx, "kubectl", theApplication(ctx), "{spec: {expose: ClusterIP, replicas: 2}}")).To(Succeed())
+		expectRelease(ctx, "web")
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
+		Expect(theDeployment(ctx).Labels).To(HaveKeyWithValue("owner", "payments"))
+	})
+
+	It("leaves the replica count to any controller that scales the Deployment", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		scale(ctx, "keda", 4)
+		Expect(succeeds(ctx, "import", "web", "--adopt", "--yes")).NotTo(ContainSubstring("replicas:"))
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
+	})
+
+	DescribeTable("lets the next apply of the file remove a field", func(ctx SpecContext, modes ...string) {
+		createDeployment(ctx, "web")
+		mustKubectl(ctx, "set", "env", "deployment/web", "OLD=1")
+		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
+		removals := []string{"  env:\n  - name: OLD\n    value: \"1\"\n", "  replicas: 1\n"}
+		for n, mode := range modes {
+			Expect(file).To(ContainSubstring(removals[n]))
+			file = strings.Replace(file, removals[n], "", 1)
+			r := kubectl(ctx, strings.Replace(file, "/web:1", fmt.Sprintf("/web:%d", n+2), 1), "apply", mode, "--filename=-")
+			Expect(r.code).To(BeZero(), r.stderr)
+			Expect(r.stderr).To(BeEmpty())
+		}
+		Expect(theApplication(ctx).Spec.Replicas == nil).To(Equal(len(modes) > 1))
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Env", BeEmpty())))
+	},
+		Entry("client-side, and then server-side", "--server-side=false", "--server-side"),
+		Entry("server-side", "--server-side"),
+	)
+
+	It("adopts a namespace after one confirmation, and names the Deployments that it cannot import", func(ctx SpecContext) {
+		given(ctx, "{image: 'registry.example/web:1'}")
+		for _, name := range []string{"2048-game", "a", "b"} {
+			createDeployment(ctx, name)
+		}
+		preview := plugin(ctx, "import", "--all")
+		Expect(preview.code).To(Equal(1))
+		Expect(strings.Count(preview.stdout, "\nkind: Application\n")).To(Equal(2))
+		Expect(pluginWithInput(ctx, "n\n", "import", "--all", "--adopt").code).To(Equal(1))
+		Expect(realWrites(begin)).To(BeEmpty())
+
+		r := pluginWithInput(ctx, "y\n", "import", "--all", "--adopt")
+		Expect(r.code).To(Equal(1))
+		Expect(strings.Count(r.stderr, "Proceed?")).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("[1/4] deployment/2048-game: failed: 2048-game is not a valid Application name"),
+			ContainSubstring("[4/4] deployment/web: already adopted\n"), ContainSubstring("[2/2] deployment/b: adopted\n"),
+			HaveSuffix("Total: 4 (2 adopted, 0 pending, 1 already adopted, 1 failed)\n")))
+		expectRelease(ctx, "b")
+	})
+
+	It("prints the remaining step if no operator runs, and that step keeps the spec", func(ctx SpecContext) {
+		createDeployment(ctx, "a")
+		createDeployment(ctx, "web")
+		Expect(env.StopOperator()).To(Succeed())
+		r := plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=300ms")
+		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), "{spec: {conflictPolicy: Yield}}")).To(Succeed())
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(And(ContainSubstring("deployment/web: pending: timed out"), ContainSubstring("0 adopted, 2 pending")))
+
+		Expect(commandsIn(r.stderr)).To(HaveLen(1))
+		finished := paste(ctx, commandsIn(r.stderr)[0])
+		Expect(finished.code).To(BeZero(), finished.stderr)
+		Expect(finished.stdout).To(ContainSubstring("conflictPolicy: Yield"))
+		Expect(theApplication(ctx).Spec.ConflictPolicy).To(Equal(v1alpha1.ConflictYield))
+		Expect(theDeployment(ctx).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
+		expectRelease(ctx, "a")
+	})
+
+	It("takes the fields again that a tool has reclaimed, and no others", func(ctx SpecContext) {
+		apply := func() {
+			chart := strings.Replace(shop, "fieldRef: {", "fieldRef: {apiVersion: v1, ", 1) // an atomic field conflicts without its default
+			Expect(kubectl(ctx, chart, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		}
+		apply()
+		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		apply()
+		mustKubectl(ctx, "set", "env", "deployment/web", "--containers=server", "HOTFIX=1")
+		Expect(commandsIn(r.stderr)).To(HaveLen(1))
+		Expect(paste(ctx, commandsIn(r.stderr)[0]).code).To(BeZero())
+		expectRelease(ctx, "web")
+		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "kubectl-set")))
+	})
+
+	It("does not let an unrelated Application of the same name adopt the Deployment", func(ctx SpecContext) {
+		createDeployment(ctx, "web")
+		write(ctx, "{image: 'registry.example/other:1'}")
+		r := plugin(ctx, "import", "web", "--adopt", "--yes")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("there is an Application web already"))
+		Expect(realWrites(begin)).To(BeEmpty())
+	})
+
+	It("does not offer an adoption that the operator would refuse", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "owner", Namespace: namespace}}
+		Expect(env.Client.Create(ctx, owner)).To(Succeed())
+		Expect(env.MergeYAML(ctx, "somebody", theDeployment(ctx),
+			fmt.Sprintf("{metadata: {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s, controller: true}]}}", owner.UID))).To(Succeed())
+		r := pluginWithInput(ctx, "y\n", "import", "deployment/web", "--adopt")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("deployment/web cannot be adopted: it is already controlled by ConfigMap owner"), Not(ContainSubstring("Proceed?"))))
+		Expect(realWrites(begin)).To(BeEmpty())
+	})
+
+	It("keeps the objects when the adoption is reverted", func(ctx SpecContext) {
+		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		before := []client.Object{theDeployment(ctx), theService(ctx)}
+		Expect(plugin(ctx, "import", "deployment/web", "--adopt", "--yes").code).To(BeZero())
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+
+		By("reverting the commit, as Flux does: the former manifests are applied, and then the Application is pruned")
+		reverted := kubectl(ctx, shop, "apply", "--server-side", "--force-conflicts", "--field-manager=kustomize-controller", "--filename=-",
+			"--namespace="+namespace)
+		Expect(reverted.code).To(BeZero(), reverted.stderr)
+		app := theApplication(ctx)
+		Expect(env.Client.Delete(ctx, app)).To(Succeed())
+		Eventually(ctx, func(ctx context.Context) bool {
+			return apierrors.IsNotFound(env.Client.Get(ctx, client.ObjectKeyFromObject(app), app))
+		}).Should(BeTrue())
+		for n, object := range []client.Object{theDeployment(ctx), theService(ctx)} {
+			Expect(object.GetUID()).To(Equal(before[n].GetUID()))
+			Expect(object.GetOwnerReferences()).To(BeEmpty(), "the garbage collector deletes what has an owner that is gone")
+		}
+	})
+
+	It("continues with a file whose Deployments are partly adopted", func(ctx SpecContext) {
+		manifests, file := "", filepath.Join(GinkgoT().TempDir(), "all.yaml")
+		for _, name := range []string{"a", "b", "c"} {
+			manifests += strings.ReplaceAll(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: %}, spec: {selector: {matchLabels: {app: %}},
+				template: {metadata: {labels: {app: %}}, spec: {containers: [{name: %, image: registry.example/shop}]}}}}`, "%", name) + "\n---\n"
+		}
+		Expect(os.WriteFile(file, []byte(manifests), 0o600)).To(Succeed())
+		Expect(kubectl(ctx, manifests, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
+		Expect(plugin(ctx, "import", "deployment/a", "--adopt", "--yes").code).To(BeZero())
+		Expect(kubectl(ctx, "", "label", "deployment/c", "kustomize.toolkit.fluxcd.io/name=shop", "--namespace="+namespace).code).To(BeZero())
+
+		r := pluginWithInput(ctx, "y\n", "import", "--filename="+file, "--adopt")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(And(ContainSubstring("deployment/a: already adopted"), ContainSubstring("Flux keeps track of deployment/c")))
+		applications := &v1alpha1.ApplicationList{}
+		Expect(env.Client.List(ctx, applications, client.InNamespace(namespace))).To(Succeed())
+		Expect(applications.Items).To(ConsistOf(HaveField("Name", "a"), HaveField("Name", "b"), HaveField("Name", "c")))
+	})
+
+	It("prints the output that the front page shows", func(ctx SpecContext) {
+		readme, err := os.ReadFile("../../../README.md")
+		Expect(err).NotTo(HaveOccurred())
+		_, section, found := strings.Cut(string(readme), "\n## Adopt an existing Deployment\n")
+		Expect(found).To(BeTrue())
+		_, section, _ = strings.Cut(section, "```console\n")
+		section, _, _ = strings.Cut(section, "```")
+		printed := ""
+		for line := range strings.Lines(section) {
+			if command, is := strings.CutPrefix(line, "$ "); is {
+				r := paste(ctx, strings.TrimSpace(command)+" --namespace="+namespace)
+				Expect(r.code).To(BeZero(), r.stderr)
+				printed = r.stderr
+			} else if line != "…\n" {
+				Expect(printed).To(ContainSubstring(line))
+			}
+		}
+		Expect(printed).NotTo(BeEmpty())
+	})
+
+	It("needs no cluster for a file", func(ctx SpecContext) {
+		r := kubectl(ctx, shop, "application", "import", "--filename=-", "--kubeconfig=/dev/null")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(BeEmpty())
+		checked := kubectl(ctx, r.stdout, "apply", "--server-side", "--dry-run=server", "--filename=-", "--namespace="+namespace)
+		Expect(checked.code).To(BeZero(), checked.stderr)
+	})
+})
+
+var _ = Describe("export", func() {
+	It("is the way back", withControllers, func(ctx SpecContext) {
+		given(ctx, "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}")
+		isSettled(ctx)
+		before := replicaSets(ctx)
+		exported := plugin(ctx, "export", "web")
+		Expect(exported.code).To(BeZero(), exported.stderr)
+		for _, absent := range []string{"ownerReferences", "managed-by: application-operator\n  name:", "terminationMessagePath", "clusterIP", "uid", "status"} {
+			Expect(exported.stdout).NotTo(ContainSubstring(absent))
+		}
+		pasted := 0
+		for line := range strings.Lines(exported.stderr) {
+			if strings.HasPrefix(line, "  KUBECONFIG="+env.Kubeconfig()+" kubectl ") { // so that it deletes nothing in another cluster
+				Expect(paste(ctx, line).code).To(BeZero())
+				pasted++
+			}
+		}
+		Expect(pasted).To(Equal(2))
+		Eventually(ctx, func(ctx context.Context) []metav1.OwnerReference { return theDeployment(ctx).OwnerReferences }).Should(BeEmpty())
+		applied := kubectl(ctx, exported.stdout, "apply", "--server-side", "--field-manager=author", "--filename=-")
+		Expect(applied.code).To(BeZero(), applied.stderr)
+		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
+		Expect(replicaSets(ctx)).To(Equal(before), "the same pods")
+	})
+})
+
+// toolManager is who applies Applications that kubectl does not apply.
+const toolManager = "helm"
+
+// isImport reports whether a write creates an imported Application, or sets or removes the consent.
+func isImport(e cluster.Event) bool {
+	if e.ObjectRef.Resource == "applications" {
+		return e.Verb == "patch" && (e.FieldManager() == "kubectl" || e.FieldManager() == toolManager) && e.Code() == http.StatusCreated
+	}
+	var consent struct{ Metadata map[string]any }
+	if json.Unmarshal([]byte(e.RequestBody()), &consent) != nil || len(consent.Metadata) != 2 || consent.Metadata["uid"] == nil {
+		return false
+	}
+	annotations, _ := consent.Metadata["annotations"].(map[string]any)
+	name, exists := annotations[v1alpha1.AnnotationAdopt]
+	return len(annotations) == 1 && exists && (name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
+}

@@ -1,0 +1,134 @@
+package plugin
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/manifests"
+)
+
+// program is what there is of one of the manifests.
+type program struct {
+	deployment appsv1.DeploymentSpec
+	service    corev1.ServiceSpec
+}
+
+func programs(ctx context.Context) map[string]program {
+	GinkgoHelper()
+	deployments, services := &appsv1.DeploymentList{}, &corev1.ServiceList{}
+	Expect(env.Client.List(ctx, deployments, client.InNamespace(namespace))).To(Succeed())
+	Expect(env.Client.List(ctx, services, client.InNamespace(namespace))).To(Succeed())
+	all := map[string]program{}
+	for _, deployment := range deployments.Items {
+		all[deployment.Name] = program{deployment: deployment.Spec}
+	}
+	for _, service := range services.Items {
+		if p, is := all[service.Name]; is {
+			p.service = service.Spec
+			all[service.Name] = p
+		}
+	}
+	return all
+}
+
+func podUIDs(ctx context.Context) []apitypes.UID {
+	GinkgoHelper()
+	pods := &corev1.PodList{}
+	Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+	uids := make([]apitypes.UID, 0, len(pods.Items))
+	for _, pod := range pods.Items {
+		uids = append(uids, pod.UID)
+	}
+	return uids
+}
+
+// applies counts how often the operator has applied to each Deployment. A lost race does not count.
+func applies(mark cluster.Mark) map[string]int {
+	GinkgoHelper()
+	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
+	Expect(err).NotTo(HaveOccurred())
+	counts := map[string]int{}
+	for _, write := range writes {
+		counts[write.ObjectRef.Name]++
+	}
+	return counts
+}
+
+var _ = Describe("import of typical manifests", withControllers, func() {
+	It("adopts each program as it is, by one apply, and rolls out once when it gets another image", func(ctx SpecContext) {
+		// The unit tests of import have all manifests. These differ most in how they run.
+		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}
+		all := manifests.All()
+		var texts []string
+		for _, name := range chosen {
+			Expect(all).To(HaveKey(name))
+			texts = append(texts, all[name])
+		}
+		r := kubectl(ctx, strings.Join(texts, "\n---\n"), "apply", "--filename=-", "--namespace="+namespace)
+		Expect(r.code).To(BeZero(), r.stderr)
+		before := programs(ctx)
+		Expect(before).To(HaveLen(len(chosen)))
+		rolling := 0
+		for _, p := range before {
+			if !p.deployment.Paused {
+				rolling++
+			}
+		}
+		Eventually(ctx, replicaSets).Should(HaveLen(rolling))
+		sets := replicaSets(ctx)
+		running := podUIDs(ctx)
+		mark, err := env.Audit().Mark()
+		Expect(err).NotTo(HaveOccurred())
+
+		r = plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
+		Expect(r.code).To(BeZero(), r.stderr)
+		Expect(r.stderr).To(ContainSubstring("(8 adopted, 0 pending"))
+		eachIsSynced(ctx, len(before))
+		Expect(programs(ctx)).To(Equal(before), "no value has changed")
+		Expect(replicaSets(ctx)).To(ConsistOf(sets))
+		Expect(podUIDs(ctx)).To(ContainElements(running), "the same pods")
+		for name := range before {
+			Expect(applies(mark)).To(HaveKeyWithValue(name, 1))
+		}
+
+		By("changing the image")
+		for name := range before {
+			app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+			Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
+		}
+		Eventually(ctx, replicaSets).Should(HaveLen(2 * rolling))
+		eachIsSynced(ctx, len(before))
+		Expect(replicaSets(ctx)).To(HaveLen(2*rolling), "one roll-out of each")
+		for name := range before {
+			Expect(applies(mark)).To(HaveKeyWithValue(name, 2))
+		}
+	})
+})
+
+// eachIsSynced waits until all Applications are, as of their newest generation.
+func eachIsSynced(ctx context.Context, count int) {
+	GinkgoHelper()
+	Eventually(ctx, func(ctx context.Context) ([]v1alpha1.Application, error) {
+		list := &v1alpha1.ApplicationList{}
+		err := env.Client.List(ctx, list, client.InNamespace(namespace))
+		return list.Items, err
+	}).Should(And(HaveLen(count), HaveEach(WithTransform(func(app v1alpha1.Application) bool {
+		for _, condition := range app.Status.Conditions {
+			if condition.Type == v1alpha1.ConditionSynced {
+				return condition.Status == metav1.ConditionTrue && condition.ObservedGeneration == app.Generation
+			}
+		}
+		return false
+	}, BeTrue()))))
+}

@@ -1,0 +1,115 @@
+package plugin
+
+import (
+	"context"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
+
+var _ = Describe("The cause of an Application that does not serve", withControllers, func() {
+	It("D2: is the scheduler's text for an unschedulable pod", func(ctx SpecContext) {
+		given(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
+		Eventually(ctx, statusText).Should(And(ContainSubstring("1 pod Unschedulable"), ContainSubstring("Insufficient cpu")))
+	})
+
+	It("is the Event of a pod whose container is not created", func(ctx SpecContext) {
+		given(ctx, `{image: `+cluster.BrokenImage+`}`)
+		pods := &corev1.PodList{}
+		Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
+		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
+		pod := pods.Items[0].DeepCopy()
+		pod.Status.ContainerStatuses[0].State.Waiting = &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}
+		Expect(env.Client.Status().Patch(ctx, pod, client.MergeFrom(&pods.Items[0]))).To(Succeed())
+		Expect(env.Client.Create(ctx, &corev1.Event{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "mount"}, Type: corev1.EventTypeWarning, Reason: "FailedMount", Message: `secret "keys" not found`,
+			InvolvedObject: corev1.ObjectReference{Kind: "Pod", Namespace: namespace, Name: pod.Name, UID: pod.UID},
+		})).To(Succeed())
+		Eventually(ctx, statusText).Should(And(ContainSubstring("ContainerCreating"), ContainSubstring(`FailedMount: secret "keys" not found`)))
+	})
+
+	It("D3: is a pending load balancer, for which wait waits unless it is told not to", func(ctx SpecContext) {
+		given(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
+		succeeds(ctx, "wait", "web", "--allow-unreachable")
+		Expect(plugin(ctx, "wait", "web", "--timeout=0").code).To(Equal(1))
+		Eventually(ctx, statusText).Should(And(ContainSubstring("no address, 1/1 endpoints ready, LoadBalancerPending"), Not(ContainSubstring("nothing to do"))))
+
+		service := theService(ctx)
+		service.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{Hostname: "shop.example"}}
+		Expect(env.Client.Status().Update(ctx, service)).To(Succeed())
+		succeeds(ctx, "wait", "web")
+		Expect(statusText(ctx)).To(And(ContainSubstring("shop.example, 1/1 endpoints ready"), ContainSubstring("nothing to do")))
+		Expect(succeeds(ctx, "tree", "web")).To(MatchRegexp(`Service/web +1/1 .*at shop.example`))
+	})
+
+	It("D4: is a yielded selector, which the printed command restores", func(ctx SpecContext) {
+		given(ctx, `{image: a, port: 80, expose: ClusterIP, conflictPolicy: Yield}`)
+		succeeds(ctx, "wait", "web")
+		edit(ctx, "other", theService(ctx), "{spec: {selector: {app: primary}}}")
+		Eventually(ctx, statusText).Should(And(ContainSubstring("0/0 endpoints ready, SelectorMismatch"), ContainSubstring("selects none of this Application's pods")))
+		Expect(pasteAnswering(ctx, nextCommand(ctx), "t\n").code).To(BeZero())
+		succeeds(ctx, "wait", "web")
+	})
+})
+
+var _ = Describe("D8, D9: A restore while the operator runs", withControllers, func() {
+	DescribeTable("keeps all pods, and one command lets the next release through", func(ctx SpecContext, keepsManagedFields bool) {
+		const rest = "port: 80, expose: ClusterIP"
+		given(ctx, `{image: "a:1", `+rest+`}`)
+		scale(ctx, "kubectl", 5)
+		Eventually(ctx, theDeployment).Should(HaveField("Status.AvailableReplicas", BeEquivalentTo(5)))
+		deployment, service, replicaSets := theDeployment(ctx), theService(ctx), &appsv1.ReplicaSetList{}
+		Expect(env.Client.List(ctx, replicaSets, client.InNamespace(namespace))).To(Succeed())
+		removeEverything(ctx)
+
+		var err error
+		namespace, err = env.CreateNamespace(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		restore := func(object client.Object) {
+			GinkgoHelper()
+			managed := object.GetManagedFields()
+			object.SetNamespace(namespace)
+			object.SetUID("")
+			object.SetResourceVersion("")
+			object.SetOwnerReferences(nil)
+			object.SetManagedFields(nil)
+			Expect(env.Client.Create(ctx, object, client.FieldOwner("restore"))).To(Succeed())
+			if keepsManagedFields {
+				created := object.DeepCopyObject().(client.Object)
+				object.SetManagedFields(managed)
+				Expect(env.Client.Patch(ctx, object, client.MergeFrom(created), client.FieldOwner("restore"))).To(Succeed())
+			}
+		}
+		restore(&replicaSets.Items[0])
+		Eventually(ctx, podUIDs).Should(HaveLen(5))
+		pods := podUIDs(ctx)
+		service.Spec.ClusterIP, service.Spec.ClusterIPs = "", nil
+		restore(service)
+		write(ctx, `{image: "a:1", `+rest+`}`)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
+		Expect(syncedMessage(ctx)).To(And(ContainSubstring("looks restored"), Not(ContainSubstring("delete it"))))
+		early := plugin(ctx, "adopt", "--all", "--yes")
+		Expect(early.code).To(Equal(1))
+		Expect(early.stdout).To(ContainSubstring("restore deployment/web first"))
+		restore(deployment)
+
+		Expect(nextCommand(ctx)).To(HavePrefix("kubectl application adopt web"))
+		Expect(succeeds(ctx, "adopt", "--all", "--yes")).To(HaveSuffix("Total: 1 adopted, 0 unchanged, 0 failed.\n"))
+		succeeds(ctx, "wait", "web")
+		Expect(podUIDs(ctx)).To(ConsistOf(pods))
+		Expect(succeeds(ctx, "adopt", "--all")).To(Equal("Total: 0 adopted, 1 unchanged, 0 failed.\n"))
+		released(ctx, "port: 81, expose: NodePort")
+		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
+	},
+		Entry("with managedFields", true),
+		Entry("without managedFields", false),
+	)
+})

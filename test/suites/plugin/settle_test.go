@@ -1,0 +1,299 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admission/v1"
+	rbacv1 "k8s.io/api/rbac/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apitypes "k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// A kind of conflict, by the way in which it begins.
+type kindOfConflict struct {
+	spec  string
+	begin func(ctx context.Context)
+	// then is the spec from which on it is contested, if another one than before.
+	then string
+	// onlyTake: no spec can agree with what is live.
+	onlyTake bool
+}
+
+func patched(kind, object, patch string) func(context.Context) {
+	return func(ctx context.Context) {
+		GinkgoHelper()
+		Expect(kubectl(ctx, "", "patch", object, "--type="+kind, "--patch="+patch, "--namespace="+namespace).code).To(BeZero())
+	}
+}
+
+func appliedBlank(fields string) func(context.Context) {
+	return func(ctx context.Context) {
+		GinkgoHelper()
+		Expect(env.ApplyYAML(ctx, "blank", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web"+fields+"}")).To(Succeed())
+	}
+}
+
+const exposed = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`
+
+var kindsOfConflict = map[string]kindOfConflict{
+	"P3: an atomic map that follows from the name": {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
+	"where a port leads":                           {spec: exposed, begin: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
+	"a type that the spec cannot have":             {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
+	"P3: an atomic map of the spec": {
+		spec:  `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {nodeSelector: {disk: ssd}}}}}}`,
+		begin: patched("merge", "deployment/web", `{"spec":{"template":{"spec":{"nodeSelector":{"zone":"a"}}}}}`),
+	},
+	"P4: a value in place of a source": {
+		spec: `{image: "registry.example/web:ours", env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}`,
+		begin: func(ctx context.Context) {
+			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs, valueFrom: null}]}]}}}}`)
+		},
+	},
+	"a whole list": {
+		spec: `{image: "registry.example/web:ours", args: [--quiet]}`,
+		begin: func(ctx context.Context) {
+			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, args: [--loud, --louder]}]}}}}`)
+		},
+	},
+	"P10: a keyed list that another manager owns as such": {
+		spec: `{image: "registry.example/web:ours"}`, begin: appliedBlank("}, spec: {template: {spec: {containers: [{name: app, env: }]}}}"),
+		then: `{image: "registry.example/web:ours", env: [{name: A, value: ours}]}`,
+	},
+	"P10: a map that another manager owns as such": {
+		spec: `{image: "registry.example/web:ours"}`, begin: appliedBlank("}, spec: {template: {metadata: {annotations: }}}"),
+		then: `{image: "registry.example/web:ours", deployment: {spec: {template: {metadata: {annotations: {example.com/a: b}}}}}}`,
+	},
+}
+
+var _ = Describe("Each command that is printed", func() {
+	for name, kind := range kindsOfConflict {
+		for _, verb := range []string{"keep", "take"} {
+			It("ends the conflict about "+name+": "+verb, func(ctx SpecContext) {
+				given(ctx, kind.spec)
+				kind.begin(ctx)
+				if kind.then != "" {
+					write(ctx, kind.then)
+				}
+				contested(ctx)
+				printed := commandsIn(plugin(ctx, "conflicts", "web").stdout)
+				printed = slices.DeleteFunc(printed, func(command string) bool { return strings.Contains(command, "Yield") })
+				Expect(printed).To(HaveLen(map[bool]int{false: 2, true: 1}[kind.onlyTake]))
+				if kind.onlyTake && verb == "keep" {
+					kept := plugin(ctx, "keep", "web", "--all", "--yes")
+					Expect(kept.code).To(Equal(1))
+					instead := commandsIn(kept.stdout)
+					Expect(instead).To(HaveLen(1))
+					Expect(paste(ctx, instead[0]).code).To(BeZero())
+				}
+				for _, command := range printed {
+					if strings.HasPrefix(command, "kubectl application "+verb+" ") {
+						Expect(paste(ctx, command).code).To(BeZero(), command)
+					}
+				}
+				Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+				Expect(listConflicts(ctx, "web")).To(BeEmpty())
+			})
+		}
+	}
+})
+
+const sevenFields = `{image: "registry.example/web:ours", replicas: 2, args: [--quiet], imagePullPolicy: Always,
+ env: [{name: A, value: ours}, {name: B, value: ours}], resources: {limits: {cpu: "1"}}}`
+
+// contestSeven lets two managers contest seven fields.
+func contestSeven(ctx context.Context) {
+	GinkgoHelper()
+	given(ctx, sevenFields)
+	edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {replicas: 3, template: {spec: {containers: [{name: app, image: "registry.example/web:theirs", args: [--loud], imagePullPolicy: Never}]}}}}`)
+	Expect(env.ApplyYAML(ctx, "helm", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
+ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}, {name: B, value: theirs}], resources: {limits: {cpu: "2"}}}]}}}}`, client.ForceOwnership)).To(Succeed())
+	Eventually(ctx, theApplication).Should(HaveField("Status.Conflicts", HaveLen(7)))
+	Expect(listConflicts(ctx, "web")).To(HaveLen(7))
+}
+
+var _ = Describe("P9: seven contested fields", func() {
+	BeforeEach(func(ctx SpecContext) { contestSeven(ctx) })
+
+	DescribeTable("are settled by the one command that status prints:", func(ctx SpecContext, answers string, image string, replicas int) {
+		shown := plugin(ctx, "status", "web")
+		Expect(shown.code).To(Equal(1))
+		Expect(strings.Count(shown.stdout, "\n")).To(BeNumerically("<", 40))
+		next := commandsIn(shown.stdout)
+		Expect(next).To(HaveLen(1))
+		r := pasteAnswering(ctx, next[0], answers)
+		Expect(r.code).To(BeZero(), r.stderr)
+
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "status", "web").code }).Should(BeZero())
+		Expect(liveValue(ctx, imageField)).To(Equal(image))
+		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(replicas))
+		// One patch of each object, but for lost races.
+		accepted := realWrites(begin, cluster.WithCode(http.StatusOK))
+		Expect(len(accepted)).To(BeNumerically("<=", 6), "%s", accepted)
+	},
+		Entry("all kept", "K\n", "registry.example/web:theirs", 3),
+		Entry("all taken", "T\n", "registry.example/web:ours", 2),
+		Entry("one kept, the rest taken", "k\nnonsense\nT\n", "registry.example/web:ours", 3),
+	)
+
+	It("are settled by one command either way, or by manager, or not at all", func(ctx SpecContext) {
+		shown := plugin(ctx, "conflicts", "web").stdout
+		Expect(strings.Count(shown, "\n")).To(BeNumerically("<", 30))
+		Expect(commandsIn(shown)).To(HaveLen(4))
+
+		By("looking what would happen")
+		for _, args := range [][]string{{"take", "--all"}, {"keep", "--all"}} {
+			r := plugin(ctx, append(args, "web", "--dry-run=server")...)
+			Expect(r.code).To(BeZero(), r.stderr)
+			Expect(r.stdout).To(ContainSubstring("Nothing was changed (server dry run)"))
+		}
+		Expect(pluginWithInput(ctx, "s\ns\n", "resolve", "web").code).To(Equal(1), "not all questions are answered")
+		Expect(realWrites(begin)).To(BeEmpty())
+
+		By("taking what one manager has changed, and keeping the rest")
+		Expect(plugin(ctx, "take", "web", "--manager=helm", "--yes").code).To(BeZero())
+		Expect(listConflicts(ctx, "web")).To(HaveLen(4))
+		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theContainer(ctx).Env).To(HaveEach(HaveField("Value", "ours")))
+		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:theirs"))
+	})
+})
+
+var _ = Describe("An autoscaler", func() {
+	It("goes on scaling once its count is kept", func(ctx SpecContext) {
+		given(ctx, ourSpec)
+		scale(ctx, "kube-controller-manager", 5)
+		contested(ctx)
+		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(theApplication(ctx).Spec.Replicas).To(BeNil())
+		scale(ctx, "kube-controller-manager", 6)
+		Expect(plugin(ctx, "conflicts", "web").code).To(BeZero())
+	})
+})
+
+var _ = Describe("Who may read no Services", func() {
+	It("settles the conflicts of an Application that has none", func(ctx SpecContext) {
+		given(ctx, ourSpec)
+		scale(ctx, "kubectl", 7)
+		contested(ctx)
+		allow(ctx, "settler",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "list", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"}, Verbs: []string{"get", "list", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"pods", "events"}, Verbs: []string{"list"}},
+		)
+		var shown result
+		Eventually(func() int { // rights arrive a little later
+			shown = plugin(ctx, "status", "web", "--as=settler")
+			return shown.code
+		}).Should(Equal(1))
+		for _, command := range []string{"conflicts", "owners", "diff"} {
+			Expect(plugin(ctx, command, "web", "--as=settler").stderr).To(BeEmpty())
+		}
+		next := commandsIn(shown.stdout)
+		Expect(next).To(HaveLen(1))
+		Expect(pasteAnswering(ctx, next[0], "T\n").code).To(BeZero())
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+	})
+
+	It("is shown the rest of one that has a Service, and then told so", func(ctx SpecContext) {
+		given(ctx, exposed)
+		allow(ctx, "half",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
+			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}},
+		)
+		var shown result
+		Eventually(func() string { // rights arrive a little later
+			shown = plugin(ctx, "owners", "web", "--as=half")
+			return shown.stdout
+		}).Should(ContainSubstring("# Deployment web"))
+		Expect(shown.code).To(Equal(1))
+		Expect(shown.stderr).To(ContainSubstring("you may not get services"))
+	})
+})
+
+var _ = Describe("A file that is applied", func() {
+	It("goes on deciding about what was kept", func(ctx SpecContext) {
+		given(ctx, `{image: "registry.example/web:ours"}`)
+		Expect(kubectl(ctx, "", "set", "image", "deployment/web", "app=registry.example/web:theirs", "--namespace="+namespace).code).To(BeZero())
+		contested(ctx)
+		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
+		given(ctx, `{image: "registry.example/web:theirs"}`)
+		write(ctx, `{image: "registry.example/web:newer"}`)
+	})
+
+	It("goes on deciding once keep is repeated that was cut off before it gave the fields back", func(ctx SpecContext) {
+		given(ctx, `{image: "registry.example/web:ours"}`)
+		cutOff := client.RawPatch(apitypes.MergePatchType, []byte(`{"spec": {"image": "registry.example/web:theirs"}}`))
+		Expect(env.Client.Patch(ctx, theApplication(ctx), cutOff, client.FieldOwner("kubectl-application"))).To(Succeed())
+		again := plugin(ctx, "keep", "web", "--all", "--yes")
+		Expect(again.code).To(BeZero(), again.stderr)
+		write(ctx, `{image: "registry.example/web:newer"}`)
+	})
+
+	It("replaces what was kept in the place of a field of its own", func(ctx SpecContext) {
+		given(ctx, sourceForValue.spec)
+		sourceForValue.begin(ctx)
+		contested(ctx)
+		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
+		Expect(theApplication(ctx).Spec.Env[1].ValueFrom).NotTo(BeNil())
+		write(ctx, sourceForValue.spec)
+		Expect(theApplication(ctx).Spec.Env[1].ValueFrom).To(BeNil())
+	})
+})
+
+var _ = Describe("P7: what kubectl apply made", func() {
+	It("is adopted, and then wanted, by two commands found from status", func(ctx SpecContext) {
+		Expect(env.CreateYAML(ctx, "kubectl-client-side-apply", namespace, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: %s}, spec: {
+ replicas: 3, selector: {matchLabels: {app: web, owner: application-operator}},
+ template: {metadata: {labels: {app: web, owner: application-operator}}, spec: {containers: [{name: app, image: "registry.example/web:old", env: [{name: MODE, value: old}]}]}}}}`, namespace))).To(Succeed())
+		write(ctx, ourSpec)
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
+		for range 2 {
+			next := commandsIn(plugin(ctx, "status", "web").stdout)
+			Expect(next).To(HaveLen(1))
+			if strings.Contains(next[0], "resolve") {
+				Expect(pasteAnswering(ctx, next[0], "T\n").code).NotTo(BeZero(), "it asks about what else the spec wants")
+			}
+			Expect(pasteAnswering(ctx, next[0], "T\ny\n").code).To(BeZero())
+			Eventually(ctx, func(ctx context.Context) []string { return commandsIn(plugin(ctx, "status", "web").stdout) }).ShouldNot(Equal(next))
+		}
+		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
+		Expect(liveValue(ctx, imageField)).To(Equal("registry.example/web:ours"))
+	})
+})
+
+var _ = Describe("P8: what admission changes at each write", func() {
+	It("is no difference, and the reason is told", func(ctx SpecContext) {
+		webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+			response := &admissionv1.AdmissionResponse{Allowed: true}
+			if request.Kind.Kind == "Deployment" {
+				kind := admissionv1.PatchTypeJSONPatch
+				response.PatchType, response.Patch = &kind, []byte(`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "mirror.example/web:1"}]`)
+			}
+			return response
+		})
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(webhook.Close)
+		Eventually(ctx, func(ctx context.Context) (string, error) {
+			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace, "--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
+		}).Should(ContainSubstring("mirror.example"))
+		given(ctx, `{image: "registry.example/web:1"}`)
+		r := plugin(ctx, "diff", "web") // what the Deployment's controller writes meanwhile is no difference either
+		Expect(r.code).To(BeZero(), r.stdout)
+		Expect(r.stdout).To(BeEmpty())
+		Expect(r.stderr).To(ContainSubstring("a webhook or policy changes at each write"))
+		Expect(r.stderr).To(ContainSubstring(imageField))
+	})
+})

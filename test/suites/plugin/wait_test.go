@@ -1,0 +1,154 @@
+package plugin
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+	"github.com/onsi/gomega/gexec"
+	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+)
+
+const unpullableImage = "registry.example/" + cluster.BrokenImage
+
+// startWait runs the wait command in the background.
+func startWait(ctx context.Context, args ...string) *gexec.Session {
+	GinkgoHelper()
+	command, err := env.KubectlCommand(ctx, append([]string{"application", "wait", "--namespace=" + namespace}, args...)...)
+	Expect(err).NotTo(HaveOccurred())
+	session, err := gexec.Start(command, GinkgoWriter, GinkgoWriter)
+	Expect(err).NotTo(HaveOccurred())
+	return session
+}
+
+// awaitRollout expects the Application web to roll out.
+func awaitRollout(ctx context.Context, args ...string) string {
+	GinkgoHelper()
+	return succeeds(ctx, append([]string{"wait", "web", "--timeout=45s"}, args...)...)
+}
+
+// waitFails expects exit code 1 before the timeout, and returns the error.
+func waitFails(ctx context.Context) string {
+	GinkgoHelper()
+	r := plugin(ctx, "wait", "web", "--timeout=45s")
+	Expect(r.code).To(Equal(1))
+	Expect(r.stderr).NotTo(ContainSubstring("timed out"))
+	return r.stderr
+}
+
+// kubectlSucceedsHere runs a kubectl command in the namespace of the spec, and expects success.
+func kubectlSucceedsHere(ctx context.Context, args ...string) {
+	GinkgoHelper()
+	r := kubectl(ctx, "", append(args, "--namespace="+namespace)...)
+	Expect(r.code).To(BeZero(), r.stderr)
+}
+
+var _ = Describe("the wait command", withControllers, func() {
+	It("waits for the Applications of a directory or of standard input, across namespaces", func(ctx SpecContext) {
+		other, err := env.CreateNamespace(ctx)
+		Expect(err).NotTo(HaveOccurred())
+		idle := "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: idle, namespace: " + other + "}, spec: {image: 'a:1', replicas: 0}}"
+		Expect(env.ApplyYAML(ctx, "author", other, idle)).To(Succeed())
+		DeferCleanup(func(ctx context.Context) error {
+			return env.Client.DeleteAllOf(ctx, &v1alpha1.Application{}, client.InNamespace(other))
+		})
+		write(ctx, "{image: 'a:1', replicas: 2}")
+		folder := GinkgoT().TempDir()
+		foreign := "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: absent}}"
+		for name, content := range map[string]string{"a.yaml": foreign, "b.yaml": manifest("{image: 'a:1'}") + "\n---\n" + idle} {
+			Expect(os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600)).To(Succeed())
+		}
+		r := kubectl(ctx, "", "application", "wait", "-f", folder, "--timeout=45s")
+		Expect(r.code).To(BeZero())
+		Expect(r.stdout).To(And(ContainSubstring(namespace+"/web: generation 1 has rolled out"), ContainSubstring(other+"/idle: generation 1 has rolled out")))
+		Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(2))
+
+		r = pluginWithInput(ctx, manifest("{image: 'a:0'}"), "wait", "-f", "-")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(ContainSubstring("image a:0 is superseded: spec.image is a:1"))
+		Expect(pluginWithInput(ctx, foreign, "wait", "-f", "-").code).To(Equal(2))
+		Expect(plugin(ctx, "wait", "web", "absent").code).To(Equal(2))
+		Expect(plugin(ctx, "wait", "web", "--as=stranger").code).To(Equal(2))
+	})
+
+	It("fails at once on a conflict, a yielded image and a pause, and succeeds after the printed command", func(ctx SpecContext) {
+		given(ctx, "{image: 'a:1'}")
+		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
+		write(ctx, "{image: 'a:3'}")
+		Expect(waitFails(ctx)).To(And(ContainSubstring("FieldConflict"), ContainSubstring("kubectl-set"), ContainSubstring("application resolve web")))
+
+		write(ctx, "{image: 'a:3', conflictPolicy: Yield}")
+		message := waitFails(ctx)
+		Expect(message).To(And(ContainSubstring(`yielded to "kubectl-set"`), ContainSubstring("runs a:2 instead of a:3")))
+		Expect(awaitRollout(ctx, "--allow-yielded")).To(ContainSubstring("except for its image"))
+		Expect(paste(ctx, lastLine(message)).code).To(BeZero())
+		awaitRollout(ctx)
+		Expect(theContainer(ctx).Image).To(Equal("a:3"))
+
+		write(ctx, "{image: 'a:4', paused: true}")
+		Expect(waitFails(ctx)).To(ContainSubstring("spec.paused is true"))
+		kubectlSucceedsHere(ctx, "rollout", "pause", "deployment/web")
+		write(ctx, "{image: 'a:4'}")
+		Expect(paste(ctx, lastLine(waitFails(ctx))).stdout).To(ContainSubstring("resumed"))
+		awaitRollout(ctx)
+	})
+
+	It("fails at the progress deadline, and ignores that deadline for the next generation", func(ctx SpecContext) {
+		const spec = "{image: '%s', replicas: %d, deployment: {spec: {progressDeadlineSeconds: 3}}}"
+		write(ctx, fmt.Sprintf(spec, unpullableImage, 1))
+		Expect(waitFails(ctx)).To(And(ContainSubstring("ProgressDeadlineExceeded"), ContainSubstring("ImagePullBackOff in container app")))
+		write(ctx, fmt.Sprintf(spec, unpullableImage, 0))
+		awaitRollout(ctx)
+	})
+
+	It("prints pod failures while it waits, and ends at a newer image, the timeout or a deletion", func(ctx SpecContext) {
+		allow(ctx, "pipeline",
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
+			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}})
+		write(ctx, "{image: '"+unpullableImage+":1'}")
+		session := startWait(ctx, "web")
+		Eventually(ctx, session.Out).Should(gbytes.Say(`pod web-\S+: ImagePullBackOff in container app`))
+		write(ctx, "{image: '"+unpullableImage+":2'}")
+		Eventually(ctx, session).Should(gexec.Exit(1))
+		Expect(session.Err).To(gbytes.Say("superseded"))
+
+		r := plugin(ctx, "wait", "web", "--timeout=1s", "--as=pipeline")
+		Expect(r.code).To(Equal(1))
+		Expect(r.stderr).To(And(ContainSubstring("you may not list pods"), ContainSubstring("timed out after 1s")))
+
+		session = startWait(ctx, "web")
+		Eventually(ctx, session.Out).Should(gbytes.Say("Application"))
+		Expect(env.Client.Delete(ctx, theApplication(ctx))).To(Succeed())
+		Eventually(ctx, session).Should(gexec.Exit(1))
+		Expect(session.Err).To(gbytes.Say("was deleted"))
+	})
+
+	It("continues after broken watches and failed reads", func(ctx SpecContext) {
+		proxy, err := faultproxy.Start(env.Config())
+		Expect(err).NotTo(HaveOccurred())
+		DeferCleanup(proxy.Close)
+		kubeconfig, err := env.KubeconfigOf("wait", &rest.Config{Host: proxy.URL()})
+		Expect(err).NotTo(HaveOccurred())
+		write(ctx, "{image: '"+unpullableImage+"', replicas: 1}")
+		session := startWait(ctx, "web", "--kubeconfig="+kubeconfig)
+		Eventually(ctx, session.Out).Should(gbytes.Say("ImagePullBackOff"))
+
+		proxy.Add(faultproxy.Match{}, faultproxy.Status(http.StatusBadGateway))
+		proxy.CutOff(faultproxy.Match{})
+		Eventually(ctx, session.Err).Should(gbytes.Say("retrying"))
+		write(ctx, "{image: '"+unpullableImage+"', replicas: 0}")
+		proxy.Clear()
+		Eventually(ctx, session).Should(gexec.Exit(0))
+	})
+})

@@ -1,0 +1,248 @@
+package production
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/faultproxy"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+// Both are short, for the sake of the tests' own time, but long enough for a leader on a busy machine to stay one. What is proved
+// does not depend on them.
+const (
+	leaseDuration = 12 * time.Second
+	renewDeadline = 10 * time.Second
+)
+
+var leaseKey = client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator.application.mycompany.io"}
+
+var _ = Describe("Two replicas", Ordered, func() {
+	const (
+		applications = 20
+		workers      = 4 // of each replica, which may each have a write on its way
+	)
+	var (
+		namespace string
+		replicas  map[string]*cluster.Process
+		networks  map[string]*faultproxy.Proxy // between each and the API server
+		metrics   map[string]string            // their addresses
+	)
+
+	// given starts two replicas, of which one leads, at rest with some Applications.
+	given := func(ctx context.Context, leaseDuration, renewDeadline time.Duration) {
+		GinkgoHelper()
+		namespace = newNamespace(ctx)
+		replicas, networks, metrics = map[string]*cluster.Process{}, map[string]*faultproxy.Proxy{}, map[string]string{}
+		for _, name := range []string{"first", "second"} {
+			metrics[name] = reserveAddress()
+			replicas[name], networks[name] = startThroughProxy(ctx, name, "--leader-elect", "--leader-election-namespace="+harness.OperatorNamespace,
+				"--leader-election-lease-duration="+leaseDuration.String(), "--leader-election-renew-deadline="+renewDeadline.String(),
+				"--watch-namespaces="+namespace, "--kube-api-qps=20", "--kube-api-burst=5", "--metrics-bind-address="+metrics[name])
+		}
+		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:1, replicas: 1}") })
+		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:1")
+	}
+
+	// takenOver waits for another holder of the Lease. It returns when that one got it, and how much later than on a quiet
+	// machine that may be: a replica that wants the Lease looks at it, waits, and writes it, and is slowed down like this test.
+	takenOver := func(ctx context.Context, from string) (at time.Time, delay time.Duration) {
+		GinkgoHelper()
+		var lease *coordinationv1.Lease
+		looked := time.Now()
+		Eventually(func() string {
+			lease = readLease(ctx)
+			delay, looked = max(delay, time.Since(looked)-2*pollingInterval), time.Now()
+			return ptr.Deref(lease.Spec.HolderIdentity, "")
+		}).Should(And(Not(BeEmpty()), Not(Equal(from))))
+		return lease.Spec.AcquireTime.Time, 4 * delay
+	}
+
+	It("take over from a leader that was killed, within the lease duration and two seconds, with warm caches", func(ctx SpecContext) {
+		given(ctx, leaseDuration, renewDeadline)
+		leader, follower := roles()
+		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
+		for series, length := range seriesOf(ctx, metrics[follower], "workqueue_depth") {
+			Expect(length).To(BeZero(), "an edit would wait for these once it leads: %s", series)
+		}
+		before := mark()
+		const edited = applications / 2
+		atOnce(edited, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
+		killed := time.Now()
+		Expect(replicas[leader].Kill()).To(Succeed())
+		taken, delay := takenOver(ctx, holder)
+		looked := killed
+		for _, look := range requests(before, by(follower), cluster.OnResource("leases")) { // once a second at least, unless it stands still
+			delay += max(0, look.RequestReceivedTimestamp.Sub(looked)-time.Second)
+			looked = look.StageTimestamp.Time
+		}
+		AddReportEntry("fail-over", taken.Sub(killed), ReportEntryVisibilityFailureOrVerbose)
+		Expect(taken).To(BeTemporally("<=", killed.Add(leaseDuration+2*time.Second+delay)))
+
+		By("looking at what the take-over cost, which is nothing but what was left to do")
+		eventuallyAllSynced(ctx, namespace, edited, "registry.example/web:2")
+		apply(ctx, namespace, nameOf(0), "{image: registry.example/web:3, replicas: 1}")
+		Eventually(imageOf(namespace, nameOf(0))).WithContext(ctx).Should(Equal("registry.example/web:3"))
+		sent := requests(before, by(follower), cluster.Except(cluster.OnResource("leases"), cluster.OnResource("events")))
+		for i := edited; i < applications; i++ {
+			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))), "about what was at rest")
+		}
+		Expect(sent).NotTo(BeEmpty())
+		// A watch is complete only when it ends: those that have begun are looked for, too.
+		Expect(env.Audit().Since(before, by(follower), cluster.WithVerb("list", "watch"), cluster.Except(cluster.OnResource("leases")))).To(BeEmpty())
+	})
+
+	It("hand over at once when the leader is asked to stop", func(ctx SpecContext) {
+		given(ctx, 5*leaseDuration, 4*leaseDuration) // long beside what the race detector and a busy machine cost both
+		leader, follower := roles()
+		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
+		before, asked := mark(), time.Now()
+		Expect(replicas[leader].Stop()).To(Succeed(), "it ends with 0")
+		taken, _ := takenOver(ctx, holder)
+		AddReportEntry("hand-over", taken.Sub(asked), ReportEntryVisibilityFailureOrVerbose)
+		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)), "a Lease that was not given up would have lasted longer")
+
+		By("working on: the new leader alone, who is denied nothing")
+		apply(ctx, namespace, nameOf(0), "{image: registry.example/web:2, replicas: 1}")
+		Eventually(imageOf(namespace, nameOf(0))).WithContext(ctx).Should(Equal("registry.example/web:2"))
+		Expect(operatorWrites(before, leader)).To(BeEmpty())
+		Eventually(func() cluster.Events {
+			return requests(before, by(follower), cluster.InNamespace(harness.OperatorNamespace), cluster.OnResource("events"), cluster.WithCode(201))
+		}).ShouldNot(BeEmpty(), "it tells that it leads")
+		Expect(env.Denied(harness.OperatorUser, before)).To(BeEmpty())
+	})
+
+	It("are never active together, not even when a frozen leader wakes up amid its work", func(ctx SpecContext) {
+		given(ctx, leaseDuration, renewDeadline)
+		leader, follower := roles()
+		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
+
+		By("freezing the leader while it works")
+		before := mark()
+		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
+		Eventually(func() cluster.Events { return operatorWrites(before, leader) }).ShouldNot(BeEmpty())
+		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGSTOP)).To(Succeed())
+		takenOver(ctx, holder)
+		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:2")
+		Expect(len(operatorWrites(before, leader))).To(BeNumerically("<", 2*applications), "it was frozen before it was done")
+
+		By("waking it up while the other works")
+		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:3, replicas: 1}") })
+		woken := mark()
+		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGCONT)).To(Succeed())
+		Eventually(replicas[leader].Done()).Should(BeClosed())
+		Expect(replicas[leader].Err()).To(MatchError(ContainSubstring("exit status 1")))
+		Expect(replicas[leader].LogTail()).To(ContainSubstring("leader election lost"))
+		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:3")
+		late := operatorWrites(woken, leader)
+		AddReportEntry("writes of the woken leader", len(late), ReportEntryVisibilityFailureOrVerbose)
+		Expect(len(late)).To(BeNumerically("<=", workers), "it wrote more than what had been on its way when it froze: %s", late)
+		Expect(operatorWrites(woken, follower)).NotTo(BeEmpty())
+	})
+
+	DescribeTable("never write both, and lose no edit, when the leader", func(ctx SpecContext, lost faultproxy.Match) {
+		given(ctx, 2*leaseDuration, renewDeadline) // so that even a slow process has ended when the Lease runs out
+		leader, follower := roles()
+		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
+		before, image := mark(), ""
+		edit := func(version int) {
+			image = fmt.Sprintf("registry.example/web:%d", version)
+			atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), fmt.Sprintf("{image: '%s', replicas: 1}", image)) })
+		}
+		version := 2
+		edit(version)
+		Eventually(func() cluster.Events { return operatorWrites(before, leader) }).ShouldNot(BeEmpty())
+		networks[leader].Add(lost, faultproxy.CutBefore())
+		networks[leader].CutOff(lost)
+		Eventually(ctx, func(ctx context.Context) string {
+			version++
+			edit(version)
+			return ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
+		}).WithPolling(time.Second).ShouldNot(Equal(holder))
+		Eventually(replicas[leader].Done()).Should(BeClosed())
+		eventuallyAllSynced(ctx, namespace, applications, image)
+
+		old, young := operatorWrites(before, leader), operatorWrites(before, follower)
+		Expect(young).NotTo(BeEmpty())
+		Expect(old[len(old)-1].StageTimestamp.Time).To(BeTemporally("<", young[0].RequestReceivedTimestamp.Time))
+	},
+		Entry("could go on but for its Lease", faultproxy.Match{Resource: "leases"}),
+		Entry("is cut off from the API server", faultproxy.Match{}),
+	)
+})
+
+// operatorWrites are the writes of a replica to Applications and their children.
+func operatorWrites(since cluster.Mark, replica string) cluster.Events {
+	GinkgoHelper()
+	return requests(since, by(replica), cluster.Writes(), cluster.Except(cluster.OnResource("leases"), cluster.OnResource("events")))
+}
+
+// roles tells the replicas apart: the one that renewed the Lease last leads.
+func roles() (leader, follower string) {
+	GinkgoHelper()
+	Eventually(func() string {
+		renewals := requests(cluster.Mark{}, cluster.ByUser(harness.OperatorUser), cluster.OnResource("leases"), cluster.WithVerb("update", "create"), cluster.WithCode(200, 201))
+		if len(renewals) == 0 {
+			return ""
+		}
+		groups := renewals[len(renewals)-1].User.Groups
+		for _, pair := range [][2]string{{"first", "second"}, {"second", "first"}} {
+			if slices.Contains(groups, pair[0]) {
+				leader, follower = pair[0], pair[1]
+			}
+		}
+		return leader
+	}).ShouldNot(BeEmpty())
+	return leader, follower
+}
+
+func readLease(ctx context.Context) *coordinationv1.Lease {
+	GinkgoHelper()
+	lease := &coordinationv1.Lease{}
+	Expect(env.Client.Get(ctx, leaseKey, lease)).To(Succeed())
+	return lease
+}
+
+func imageOf(namespace, name string) func(context.Context) (string, error) {
+	return func(ctx context.Context) (string, error) {
+		deployment := &appsv1.Deployment{}
+		err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, deployment)
+		if err != nil {
+			return "", err
+		}
+		return deployment.Spec.Template.Spec.Containers[0].Image, nil
+	}
+}
+
+// eventuallyAllSynced waits until n Applications have been applied with an image and say so.
+func eventuallyAllSynced(ctx context.Context, namespace string, n int, image string) {
+	GinkgoHelper()
+	for i := range n {
+		Eventually(imageOf(namespace, nameOf(i))).WithContext(ctx).Should(Equal(image))
+		Eventually(synced(namespace, nameOf(i))).WithContext(ctx).Should(Equal("Synced"))
+	}
+}
+
+// lines returns what a process has logged about a namespace.
+func lines(process *cluster.Process, namespace string) []string {
+	GinkgoHelper()
+	var about []string
+	for line := range strings.Lines(read(process.Log())) {
+		if strings.Contains(line, namespace) {
+			about = append(about, line)
+		}
+	}
+	return about
+}

@@ -1,0 +1,112 @@
+package upgrade
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+)
+
+// A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and the objects that its operator wrote.
+type release string
+
+const (
+	firstRelease release = "2a943c5"
+	// rolesRelease has the oldest roles under which the operator must work.
+	rolesRelease release = "0c0e5e89"
+)
+
+func (r release) manifests() string { return filepath.Join("testdata", string(r), "install.yaml") }
+func (r release) objects() string   { return filepath.Join("testdata", string(r), "objects.jsonl") }
+
+// releases returns all recorded releases.
+func releases() (all []release) {
+	files, _ := filepath.Glob(release("*").objects()) // the pattern is valid
+	for _, file := range files {
+		all = append(all, release(filepath.Base(filepath.Dir(file))))
+	}
+	return all
+}
+
+// storedKinds are the recorded kinds, owners first.
+var storedKinds = []schema.GroupVersionKind{
+	v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind),
+	appsv1.SchemeGroupVersion.WithKind("Deployment"),
+	corev1.SchemeGroupVersion.WithKind("Service"),
+}
+
+// restore creates the recorded objects with their status and managedFields, and waits until their pods run.
+func (r release) restore(ctx context.Context) {
+	GinkgoHelper()
+	content, err := os.ReadFile(r.objects())
+	Expect(err).NotTo(HaveOccurred())
+	var recorded []*unstructured.Unstructured
+	uids := map[types.UID]types.UID{}
+	for line := range bytes.Lines(content) {
+		for was, is := range uids { // in owner references and their managedFields
+			line = bytes.ReplaceAll(line, []byte(was), []byte(is))
+		}
+		object := &unstructured.Unstructured{}
+		Expect(object.UnmarshalJSON(line)).To(Succeed())
+		uids[object.GetUID()] = create(ctx, object.DeepCopy())
+		recorded = append(recorded, object)
+	}
+	eventuallyRolledOut(ctx)
+	for _, object := range recorded {
+		patch := `[{"op": "replace", "path": "/metadata/managedFields", "value": ` + string(encode(object.GetManagedFields())) + `}]`
+		Expect(env.Client.Patch(ctx, object, client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
+	}
+}
+
+// create creates a recorded object and returns its new UID. Its generation starts again at 1.
+func create(ctx context.Context, object *unstructured.Unstructured) types.UID {
+	GinkgoHelper()
+	createNamespace(ctx, object.GetNamespace())
+	status, _, err := unstructured.NestedMap(object.Object, "status")
+	Expect(err).NotTo(HaveOccurred())
+	object.SetUID("")
+	object.SetResourceVersion("")
+	object.SetManagedFields(nil)
+	Eventually(func(ctx context.Context) error { return env.Client.Create(ctx, object) }).WithContext(ctx).
+		Should(Succeed(), "%s: a new CRD is served a moment after it is installed", object.GetName())
+	if object.GetKind() != v1alpha1.Kind {
+		return object.GetUID()
+	}
+	status["observedGeneration"] = int64(1)
+	conditions, _ := status["conditions"].([]any)
+	for _, condition := range conditions {
+		condition.(map[string]any)["observedGeneration"] = int64(1)
+	}
+	object.Object["status"] = status
+	Expect(env.Client.Status().Update(ctx, object)).To(Succeed())
+	return object.GetUID()
+}
+
+func createNamespace(ctx context.Context, name string) {
+	GinkgoHelper()
+	Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))).To(Succeed())
+}
+
+// kustomize builds a kustomization. It needs no cluster.
+func kustomize(ctx context.Context, folder string) []byte {
+	GinkgoHelper()
+	kubectl, err := cluster.KubectlPath()
+	Expect(err).NotTo(HaveOccurred())
+	manifests, err := exec.CommandContext(ctx, kubectl, "kustomize", folder).Output()
+	Expect(err).NotTo(HaveOccurred())
+	return manifests
+}

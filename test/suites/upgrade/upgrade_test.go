@@ -1,0 +1,181 @@
+package upgrade
+
+import (
+	"context"
+	"encoding/json"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+var _ = Describe("An upgrade", func() {
+	for _, r := range releases() {
+		It("from "+string(r)+" keeps every Application running, and the next release rolls out", func(ctx SpecContext) {
+			before := install(ctx, r)
+			begin := now()
+
+			By("applying today's manifests and failing over between two replicas, while other Applications change")
+			busy := work(ctx)
+			applyManifests(ctx, "default")
+			flags := []string{"--leader-elect", "--leader-election-namespace=" + harness.OperatorNamespace}
+			first, err := env.StartReplica(ctx, "replica-1", flags...)
+			Expect(err).NotTo(HaveOccurred())
+			expectAllSeen(ctx)
+			second, err := env.StartReplica(ctx, "replica-2", flags...)
+			Expect(err).NotTo(HaveOccurred())
+			Expect(first.Stop()).To(Succeed())
+			busy.end(ctx)
+			expectAllSeen(ctx)
+
+			expectUnchanged(ctx, r, before, begin)
+			expectNextRelease(ctx, before)
+			Expect(second.Stop()).To(Succeed())
+		})
+	}
+
+	It("of only the CRD and the operator works under the roles of "+string(rolesRelease), func(ctx SpecContext) {
+		before := install(ctx, rolesRelease)
+		begin := now()
+		applyManifests(ctx, "crd")
+		Expect(env.StartOperator(ctx, "--leader-elect", "--leader-election-namespace="+harness.OperatorNamespace)).To(Succeed())
+		expectAllSeen(ctx)
+
+		expectUnchanged(ctx, rolesRelease, before, begin)
+		expectNextRelease(ctx, before)
+	})
+})
+
+// install starts a cluster as a release left it, and returns its workloads.
+func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
+	GinkgoHelper()
+	By("restoring the objects of " + string(r))
+	start(ctx, harness.Options{Controllers: true, Manifests: r.manifests()})
+	r.restore(ctx)
+	workloads := snapshot(ctx)
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: "shop", Name: "web"}), "a sample")
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: scenarioNamespace, Name: "minimal"}), "a scenario")
+	return workloads
+}
+
+// applyManifests applies a folder of deploy over the old manifests, without force and without warnings.
+func applyManifests(ctx context.Context, folder string) {
+	GinkgoHelper()
+	_, err := env.Kubectl(ctx, "apply", "--server-side", "--warnings-as-errors", "--kustomize", filepath.Join("..", "..", "..", "deploy", folder))
+	Expect(err).NotTo(HaveOccurred())
+}
+
+// expectUnchanged checks the readiness, the children and the pods of each workload, and counts the operator's writes.
+func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey]*workload, begin cluster.Mark) {
+	GinkgoHelper()
+	By("comparing every Application with its state before the upgrade")
+	eventuallySettled(ctx)
+	all, after := scenarios(), snapshot(ctx)
+	for key, was := range before {
+		is, s := after[key], scenarioOf(all, key)
+		ready, wasReady := is.condition(v1alpha1.ConditionReady), was.condition(v1alpha1.ConditionReady)
+		Expect(is.condition(v1alpha1.ConditionSynced).Message).To(ContainSubstring(s.Warning), key.Name)
+		switch {
+		case s.NotReady != "":
+			Expect(is.isReady()).To(BeFalse(), key.Name)
+			Expect(ready.Reason).To(Equal(s.NotReady), key.Name)
+		case wasReady.Reason == v1alpha1.ReasonInvalid: // the release rejected a harmless spec, and created no child
+			Expect(is.isReady()).To(BeTrue(), "%s: %s", key, ready.Message)
+			continue
+		default:
+			Expect(ready).To(And(HaveField("Status", wasReady.Status), HaveField("Reason", wasReady.Reason)), key.Name)
+		}
+		Expect(is.app.Finalizers).To(Equal(was.app.Finalizers), key.Name)
+		Expect(is.pods).To(Equal(was.pods), key.Name)
+		if was.deployment != nil {
+			Expect(is.deployment.Spec).To(Equal(was.deployment.Spec), key.Name)
+		}
+		if was.service != nil {
+			Expect(is.service.Spec).To(Equal(was.service.Spec), key.Name)
+		}
+
+		writes := func(resource string, filters ...cluster.Filter) cluster.Events {
+			events, err := env.OperatorWrites(begin, append(filters, cluster.InNamespace(key.Namespace), cluster.Named(key.Name), cluster.OnResource(resource))...)
+			Expect(err).NotTo(HaveOccurred())
+			return events
+		}
+		Expect(writes(v1alpha1.Resource)).To(BeEmpty())
+		if !s.ClaimsMore || r != firstRelease {
+			Expect(append(writes("deployments"), writes("services")...)).To(BeEmpty())
+			// The wording of the status may change, but only once.
+			Expect(len(writes(v1alpha1.Resource+"/status", cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1), key.Name)
+		}
+	}
+}
+
+// expectNextRelease applies a new image to every Application in the way in which it was created, and waits until it runs.
+func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*workload) {
+	GinkgoHelper()
+	By("releasing a new image")
+	plugin, err := harness.BuildPlugin(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	GinkgoT().Setenv("PATH", filepath.Dir(plugin)+string(os.PathListSeparator)+os.Getenv("PATH"))
+	const image = "registry.example/web:next"
+	all := scenarios()
+	var clientSide []string
+	for key, w := range workloads {
+		if applied, found := w.app.Annotations[corev1.LastAppliedConfigAnnotation]; found {
+			var sample struct {
+				Spec specFields `json:"spec"`
+			}
+			Expect(json.Unmarshal([]byte(applied), &sample)).To(Succeed())
+			clientSide = append(clientSide, applicationOf(key.Namespace, key.Name, sample.Spec.withImage(image)))
+			continue
+		}
+		s := all[key.Name]
+		runKubectl(ctx, s.Remedy)
+		spec := s.lastSpec().withImage(image)
+		delete(spec, "paused")
+		if s.Args > 0 {
+			delete(spec, "args")
+		}
+		Expect(applyScenario(ctx, key.Name, spec)).To(Succeed(), key.Name)
+	}
+	apply, err := env.KubectlCommand(ctx, "apply", "--filename=-")
+	Expect(err).NotTo(HaveOccurred())
+	apply.Stdin = strings.NewReader(strings.Join(clientSide, "\n"))
+	output, err := apply.CombinedOutput()
+	Expect(err).NotTo(HaveOccurred(), string(output))
+
+	eventuallyAll(ctx, "the new image runs", func(w *workload) bool {
+		if workloads[client.ObjectKeyFromObject(w.app)] == nil {
+			return true
+		}
+		return w.isReady() && w.deployment != nil && w.isRolledOut() && w.deployment.Spec.Template.Spec.Containers[0].Image == image
+	})
+}
+
+// scenarioOf returns the scenario of an Application. A sample has the empty one.
+func scenarioOf(all map[string]scenario, key client.ObjectKey) scenario {
+	if key.Namespace != scenarioNamespace {
+		return scenario{}
+	}
+	return all[key.Name]
+}
+
+// expectAllSeen waits until the leading operator has looked at every Application there was before. It takes them in
+// their order, so it has begun with all of these once it has done one that came later, and ended with them once it rests
+// or has done another.
+func expectAllSeen(ctx context.Context) {
+	GinkgoHelper()
+	namespace, err := env.CreateNamespace(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	for _, name := range []string{"later", "even-later"} {
+		Expect(env.ApplyYAML(ctx, "user", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, name, "registry.example/web:1"))).To(Succeed())
+		Eventually(read).WithContext(ctx).WithArguments(namespace, name).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
+	}
+}

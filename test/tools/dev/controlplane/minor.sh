@@ -1,0 +1,38 @@
+#!/bin/sh
+# Builds the control plane of another minor of Kubernetes, in its newest patch, and prints its folder: minor.sh 1.36
+# Kubernetes' own components are of that minor; etcd and kwok are those of the current build.
+set -eu
+cd "$(dirname "$0")"
+minor=$1
+go=${GO:-go}
+bin=$PWD/../../../../bin
+module=$bin/matrix/$minor
+
+version=$($go list -m -versions k8s.io/kubernetes | tr ' ' '\n' | grep "^v$minor\.[0-9]*\$" | tail -n 1)
+[ -n "$version" ] || {
+	echo "there is no Kubernetes $minor" >&2
+	exit 1
+}
+rm -rf "$module" && mkdir -p "$module"
+cp -R main.go kubernetes.go kubectl build "$module"
+cat >"$module/others.go" <<'END'
+package main
+
+func runEtcd()     {}
+func runKwok()     {}
+func printStages() {}
+END
+
+cd "$module"
+{
+	sed -n '/^module/p; /^go /p; /^godebug/p' "$OLDPWD/go.mod"
+	echo "require k8s.io/kubernetes $version"
+	# Its libraries are modules of their own, whose versions only its own build leaves open.
+	sed -n "s|^[[:space:]]*\(k8s.io/[a-z-]*\) => .*|replace \1 => \1 v0${version#v1}|p" "$($go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')"
+} >go.mod
+GOFLAGS="${GOFLAGS:-} -mod=mod" $go list -deps . ./kubectl >/dev/null
+$go run ./build --output "$bin/controlplane-$minor" >&2
+for name in etcd kwok kwok-stages; do
+	ln -sf "../controlplane/controlplane" "$bin/controlplane-$minor/$name"
+done
+echo "$bin/controlplane-$minor"

@@ -1,0 +1,154 @@
+package main
+
+import (
+	"archive/tar"
+	"bytes"
+	"context"
+	"debug/elf"
+	"errors"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/go-logr/logr"
+	"github.com/google/go-containerregistry/pkg/name"
+	"github.com/google/go-containerregistry/pkg/registry"
+	v1 "github.com/google/go-containerregistry/pkg/v1"
+	"github.com/google/go-containerregistry/pkg/v1/mutate"
+	"github.com/google/go-containerregistry/pkg/v1/remote"
+	"github.com/google/go-containerregistry/pkg/v1/tarball"
+	"github.com/google/go-containerregistry/pkg/v1/validate"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"mycompany.io/application-operator/test/support/cluster"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+const root = "../../../.."
+
+// runMake runs a target in the repository, and returns its output.
+func runMake(t *testing.T, args ...string) (string, error) {
+	t.Helper()
+	command := exec.CommandContext(t.Context(), "make", args...)
+	command.Dir, command.Env = root, append(os.Environ(), "MAKEFLAGS=")
+	output, err := command.CombinedOutput()
+	return string(output), err
+}
+
+// unpack checks an image, and returns its entry point, which must be its only file.
+func unpack(t *testing.T, image v1.Image) []byte {
+	t.Helper()
+	g := NewWithT(t)
+	g.Expect(validate.Image(image)).To(Succeed())
+	config, err := image.ConfigFile()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(config.Config.User).To(Equal("65532:65532"))
+	files := tar.NewReader(mutate.Extract(image))
+	header, err := files.Next()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(config.Config.Entrypoint).To(Equal([]string{"/" + header.Name}))
+	g.Expect(header.Mode&0o005).To(BeEquivalentTo(0o005), "any user may run it")
+	binary, err := io.ReadAll(files)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(files.Next()).Error().To(MatchError(io.EOF))
+	return binary
+}
+
+func TestArchiveIsStaticAndReproducible(t *testing.T) {
+	g := NewWithT(t)
+	var archives [2][]byte
+	path := filepath.Join(t.TempDir(), "image.tar")
+	for i := range archives {
+		output, err := runMake(t, "image-archive", "ARCHIVE="+path, "VERSION=")
+		g.Expect(err).NotTo(HaveOccurred(), output)
+		archives[i], err = os.ReadFile(path)
+		g.Expect(err).NotTo(HaveOccurred())
+	}
+	g.Expect(bytes.Equal(archives[0], archives[1])).To(BeTrue(), "two builds differ")
+	// By default it has the name that the manifests use.
+	image, err := tarball.ImageFromPath(path, new(name.MustParseReference(placeholder+":v0.1.0").(name.Tag)))
+	g.Expect(err).NotTo(HaveOccurred())
+	binary, err := elf.NewFile(bytes.NewReader(unpack(t, image)))
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(binary.Progs).NotTo(ContainElement(HaveField("ProgHeader.Type", elf.PT_INTERP)))
+}
+
+func TestDeploy(t *testing.T) {
+	if runtime.GOOS != "linux" {
+		t.Skip("the test runs the image's binary")
+	}
+	g, ctx := NewWithT(t), t.Context()
+	server := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
+	t.Cleanup(server.Close)
+	repository := strings.TrimPrefix(server.URL, "http://") + "/application-operator"
+	c, err := cluster.Start(ctx, cluster.Options{Controllers: true})
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { g.Expect(c.Stop()).To(Succeed()) })
+	logf.SetLogger(logr.Discard())
+	admin, err := client.New(c.Config(), client.Options{})
+	g.Expect(err).NotTo(HaveOccurred())
+	// pull returns the installed container, and its entry point for an architecture.
+	pull := func(architecture string) (args []string, binary []byte) {
+		operator := &appsv1.Deployment{}
+		g.Expect(admin.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: binaryName}, operator)).To(Succeed())
+		g.Expect(operator.Status).To(And(HaveField("UpdatedReplicas", int32(2)), HaveField("AvailableReplicas", int32(2))))
+		container := operator.Spec.Template.Spec.Containers[0]
+		reference, err := name.ParseReference(container.Image)
+		g.Expect(err).NotTo(HaveOccurred())
+		image, err := remote.Image(reference, remote.WithPlatform(v1.Platform{OS: "linux", Architecture: architecture}))
+		g.Expect(err).NotTo(HaveOccurred())
+		return container.Args, unpack(t, image)
+	}
+
+	for flag, want := range map[string]string{"IMAGE=" + repository: "KUBECONFIG=", "KUBECONFIG=" + c.Kubeconfig(): "IMAGE="} {
+		output, err := runMake(t, "deploy", flag)
+		g.Expect(err).To(HaveOccurred())
+		g.Expect(output).To(ContainSubstring("as in " + want))
+	}
+
+	// Compiling for a second architecture takes minutes, so the first installation has stand-ins for the binaries.
+	o := &options{
+		image: repository, version: "v1", platforms: "linux/amd64,linux/arm64", kubeconfig: c.Kubeconfig(), overlay: filepath.Join(root, "deploy", "default"),
+		timeout: harness.Patience, out: t.Output(), compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },
+	}
+	g.Expect(o.run(ctx, "deploy")).To(Succeed())
+	for _, architecture := range []string{"amd64", "arm64"} {
+		_, binary := pull(architecture)
+		g.Expect(string(binary)).To(Equal(architecture))
+	}
+
+	// The same tag again, with the real operator.
+	output, err := runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=")
+	g.Expect(err).NotTo(HaveOccurred(), output)
+	args, binary := pull(runtime.GOARCH)
+	path := filepath.Join(t.TempDir(), binaryName)
+	g.Expect(os.WriteFile(path, binary, 0o700)).To(Succeed())
+	kubeconfig, kubeconfigErr := c.KubeconfigFor(harness.OperatorUser)
+	metrics, metricsErr := c.ReserveAddress()
+	probes, probesErr := c.ReserveAddress()
+	profiles, profilesErr := c.ReserveAddress()
+	g.Expect(errors.Join(kubeconfigErr, metricsErr, probesErr, profilesErr)).To(Succeed())
+	args = slices.Concat(args, []string{"--kubeconfig=" + kubeconfig, "--metrics-bind-address=" + metrics, "--health-probe-bind-address=" + probes, "--pprof-bind-address=" + profiles})
+	operator, err := c.StartProcess(cluster.ProcessOptions{Name: binaryName, Path: path, Args: args, Output: t.Output()})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(c.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(root, "deploy", "samples"))).Error().NotTo(HaveOccurred())
+	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Patience.String())).Error().NotTo(HaveOccurred())
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+profiles+"/debug/pprof/heap", nil)
+	g.Expect(err).NotTo(HaveOccurred())
+	response, err := http.DefaultClient.Do(request)
+	g.Expect(err).NotTo(HaveOccurred())
+	defer response.Body.Close()
+	g.Expect(response).To(HaveHTTPStatus(http.StatusOK))
+	g.Expect(operator.Stop()).To(Succeed())
+}
