@@ -191,6 +191,10 @@ func TestEntriesFromFiles(t *testing.T) {
 		{"make targets", tree.makeTargets, map[string]string{
 			"Makefile": ".PHONY: gone\ncomma := ,\nflags:=x\ngone: export A = 1\nbuild: ## DEBUG=1 keeps symbols\nverify-crd: $(CRDS:%=crd-%)\n\techo a: b\n",
 		}, surface{"make-target build": "", "make-target verify-crd": ""}},
+		{"make targets count only in included files", tree.makeTargets, map[string]string{
+			"Makefile": "include a.mk tools/b.mk # comment\n# include c.mk\nbuild:\n",
+			"a.mk":     "lint:\n", "tools/b.mk": "fuzz:\n", "c.mk": "gone:\n",
+		}, surface{"make-target build": "", "make-target lint": "", "make-target fuzz": ""}},
 		{"kustomize paths", tree.kustomizePaths, map[string]string{
 			"deploy/default/kustomization.yaml": "resources: []", "deploy/components/a/kustomization.yaml": "kind: Component", "deploy/b/c.yaml": "",
 		}, surface{"kustomize-path deploy/default": "Kustomization", "kustomize-path deploy/components/a": "Component"}},

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -18,6 +19,8 @@ var (
 	alertName = regexp.MustCompile(`(?m)^ *- alert: (\w+)$`)
 	// makeRule matches the rule of one named target, but no assignment of a variable: it has "=" only in $(…) or a comment.
 	makeRule = regexp.MustCompile(`(?m)^([a-z][a-z0-9-]*):(?:[^=#\n]|\$\(.*?\))*(?:#.*)?$`)
+	// makeInclude matches an include directive and captures its file names.
+	makeInclude = regexp.MustCompile(`(?m)^include +([^#\n]+)`)
 )
 
 func readYAML[T any](t tree, name string) (T, error) {
@@ -47,8 +50,22 @@ func (t tree) alerts(s surface) error {
 	return t.addMatches(s, "alert", "deploy/components/monitoring/prometheus_rule.yaml", alertName)
 }
 
+// makeTargets adds the targets of the Makefile and of the files that it includes.
 func (t tree) makeTargets(s surface) error {
-	return t.addMatches(s, "make-target", "Makefile", makeRule)
+	content, err := os.ReadFile(t.path("Makefile"))
+	if err != nil {
+		return err
+	}
+	files := []string{"Makefile"}
+	for _, match := range makeInclude.FindAllStringSubmatch(string(content), -1) {
+		files = append(files, strings.Fields(match[1])...)
+	}
+	for _, file := range files {
+		if err := t.addMatches(s, "make-target", file, makeRule); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // addMatches adds an entry for the first group of each match in a file.

@@ -1,0 +1,60 @@
+# The static checks that `make verify` runs.
+
+##@ Single checks
+
+.PHONY: vet
+vet: ## Vet the control plane's module, which is too large for the linter
+	@echo 'vet: test/tools/dev/controlplane'; $(GO) -C test/tools/dev/controlplane vet ./...
+
+# Checks that `make generate` changes nothing.
+.PHONY: verify-generate
+verify-generate: $(generators)
+	@MAKE="$(MAKE)" test/tools/check/verify/generate.sh
+
+# Checks that all modules are tidy and agree on the versions of their dependencies.
+.PHONY: verify-tidy
+verify-tidy:
+	@test/tools/check/verify/tidy.sh $(MODULES)
+	@test/tools/check/verify/align.sh --check $(ALIGNED)
+
+# Checks that kustomize builds every directory in deploy.
+.PHONY: verify-deploy
+verify-deploy: $(TOOLS)/kustomize
+	@test/tools/check/verify/deploy.sh
+
+# Checks that the CRD is compatible with that of each recorded release.
+.PHONY: verify-crd
+verify-crd: $(TOOLS)/crdcompat
+	@$(TOOLS)/crdcompat test/suites/upgrade/testdata deploy/crd/application.mycompany.io_applications.yaml test/suites/upgrade/testdata/accepted-changes.txt
+
+.PHONY: verify-api
+verify-api: verify-api-go verify-api-surface ## Check that no released Go name, flag, command, metric or other stable name was removed or changed
+
+# Compares the exported Go API with each recorded release. Only the oldest release has accepted differences.
+.PHONY: verify-api-go
+verify-api-go: $(TOOLS)/apicompat
+	@$(TOOLS)/apicompat check . test/tools/check/api/testdata test/tools/check/api/testdata/2a943c5/go-api-accepted.txt
+
+# Compares flags, commands, metrics and the other stable names with the recorded list.
+.PHONY: verify-api-surface
+verify-api-surface: build
+	@$(GO) run ./test/tools/check/apisurface -bin $(BIN)
+
+# Checks that the shell scripts are valid and executable.
+.PHONY: verify-scripts
+verify-scripts:
+	@test/tools/check/verify/scripts.sh
+
+# Checks that the plugin compiles for the systems that no test runs on. The binaries are never run, so they are not
+# optimized. They are kept so that Go does not link them again next time.
+.PHONY: verify-plugin
+verify-plugin:
+	@for system in windows darwin; do \
+		echo "plugin: $$system"; GOOS=$$system $(GO) build -gcflags='all=-N -l -dwarf=false' -ldflags='-s -w' -o $(BIN)/$$system/ ./cmd/kubectl-application || exit; \
+	done
+
+# Checks that the linter reports violations of this project's rules, and that the manual's links work.
+.PHONY: verify-lint
+verify-lint: $(TOOLS)/golangci-lint
+	@echo "lint: the rules themselves"
+	@GOLANGCI_LINT=$(TOOLS)/golangci-lint $(GO) test -count=1 ./test/tools/check/verify

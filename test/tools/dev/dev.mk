@@ -1,0 +1,22 @@
+# The local control plane, and other aids for development.
+
+# `make run KUBECONFIG=…` uses an existing cluster. A KUBECONFIG in the environment is ignored, so that no cluster is
+# changed by accident.
+ifeq ($(origin KUBECONFIG),command line)
+export KUBECONFIG
+run demo: export USE_EXISTING_CLUSTER = true
+else
+run demo: $(ASSETS)
+endif
+
+##@ Development
+
+.PHONY: controlplane
+controlplane: ## Build etcd, the Kubernetes control plane, kubectl and kwok into bin/controlplane
+	@$(GO) -C test/tools/dev/controlplane run ./build
+
+.PHONY: picture
+picture: $(ASSETS) ## Take the screenshot of the plugin's page for its README; needs Chromium
+	mkdir -p $(BIN)/screens
+	SCREENSHOTS=$(BIN)/screens $(GO) -C test/suites/browser test -count=1 -run 'TestPages/live-light' .
+	cp $(BIN)/screens/live-light.png cmd/kubectl-application/page.png

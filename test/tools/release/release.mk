@@ -1,0 +1,46 @@
+# Builds the image and the release artifacts, and records a release for the compatibility checks.
+
+IMAGE ?= mycompany.io/application-operator
+PLATFORMS ?= linux/amd64,linux/arm64
+ARCHIVE ?= $(BIN)/application-operator.tar
+OVERLAY ?= deploy/default
+
+# Without a VERSION, the image gets the tag that the manifests use.
+image-flags = --image='$(IMAGE)' --version=$(or $(VERSION),$(shell sed -n 's/^  newTag: //p' deploy/manager/kustomization.yaml)) $(if $(COMMIT),--commit=$(COMMIT))
+
+##@ Release
+
+.PHONY: image-archive
+image-archive: $(TOOLS)/image ## Write the operator's image to bin/application-operator.tar, without Docker; ARCH=arm64 for other nodes
+	@$(TOOLS)/image $(image-flags) --output='$(ARCHIVE)' $(if $(call given,ARCH),--architecture=$(ARCH)) archive
+
+.PHONY: image
+image: ## Build the operator's image as IMAGE:VERSION for PLATFORMS with docker buildx; IMAGE_FLAGS=--push publishes it
+	docker buildx build --file deploy/Dockerfile --platform $(PLATFORMS) $(if $(VERSION),--build-arg VERSION=$(VERSION)) \
+		$(if $(COMMIT),--build-arg COMMIT=$(COMMIT)) --tag $(IMAGE):$(or $(VERSION),latest) $(IMAGE_FLAGS) .
+
+.PHONY: release
+release: $(TOOLS)/kustomize ## Write install.yaml, chart, plugin, SBOM and checksums of VERSION=v1.2.3 to dist
+	$(GO) run ./test/tools/release/artifacts --version=$(VERSION) --commit=$(COMMIT) --date=$(shell TZ=UTC git show --no-patch --date=format-local:%Y-%m-%dT%H:%M:%SZ --format=%cd 2>/dev/null) \
+		--image=$(IMAGE) --plugin=$(wildcard cmd/kubectl-application)
+
+.PHONY: krew
+krew: ## Build the plugin for all platforms, and its krew manifest, into bin/krew; needs VERSION, URL and HOMEPAGE
+	@VERSION='$(VERSION)' COMMIT='$(COMMIT)' URL='$(URL)' HOMEPAGE='$(HOMEPAGE)' deploy/krew/package.sh
+
+.PHONY: record-release
+record-release: $(ASSETS) ## Record the objects and the stable names of release VERSION (a tag or commit); with SOURCE, only the objects of that checkout
+	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
+	$(GO) -C $(or $(SOURCE),.) build -o $(BIN)/test/recorded-operator ./cmd/application-operator
+	RECORD_RELEASE=$(VERSION) RECORD_SOURCE=$(abspath $(or $(SOURCE),.)) RECORD_OPERATOR=$(BIN)/test/recorded-operator \
+		$(GO) test -count=1 $(BUILD_TESTS) ./test/suites/upgrade -ginkgo.focus='Recording a release'
+	$(if $(SOURCE),,$(MAKE) record-api-go record-api-surface)
+
+.PHONY: record-api-go
+record-api-go: $(TOOLS)/apicompat
+	@test -n '$(VERSION)' || { echo 'name the release by VERSION=v1.2.3' >&2; exit 1; }
+	$(TOOLS)/apicompat record . test/tools/check/api/testdata/$(VERSION)
+
+.PHONY: record-api-surface
+record-api-surface: build ## Add new flags, commands, metrics and other stable names to test/tools/check/api/surface.txt, at a release
+	@$(GO) run ./test/tools/check/apisurface -bin $(BIN) -record

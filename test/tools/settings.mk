@@ -1,0 +1,48 @@
+# Settings that all make files share. Variables that are set with ?= can be overridden.
+
+SHELL = /bin/sh
+.DELETE_ON_ERROR:
+MAKEFLAGS += --no-print-directory
+
+GO ?= go
+MODULE := mycompany.io/application-operator
+BIN := $(CURDIR)/bin
+TOOLS := $(BIN)/tools
+
+# The version and commit that the binaries report. If one is empty, as outside a git checkout, the binaries keep their default.
+VERSION ?= $(shell git describe --tags --dirty 2>/dev/null)
+COMMIT ?= $(shell git rev-parse HEAD 2>/dev/null)
+stamps = $(if $(VERSION),-X main.version=$(VERSION)) $(if $(COMMIT),-X main.commit=$(COMMIT))
+
+# With cgo disabled and -trimpath set, all builds and all clones share Go's build cache.
+export CGO_ENABLED := 0
+# Debug information slows the compiler, and the linker strips it anyway. `make build DEBUG=1` keeps it for Delve or gdb.
+NO_DWARF := -gcflags=all=-dwarf=false
+export GOFLAGS := $(strip $(filter-out -trimpath $(NO_DWARF),$(shell $(GO) env GOFLAGS)) -trimpath $(if $(DEBUG),,$(NO_DWARF)))
+
+# The compiler and the linter are faster with fewer garbage collections. The operator that `make run` and `make bench`
+# start keeps Go's default.
+build controlplane deploy generate image-archive lint vet verify: export GOGC ?= 400
+$(TOOLS)/%: export GOGC ?= 400
+
+# The tests find the control plane's binaries as envtest does. If KUBEBUILDER_ASSETS is set, make does not build them.
+ifndef KUBEBUILDER_ASSETS
+KUBEBUILDER_ASSETS := $(BIN)/controlplane
+ASSETS := controlplane
+endif
+export KUBEBUILDER_ASSETS
+
+# The directories of all Go modules.
+MODULES := $(patsubst %/,%,$(dir ./go.mod $(sort $(shell find test -name testdata -prune -o -name go.mod -print))))
+# The modules that contain code. The other two only pin the linter and Helm.
+CODE := $(filter-out test/tools/pinned/lint test/tools/pinned/helm,$(MODULES))
+# These modules require the same version of each dependency, so that it is compiled once. The linter shares no large
+# library with them.
+ALIGNED := $(filter-out test/tools/pinned/lint,$(MODULES))
+
+# $(call given,NAME) is not empty if the variable NAME was set on the command line.
+given = $(filter command,$(origin $(1)))
+
+comma := ,
+empty :=
+space := $(empty) $(empty)

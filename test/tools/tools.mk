@@ -1,0 +1,48 @@
+# Rules that build the tools into bin/tools.
+
+# Tools of the pinned modules. `go tool` keeps each binary in Go's build cache, which all clones share.
+define install-tool
+	@echo "building $(@F)"
+	@mkdir -p $(@D) && binary=$$($(GO) -C $(1) tool -n $(@F)) && cp "$$binary" $@
+endef
+
+tools-inputs := test/tools/pinned/go.mod test/tools/pinned/go.sum
+$(addprefix $(TOOLS)/,controller-gen applyconfiguration-gen client-gen lister-gen informer-gen kustomize gremlins): $(tools-inputs)
+	$(call install-tool,test/tools/pinned)
+$(TOOLS)/crdschema: $(tools-inputs) $(wildcard test/tools/pinned/crdschema/*.go)
+	$(call install-tool,test/tools/pinned)
+$(TOOLS)/apicompat: $(tools-inputs) $(wildcard test/tools/pinned/apicompat/*.go)
+	$(call install-tool,test/tools/pinned)
+
+# The linter has its own module, so that its hundreds of dependencies do not affect the versions that the generators use.
+$(TOOLS)/golangci-lint: test/tools/pinned/lint/go.mod test/tools/pinned/lint/go.sum
+	$(call install-tool,test/tools/pinned/lint)
+
+# Tools of the root module. The binary is touched so that it is newer than its inputs even if Go had nothing to rebuild.
+build-tool = @$(GO) build -o $@ ./$(1) && touch $@
+
+$(TOOLS)/chart: go.mod go.sum $(wildcard test/tools/generate/chart/*)
+	$(call build-tool,test/tools/generate/chart)
+$(TOOLS)/crdpartial: go.mod go.sum $(wildcard test/tools/generate/crdpartial/*.go)
+	$(call build-tool,test/tools/generate/crdpartial)
+$(TOOLS)/crdreference: go.mod go.sum $(wildcard test/tools/generate/crdreference/*.go)
+	$(call build-tool,test/tools/generate/crdreference)
+$(TOOLS)/crdcompat: go.mod go.sum $(wildcard test/tools/check/crdcompat/*.go)
+	$(call build-tool,test/tools/check/crdcompat)
+
+# For these tools, Go decides whether to rebuild. They are not started with `go run`, which does not forward SIGTERM.
+.PHONY: $(TOOLS)/local
+$(TOOLS)/local:
+	@$(GO) build -o $@ ./test/tools/dev/local
+
+.PHONY: $(TOOLS)/bench
+$(TOOLS)/bench:
+	@$(GO) -C test/bench build -o $@ .
+
+.PHONY: $(TOOLS)/image
+$(TOOLS)/image:
+	@$(GO) -C test/tools/release/image build -o $@ .
+
+.PHONY: $(TOOLS)/ginkgo
+$(TOOLS)/ginkgo:
+	@$(GO) build -o $@ github.com/onsi/ginkgo/v2/ginkgo
