@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
 // TestP2NothingRawInErrors: neither the API server's words nor the user's reach a terminal as they are.

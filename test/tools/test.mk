@@ -33,7 +33,7 @@ test test-unit test-stories test-programs test-mutation fuzz: export GOGC ?= 400
 UNIT := -short
 # The packages whose tests use several goroutines. Only these run with the race detector, because building the others
 # with it takes longer than testing them.
-CONCURRENT := controllers controllers/internal/metrics cmd/application-operator $(addprefix cmd/kubectl-application/internal/,cli ui)
+CONCURRENT := controllers controllers/internal/metrics cmd/application-operator $(addprefix cmd/kubectl-application/internal/,cli kube command/ui)
 # The tools in the root module that test-unit covers. test-programs covers the rest of test/.
 UNIT_TOOLS := test/tools/check/crdcompat test/tools/generate/crdreference test/tools/generate/chart
 

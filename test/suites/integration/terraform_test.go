@@ -42,7 +42,7 @@ func parseApplication(manifest []byte) *unstructured.Unstructured {
 var _ = Describe("R22: Terraform's kubernetes_manifest", func() {
 	It("can plan the Applications of well-known programs", func(ctx SpecContext) {
 		spec := specSchema(ctx)
-		files, err := filepath.Glob("../../../cmd/kubectl-application/internal/conversion/testdata/*.yaml")
+		files, err := filepath.Glob("../../../cmd/kubectl-application/internal/model/conversion/testdata/*.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		planned := 0
 		for _, file := range files {

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
 // completionTimeout is how long a person who pressed the tabulator is kept waiting.

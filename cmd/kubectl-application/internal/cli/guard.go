@@ -8,7 +8,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
 // colours matches an escape sequence that sets the colour of text, and can do nothing else.

@@ -8,7 +8,7 @@ import (
 
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
 // through writes a text in pieces of n bytes.

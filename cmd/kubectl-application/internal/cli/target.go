@@ -8,7 +8,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
 // Target returns what printed commands are to be about: a namespace of the cluster that the flags choose, as the same user.

@@ -1,0 +1,136 @@
+package conflicts
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// options are the flags of the command.
+type options struct {
+	cli.Question
+
+	input   manifest.Input
+	manager string
+}
+
+var formats = []string{string(Wide), string(Table), string(JSON), string(YAML)}
+
+// NewCommand returns "kubectl application conflicts".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{Question: cli.Question{Factory: f, Formats: formats, Format: string(Wide)}}
+	cmd := o.Ask(&cobra.Command{
+		Use:   "conflicts [NAME | --filename=FILE --field-manager=MANAGER]",
+		Short: "Show or predict field conflicts, and the commands that end them",
+		Long: `Show each field of an Application's children that another field manager owns with a different value: both values, the owner, since when,
+and the commands that end the conflict. Without NAME, all Applications of the namespace are checked.
+
+The result is computed from the objects with the operator's own code, so it is also correct while the operator is down. Two kinds of
+conflicts are listed only if the operator has reported them: those in the Application's status, and those that only a rejection by the API
+server reveals, such as a memory request above another manager's limit.
+
+With --filename or --kustomize, it predicts a Server-Side Apply of any objects by --field-manager, and needs no operator. It lists the
+fields that would conflict, from an unforced dry run, and those that the manager stops applying but that other owners keep. Without the right
+to patch, the result is an estimate. Hooks are skipped, and the values of Secrets are hidden. Nothing is changed.
+
+The exit code is 0 if nothing was found, 1 if something was, and 2 if the result is unknown.`,
+		Example: `  # The conflicts of the Application web, and their remedies
+  kubectl application conflicts web
+
+  # The conflicts of all Applications
+  kubectl application conflicts --all-namespaces --output=table
+
+  # Predict a Helm upgrade
+  helm template shop ./chart | kubectl application conflicts -f - --field-manager=helm
+
+  # For scripts
+  kubectl application conflicts web --output=json | jq -r '.items[].field'`,
+	}, o.show)
+	o.input.AddFlags(cmd, "the manifests to apply")
+	cmd.Flags().StringVar(&o.manager, "field-manager", "", "The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
+	cli.CompleteNothing(cmd, "field-manager")
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		switch fromFiles := len(o.input.Names()) > 0; {
+		case fromFiles != (o.manager != ""):
+			return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
+		case fromFiles && (len(args) > 0 || o.Scope != cli.Scope{} || cmd.Flags().Changed("watch")):
+			return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
+		}
+		return nil
+	}
+	return cli.AnswersByExitCode(cmd)
+}
+
+func (o *options) show(ctx context.Context, c *cli.Client, args []string) error {
+	found, err := o.find(ctx, c, args)
+	if found == nil && err != nil {
+		return err
+	}
+	namespaces, n := o.AllNamespaces, 0
+	for _, one := range found {
+		n += len(one.Conflicts)
+		namespaces = namespaces || len(one.Conflicts) > 0 && !slices.Contains([]string{"", c.Namespace}, one.Conflicts[0].Namespace)
+	}
+	p := &printer{out: o.Factory.Out, format: Format(o.Format), namespaces: namespaces, terminal: o.Factory.Terminal(), now: time.Now()}
+	// A partial result is shown before its error.
+	if err := errors.Join(p.print(found), err); err != nil {
+		return err
+	}
+	switch {
+	case n > 0:
+		return cli.Found()
+	case len(found) > 0, o.manager != "":
+		fmt.Fprintln(o.Factory.ErrOut, "No conflicts.")
+	case o.AllNamespaces:
+		fmt.Fprintln(o.Factory.ErrOut, "No Applications found.")
+	default:
+		fmt.Fprintf(o.Factory.ErrOut, "No Applications found in %s namespace.\n", c.Namespace)
+	}
+	return nil
+}
+
+func (o *options) find(ctx context.Context, c *cli.Client, args []string) (found []Contested, err error) {
+	if o.manager != "" {
+		return o.ofFiles(ctx, c)
+	}
+	states, err := state.Find(ctx, c, args, o.Scope)
+	if err != nil {
+		return nil, err
+	}
+	err = state.Err(states...)
+	for _, s := range states {
+		o.warn(s)
+		one, settleErr := o.ofApplication(s)
+		found, err = append(found, one), errors.Join(err, settleErr)
+	}
+	return found, err
+}
+
+// ofApplication returns the conflicts of one Application.
+func (o *options) ofApplication(s *state.State) (Contested, error) {
+	found, err := Settle(o.Factory.Target(s.App.Namespace), s)
+	if o.Redact {
+		Redact(found.Conflicts)
+	}
+	return found, err
+}
+
+// warn says why the operator applies nothing, so that no conflict can appear.
+func (o *options) warn(s *state.State) {
+	if s.Invalid != nil && s.App.DeletionTimestamp.IsZero() {
+		fmt.Fprintf(o.Factory.ErrOut, "Warning: in namespace %s, %v\n", s.App.Namespace, s.Invalid)
+	}
+	for _, child := range s.Children {
+		if hindrance := child.Hindrance(); hindrance != "" && child.Intent != nil {
+			fmt.Fprintf(o.Factory.ErrOut, "Warning: %s in namespace %s %s\n", child.Reference(), s.App.Namespace, hindrance)
+		}
+	}
+}

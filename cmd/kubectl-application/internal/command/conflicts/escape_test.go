@@ -1,0 +1,147 @@
+package conflicts
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// attributed is a Deployment in which the value of a key of a map is contested.
+func attributed(key, ours, theirs, manager string) scenario {
+	config := func(value string) string {
+		encoded, _ := encode.YAML(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
+			map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{key: value}}},
+		}}}}})
+		return string(encoded)
+	}
+	indented := "    " + strings.ReplaceAll(config(ours), "\n", "\n    ")
+	return scenario{
+		spec:   "\nspec:\n  image: nginx:1.29\n  deployment:\n" + indented,
+		others: func(t *testing.T, s *fieldserver.Server) { forced(t, s, manager, config(theirs)) },
+	}
+}
+
+// block returns what is to be pasted of the text that is printed: all between a title and the next empty line.
+func block(t *testing.T, printed string) string {
+	t.Helper()
+	var lines []string
+	inside := false
+	for line := range strings.Lines(printed) {
+		switch {
+		case line == "\n":
+			inside = false
+		case strings.HasPrefix(line, "  To "):
+			inside = true
+		case inside:
+			if !strings.HasPrefix(line, "    kubectl ") {
+				t.Errorf("no command: %q", line)
+			}
+			lines = append(lines, line)
+		}
+	}
+	return strings.Join(lines, "")
+}
+
+// paste runs a block in a shell that has no command but kubectl, and returns the arguments of each call.
+func paste(t *testing.T, block string) [][]string {
+	t.Helper()
+	sh, err := exec.LookPath("sh")
+	if err != nil {
+		t.Fatal(err)
+	}
+	folder := t.TempDir()
+	script := "#!" + sh + "\nprintf '%s\\0' \"$@\" >>" + folder + "/calls\nprintf '\\0' >>" + folder + "/calls\n"
+	if err := os.WriteFile(filepath.Join(folder, "kubectl"), []byte(script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	for _, args := range [][]string{{"-n", "-c", block}, {"-c", block}} {
+		command := exec.CommandContext(t.Context(), sh, args...)
+		command.Dir, command.Env = folder, []string{"PATH=" + folder}
+		if output, err := command.CombinedOutput(); err != nil || len(output) > 0 {
+			t.Errorf("sh %s: %v: %s\n%s", args[0], err, output, block)
+		}
+	}
+	if left, err := os.ReadDir(folder); err != nil || len(left) > 2 {
+		t.Errorf("something else was run, and left %v, %v", left, err)
+	}
+	recorded, err := os.ReadFile(filepath.Join(folder, "calls"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var calls [][]string
+	for call := range strings.SplitSeq(strings.TrimSuffix(string(recorded), "\x00\x00"), "\x00\x00") {
+		calls = append(calls, strings.Split(call, "\x00"))
+	}
+	return calls
+}
+
+func TestP1NothingOfAKeyIsRun(t *testing.T) {
+	for _, key := range []string{"k\n>ran\n#", "k\nkubectl delete ns prod", "k\r>ran", "\u2028>ran", "'\n>ran\n'", "$(>ran)`>ran`", "k\u202e", "\x1b[2J"} {
+		found := find(t, "", attributed(key, "ours", "theirs\n>ran", "rival\n>ran"))
+		if len(found.Conflicts) != 1 {
+			t.Fatalf("%q: found %d conflicts", key, len(found.Conflicts))
+		}
+		commands := block(t, render(t, found, Wide))
+		for _, r := range found.Conflicts[0].Resolutions {
+			commands += strings.Join(r.Commands, "\n") + "\n"
+		}
+		const yield = `--patch={"spec":{"conflictPolicy":"Yield"}}`
+		calls := slices.DeleteFunc(paste(t, commands), func(call []string) bool { return call[0] == "patch" && call[3] == yield })
+		for _, call := range calls {
+			if call[0] != "application" || !slices.Contains([]string{"keep", "take"}, call[1]) || call[2] != "web" ||
+				!slices.Contains(call, "--all") && !slices.Contains(call, "--field="+printable.Text(found.Conflicts[0].Field)) {
+				t.Errorf("%q: this was run: %q", key, call)
+			}
+		}
+		if len(calls) != 5 {
+			t.Errorf("%q: %d commands, not 5", key, len(calls))
+		}
+	}
+}
+
+func TestP2NothingRawInConflicts(t *testing.T) {
+	const odd = "\x1b]0;x\a\u009b2J\u202e\r\n\t\u200b"
+	found := find(t, "", attributed("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
+	found.Conflicts[0].Owners[0].Subresource = odd
+	for _, format := range []Format{Wide, Table, JSON, YAML} {
+		printed := render(t, found, format)
+		if shown := encode.Lines(printed); shown != printed || !strings.Contains(printed, `\u202e`) {
+			t.Errorf("%s: not everything can be seen:\n%s", format, shown)
+		}
+	}
+	if table := render(t, found, Table); strings.Count(table, "\n") != 2 {
+		t.Errorf("one conflict has several lines:\n%s", table)
+	}
+}
+
+// FuzzPrinted: everything that is printed can be seen, and a block that is pasted runs kubectl alone.
+func FuzzPrinted(f *testing.F) {
+	for _, seed := range []string{"plain", "a\nb", "\x1b[31m", "\u202e", "it's $(id)", "\u0085\u2028\ufeff", "\U000e0041", "nul\x00", "a.b[c=\"d\"]"} {
+		f.Add("key"+seed, seed, seed+"s", "m"+seed)
+	}
+	f.Fuzz(func(t *testing.T, key, ours, theirs, manager string) {
+		for _, s := range []*string{&key, &ours, &theirs, &manager} {
+			*s = strings.ToValidUTF8(*s, "?")
+		}
+		if key == "" || ours == theirs || manager == "" || len(key)+len(ours)+len(theirs)+len(manager) > 120 {
+			return
+		}
+		found := find(t, "", attributed(key, ours, theirs, manager))
+		for _, format := range []Format{Wide, Table, JSON, YAML} {
+			printed := render(t, found, format)
+			if shown := encode.Lines(printed); shown != printed {
+				t.Errorf("%s: not everything can be seen:\n%s", format, shown)
+			}
+			if format == Wide && len(found.Conflicts) > 0 {
+				paste(t, block(t, printed))
+			}
+		}
+	})
+}

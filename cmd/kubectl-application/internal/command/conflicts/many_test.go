@@ -1,0 +1,47 @@
+package conflicts
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// TestKeepMany: however many fields are contested, the API server is asked once, and a few times more where it refuses one of them.
+func TestKeepMany(t *testing.T) {
+	const n = 32
+	variables := func(value string) string {
+		all := make([]string, 0, n)
+		for i := range n {
+			all = append(all, fmt.Sprintf("{name: V%d, value: %s%d}", i, value, i))
+		}
+		return "env: [" + strings.Join(all, ", ") + "]"
+	}
+	s := scenario{spec: "spec: {image: a, " + variables("ours") + "}", others: func(t *testing.T, server *fieldserver.Server) {
+		forced(t, server, "helm", app+variables("theirs")+end)
+	}}
+	child := childOf(t, "", s)
+	for refused, tc := range map[string]struct{ asked, left int }{
+		"nothing":        {asked: 1},
+		"value:theirs20": {asked: 12}, // the variable leaves the spec
+		"web":            {asked: 100, left: n},
+	} {
+		asked := 0
+		kept, err := spec.Keep(application(t, s.spec), []*children.Child{child}, &children.Selection{}, spec.How{Accepts: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+			asked++
+			if strings.Contains(fmt.Sprint(edited.Object), refused) {
+				return nil, errors.New("refused")
+			}
+			return edited, nil
+		}})
+		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || asked > tc.asked {
+			t.Errorf("refusing %s: %v, asked %d times, %d steps, left: %v", refused, err, asked, len(kept.Steps), kept.Left)
+		}
+	}
+}

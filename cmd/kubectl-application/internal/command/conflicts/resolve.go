@@ -1,0 +1,197 @@
+package conflicts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Outcome is the value that a field has once a conflict has ended.
+type Outcome string
+
+// A conflict ends with the live value or with the wanted one.
+const (
+	KeepLive  Outcome = "KeepLive"
+	GetWanted Outcome = "GetWanted"
+)
+
+// Resolution is one way to end a conflict.
+type Resolution struct {
+	Outcome Outcome `json:"outcome"`
+	// Description says what happens, and who owns the field then.
+	Description string `json:"description"`
+	// Commands do it, one after the other. There are none where only the owner knows how.
+	Commands []string `json:"commands,omitempty"`
+}
+
+// Settle returns what is contested of an Application, and how each conflict, and all at once, can be ended.
+func Settle(target shell.Target, s *state.State) (Contested, error) {
+	conflicts, err := Of(s)
+	if err != nil || len(conflicts) == 0 {
+		return Contested{}, err
+	}
+	ways, err := newWays(s)
+	if err != nil {
+		return Contested{}, err
+	}
+	ways.resolve(target, conflicts)
+	return Contested{Conflicts: conflicts, Commands: ways.commands(target, s.App.Name, conflicts)}, nil
+}
+
+// ways are the ways to end all conflicts of an Application at once.
+type ways struct {
+	// left and leftUnset are the fields that no change of the spec settles, by wanting the live value or nothing.
+	left, leftUnset []spec.Left
+}
+
+func newWays(s *state.State) (*ways, error) {
+	kept, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.How{})
+	if err != nil {
+		return nil, err
+	}
+	unset, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.How{Unset: true})
+	if err != nil {
+		return nil, err
+	}
+	return &ways{left: kept.Left, leftUnset: unset.Left}, nil
+}
+
+// resolve fills in how each conflict of an Application can be ended.
+func (w *ways) resolve(target shell.Target, conflicts []Conflict) {
+	for i := range conflicts {
+		c := &conflicts[i]
+		add := func(outcome Outcome, description string, verb ...string) {
+			args := append([]string{"application", verb[0], c.Application, "--object=" + string(c.Object), "--field=" + c.Field}, verb[1:]...)
+			c.Resolutions = append(c.Resolutions, Resolution{Outcome: outcome, Description: description, Commands: []string{target.Kubectl(args...)}})
+		}
+		if is := (spec.Left{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
+			if !slices.Contains(w.left, is) && !c.isRepeated {
+				add(KeepLive, "Set the spec to the live value", "keep")
+			}
+			if !slices.Contains(w.leftUnset, is) {
+				add(KeepLive, "Remove the field from the spec and leave it to "+c.owners(), "keep", "--unset")
+			}
+		}
+		effect := "applies its value and owns it alone"
+		if c.isRefused() {
+			effect = "removes it"
+		}
+		add(GetWanted, "Take the field from "+c.owners()+": the operator "+effect, "take")
+		if c.canYield() {
+			c.Resolutions = append(c.Resolutions, Resolution{
+				Outcome: KeepLive, Description: "If " + c.owners() + " keeps writing the field, yield it", Commands: []string{YieldCommand(target, c.Application)},
+			})
+		}
+		for _, owner := range c.Owners {
+			if advice := owner.Advice(); advice != "" {
+				c.Resolutions = append(c.Resolutions, Resolution{Outcome: GetWanted, Description: advice})
+			}
+		}
+	}
+}
+
+// owners names the owners in a sentence.
+func (c *Conflict) owners() string {
+	names := make([]string, 0, len(c.Owners))
+	for _, owner := range c.Owners {
+		if owner.Identity() == managedfields.ScaledToZero {
+			names = append(names, words.Scaler)
+			continue
+		}
+		names = append(names, fmt.Sprintf("%q", owner.Manager))
+	}
+	return strings.Join(slices.Compact(names), " and ")
+}
+
+// Identity returns the manager that the owner is.
+func (o Owner) Identity() managedfields.Manager {
+	return managedfields.Manager{Name: o.Manager, Operation: o.Operation, Subresource: o.Subresource}
+}
+
+// Advice says whether taking a field from the owner lasts. It is empty for a manager that does not write again.
+func (o Owner) Advice() string {
+	switch manager := o.Identity(); {
+	case manager == managedfields.Autoscaler:
+		return words.Rescales
+	case manager == record.Kept:
+		return fmt.Sprintf("%q protects a kept value from a GitOps tool that has reset the spec: put the value into Git, or take the field", o.Manager)
+	case record.MayKeepWriting(manager) && o.Subresource != record.Status.Subresource:
+		return fmt.Sprintf("If %q has stopped writing the field, take it. If not, its next write conflicts again: leave the field to it with conflictPolicy Yield", o.Manager)
+	default:
+		return ""
+	}
+}
+
+// canYield reports whether conflictPolicy Yield would end a conflict with a manager that may keep writing.
+func (c *Conflict) canYield() bool {
+	return c.Object.IsChild() && c.Policy != v1alpha1.ConflictYield && !c.isFirm &&
+		slices.ContainsFunc(c.Owners, func(o Owner) bool { return record.MayKeepWriting(o.Identity()) })
+}
+
+// YieldCommand returns the command that sets conflictPolicy Yield.
+func YieldCommand(target shell.Target, name string) string {
+	return target.Kubectl("patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"conflictPolicy":"Yield"}}`)
+}
+
+// RemoveCommand returns the command that removes parts of a child which the spec does not have.
+func RemoveCommand(target shell.Target, child *children.Child, parts []fieldpath.Path) string {
+	args := []string{"application", "take", child.App.Name, "--remove", "--object=" + string(child.Object)}
+	for _, part := range parts {
+		args = append(args, "--field="+part.String())
+	}
+	return target.Kubectl(args...)
+}
+
+// commands are those that end all conflicts of an Application, each with a title.
+func (w *ways) commands(target shell.Target, name string, conflicts []Conflict) [][2]string {
+	command := func(args ...string) string {
+		return target.Kubectl(append([]string{"application"}, args...)...)
+	}
+	ofChildren := 0
+	for i := range conflicts {
+		if conflicts[i].Object.IsChild() {
+			ofChildren++
+		}
+	}
+	var all [][2]string
+	if ofChildren > len(w.left) {
+		title := "To keep the live values"
+		if len(w.left) > 0 {
+			title += " (but for " + fieldsOf(w.left) + ", which the spec cannot follow)"
+		}
+		all = append(all, [2]string{title, command("keep", name, "--all")})
+	}
+	all = append(all, [2]string{"To restore the spec's values", command("take", name, "--all")})
+	if slices.ContainsFunc(conflicts, func(c Conflict) bool { return c.canYield() }) {
+		all = append(all, [2]string{"To leave the fields to a manager that keeps writing them", YieldCommand(target, name)})
+	}
+	if len(conflicts) > 1 {
+		all = append(all, [2]string{"To decide for each field", command("resolve", name)})
+	}
+	return all
+}
+
+func fieldsOf(left []spec.Left) string {
+	fields := make([]string, 0, len(left))
+	for _, l := range left[:min(len(left), maxNamed)] {
+		fields = append(fields, l.Field)
+	}
+	if more := len(left) - maxNamed; more > 0 {
+		fields = append(fields, fmt.Sprintf("%d more", more))
+	}
+	return strings.Join(fields, " and ")
+}
+
+// maxNamed is how many fields a title names.
+const maxNamed = 3

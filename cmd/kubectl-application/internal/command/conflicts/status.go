@@ -1,0 +1,44 @@
+package conflicts
+
+import (
+	"strings"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// reported returns what the operator has reported as contested and what is not to be found out otherwise: fields of objects that are
+// not at hand, and those of the Application itself, of its status as a rule, that are still held by the manager that it named. Only
+// the operator knows what it would write there.
+func reported(s *state.State) []Conflict {
+	managed, _ := managedfields.Parse(s.Application.GetManagedFields()) // an entry that cannot be read holds nothing
+	var found []Conflict
+	for i := range s.App.Status.Conflicts {
+		reported := &s.App.Status.Conflicts[i]
+		owner := ownership.Conflict{
+			Field: reported.Field, Manager: reported.Manager, Operation: reported.Operation,
+			Subresource: reported.Subresource, APIVersion: reported.APIVersion,
+		}
+		object := cli.StatusObject
+		if reported.Kind != v1alpha1.Kind {
+			object = cli.Object(strings.ToLower(reported.Kind))
+		}
+		path, err := cli.ParsePath(object, reported.Field)
+		if err != nil || object.IsChild() && s.Unreadable[object] == nil || !object.IsChild() && !managed.Fields(owner.Owner()).Has(path) {
+			continue
+		}
+		conflict := Conflict{
+			Namespace: s.App.Namespace, Application: s.App.Name, Policy: words.Policy(s.App), Kind: reported.Kind, Name: object.Name(s.App),
+			Field: reported.Field, Owners: []Owner{newOwner(owner, timeOf(managed, owner))}, Object: object, Path: path,
+		}
+		if !object.IsChild() {
+			conflict.Live = ownership.ValueAt(s.Application.Object, path)
+		}
+		found = append(found, conflict)
+	}
+	return found
+}

@@ -1,0 +1,268 @@
+package diff
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Effect is what becomes of a child.
+type Effect string
+
+// The effects on a child.
+const (
+	Created   Effect = "would be created"
+	Changed   Effect = "would be changed"
+	Unchanged Effect = "would not be changed"
+	Deleted   Effect = "would be deleted"
+	// LeftAlone: something keeps the operator from applying anything to it.
+	LeftAlone Effect = "would be left as it is"
+)
+
+// Outcome is what an Application would do to one child.
+type Outcome struct {
+	Child  *children.Child
+	Effect Effect
+	// Reason says why a child is left alone.
+	Reason string
+	// Before and After are the child now and then. Nil means that there is none.
+	Before, After *unstructured.Unstructured
+	// Conflicts are the contested fields.
+	Conflicts []ownership.Conflict
+	// GivenUp are the fields that the operator would give up.
+	GivenUp []GivenUp
+
+	// fromFile: the Application is as a file says, and not as it is in the cluster. isNew: it is not there at all.
+	fromFile, isNew bool
+	// plan is nil unless the operator may apply to the child.
+	plan *plan.Plan
+}
+
+// GivenUp is a field that the operator owns and would give up.
+type GivenUp struct {
+	Field string
+	// Path is the same for the machine.
+	path fieldpath.Path
+	// Then is what becomes of the field.
+	Then string
+}
+
+// Differs reports whether the child is not, and does not stay, as the Application wants it.
+func (o *Outcome) Differs() bool { return o.Effect != Unchanged || len(o.Conflicts) > 0 }
+
+// attempts is how often a child is looked at anew that somebody has changed between the look and the dry run.
+const attempts = 5
+
+// operator is who applies the children.
+var (
+	operator = managedfields.Applier(v1alpha1.FieldManager)
+	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
+)
+
+// Foretell returns what the operator would do to a child, by the API server's answer to an unforced dry run. Nil means that the
+// child is neither wanted nor the Application's. The child is read anew if somebody has changed it between the read and the dry run: that
+// would look like the operator's doing. The last time it may: in a large rollout the status changes all the time.
+func Foretell(ctx context.Context, c *cli.Client, read func() (*children.Child, error)) (*Outcome, error) {
+	for attempt := 1; ; attempt++ {
+		child, err := read()
+		if err != nil {
+			return nil, err
+		}
+		outcome, err := foretell(ctx, c, child, attempt < attempts)
+		switch {
+		case apierrors.IsConflict(err) && attempt < attempts:
+			continue
+		case apierrors.IsConflict(err):
+			return nil, fmt.Errorf("%s in namespace %s changes all the time: try again later", child.Reference(), c.Namespace)
+		case err != nil:
+			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
+		}
+		return outcome, nil
+	}
+}
+
+// foretell is Foretell for a child as it was read. Pinned, the dry run fails if it is another by now.
+func foretell(ctx context.Context, c *cli.Client, child *children.Child, pinned bool) (*Outcome, error) {
+	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
+	hindrance := child.Hindrance()
+	switch {
+	case child.Intent == nil && (child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)):
+		return nil, nil
+	case hindrance != "":
+		outcome.Effect, outcome.Reason = LeftAlone, "it "+hindrance
+		return outcome, nil
+	case child.Intent == nil:
+		outcome.Effect, outcome.After = Deleted, nil
+		return outcome, nil
+	}
+	plan, err := child.Plan()
+	if err != nil {
+		return nil, err
+	}
+	outcome.Conflicts, outcome.plan = plan.Conflicts, plan
+	switch {
+	case plan.Blocked && slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm):
+		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is in conflict, and not even conflictPolicy Yield gives that up"
+		return outcome, nil
+	case plan.Blocked:
+		outcome.Effect, outcome.Reason = LeftAlone, "updates are blocked by conflicts, under conflictPolicy Abort"
+		return outcome, nil
+	case len(plan.Steps) == 0:
+		outcome.Effect = Unchanged
+		return outcome, nil
+	}
+	kept, err := dryRun(ctx, c, outcome, plan, pinned)
+	if err != nil {
+		return nil, err
+	}
+	outcome.Effect = Changed
+	if child.Live == nil {
+		outcome.Effect = Created
+		return outcome, nil
+	}
+	outcome.GivenUp, err = givenUp(outcome, plan, kept)
+	if err == nil && len(outcome.GivenUp) == 0 {
+		err = outcome.settle(plan)
+	}
+	return outcome, err
+}
+
+// settle says so where an apply would change no value, however often it is sent.
+func (o *Outcome) settle(plan *plan.Plan) error {
+	before, after, err := o.documents(false)
+	if err != nil || !bytes.Equal(before, after) {
+		return err
+	}
+	o.Effect, o.Reason = Unchanged, "an apply would only change who owns its fields"
+	if changed := leaves(plan.Difference.Changed); len(changed) > 0 {
+		o.Reason = "a webhook or policy changes at each write, or the API server ignores, what the Application wants of " + strings.Join(changed, " and ")
+	}
+	return nil
+}
+
+func leaves(fields *fieldpath.Set) []string {
+	var paths []string
+	fields.Leaves().Iterate(func(path fieldpath.Path) { paths = append(paths, words.Path(path)) })
+	slices.Sort(paths)
+	return paths
+}
+
+// dryRun lets the API server answer the plan as one write of the operator, and sets the outcome's After. It returns the
+// fields that are handed over.
+func dryRun(ctx context.Context, c *cli.Client, outcome *Outcome, plan *plan.Plan, pinned bool) (*fieldpath.Set, error) {
+	child := outcome.Child
+	short, err := shorten(plan, child)
+	if err != nil {
+		return nil, err
+	}
+	if short.intent == nil {
+		return short.handedOver, nil
+	}
+	// The client puts the answer into config.
+	config := short.intent.Object()
+	if child.Live != nil {
+		config.SetUID(child.Live.GetUID())
+		if pinned {
+			config.SetResourceVersion(child.Live.GetResourceVersion())
+		}
+	}
+	if short.net != nil {
+		config = short.net
+		config.SetManagedFields(child.Live.GetManagedFields()) // they are the API server's to change
+	}
+	// To set this takes a right that the operator has, and its users have not, where the API server enforces
+	// OwnerReferencesPermissionEnforcement, as on OpenShift.
+	isNewOwner := child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)
+	if isNewOwner {
+		setBlocking(config, child.App, nil)
+	}
+	if short.net == nil {
+		err = c.Apply(ctx, wire.NewConfiguration(config, config), client.FieldOwner(operator.Name), client.DryRunAll)
+	} else {
+		patch := client.MergeFrom(child.Live)
+		if pinned {
+			patch = client.MergeFromWithOptions(child.Live, client.MergeFromWithOptimisticLock{})
+		}
+		err = c.Patch(ctx, config, patch, client.FieldOwner(operator.Name), client.DryRunAll)
+	}
+	if err != nil {
+		return nil, refusal(err)
+	}
+	if isNewOwner {
+		setBlocking(config, child.App, new(true))
+	}
+	outcome.After = config
+	return short.handedOver, nil
+}
+
+// setBlocking sets blockOwnerDeletion in a child's reference to its Application.
+func setBlocking(child *unstructured.Unstructured, app *v1alpha1.Application, blocks *bool) {
+	references := child.GetOwnerReferences()
+	for i := range references {
+		if references[i].UID == app.UID {
+			references[i].BlockOwnerDeletion = blocks
+		}
+	}
+	child.SetOwnerReferences(references)
+}
+
+// refusal says whom an error stems from that the user of a diff may not expect.
+func refusal(err error) error {
+	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
+		return fmt.Errorf("the API server would refuse what the operator applies: %w", err)
+	}
+	return err
+}
+
+// givenUp returns the fields that the operator would give up, and what becomes of them.
+func givenUp(outcome *Outcome, plan *plan.Plan, kept *fieldpath.Set) ([]GivenUp, error) {
+	var all []GivenUp
+	var failure error
+	managed, _ := managedfields.Parse(outcome.Child.Live.GetManagedFields())
+	plan.Difference.Extra.Leaves().Iterate(func(path fieldpath.Path) {
+		if ownership.IsKey(path) {
+			return
+		}
+		then, err := fallback(outcome, path, managed, kept)
+		failure = errors.Join(failure, err)
+		all = append(all, GivenUp{Field: path.String(), path: path.Copy(), Then: then})
+	})
+	return all, failure
+}
+
+func fallback(outcome *Outcome, path fieldpath.Path, managed managedfields.Entries, kept *fieldpath.Set) (string, error) {
+	_, exists, err := outcome.Child.Intent.LiveValue(outcome.After, path)
+	if err != nil {
+		return "", err
+	}
+	if kept.Has(path) {
+		return fmt.Sprintf("keeps its value, held by %q until somebody else writes it", handover.Name), nil
+	}
+	if !exists {
+		return "is removed", nil
+	}
+	for _, owner := range managed.Owners(path) {
+		if owner.Manager != operator {
+			return fmt.Sprintf("keeps its value, which %q owns too", owner.Name), nil
+		}
+	}
+	return "falls back to the API server's default", nil
+}

@@ -1,0 +1,55 @@
+package diff
+
+import (
+	"context"
+	"strconv"
+	"testing"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// TestChangedMeanwhile: what others change between the read and the dry run is not told as the Application's doing, unless the object never
+// rests.
+func TestChangedMeanwhile(t *testing.T) {
+	for name, tc := range map[string]struct{ writes, want int }{
+		"nobody writes":      {want: 1},
+		"somebody writes":    {writes: 1, want: 2},
+		"it changes forever": {writes: 100, want: attempts},
+	} {
+		t.Run(name, func(t *testing.T) {
+			server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
+			apply(t, server, cli.DeploymentObject, application(t, was))
+			version, asked := 1, 0
+			c := &cli.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+				Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
+					asked++
+					if asked <= tc.writes {
+						version++
+					}
+					read := config.(*wire.Configuration).Object().GetResourceVersion()
+					if read != "" && read != strconv.Itoa(version) {
+						return apierrors.NewConflict(cli.ApplicationResource, "web", nil)
+					}
+					return nil
+				},
+			})}
+			app := application(t, "{image: next, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}")
+			outcome, err := Foretell(t.Context(), c, func() (*children.Child, error) {
+				before := live(t, server)
+				before.SetResourceVersion(strconv.Itoa(version))
+				return children.New(app, cli.DeploymentObject, before)
+			})
+			if err != nil || outcome.Effect != Changed || asked != tc.want {
+				t.Errorf("asked %d times: %v, %v", asked, outcome, err)
+			}
+		})
+	}
+}

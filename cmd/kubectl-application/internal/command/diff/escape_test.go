@@ -1,0 +1,121 @@
+package diff
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// hostile is what a diff would show of a contested field if this text were wherever a person can put one.
+func hostile(t *testing.T, text string) *Outcome {
+	t.Helper()
+	spec := func(value string) string {
+		encoded, err := json.Marshal(map[string]any{"image": "ours", "deployment": map[string]any{"spec": attributed(text, value)}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return encode.EscapeYAML(string(encoded))
+	}
+	theirs, err := json.Marshal(map[string]any{"spec": attributed(text, "theirs"+text)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
+	apply(t, server, cli.DeploymentObject, application(t, spec("ours"+text)))
+	if err := server.ForceApply("rival"+text, encode.EscapeYAML(string(theirs))); err != nil {
+		t.Fatal(err)
+	}
+	before := live(t, server)
+	child, err := children.New(application(t, spec("ours"+text)), cli.DeploymentObject, before)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan, err := child.Plan()
+	if err != nil || len(plan.Conflicts) == 0 {
+		t.Fatalf("%q: %d conflicts, %v", text, len(plan.Conflicts), err)
+	}
+	after := before.DeepCopy()
+	after.SetAnnotations(map[string]string{"note" + text: text})
+	return &Outcome{Child: child, Effect: Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
+		GivenUp: []GivenUp{{Field: "field" + text, Then: "goes" + text}}}
+}
+
+func attributed(key, value string) map[string]any {
+	return map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
+		map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{"key" + key: value}}},
+	}}}}
+}
+
+func expectDiff(t *testing.T, text string) {
+	t.Helper()
+	text = strings.ToValidUTF8(text, "?")
+	outcome := hostile(t, text)
+	shown := show(t, outcome, false)
+	if visible := encode.Lines(shown); visible != shown {
+		t.Errorf("%q: not everything can be seen:\n%s", text, visible)
+	}
+	if comments := outcome.comments(shell.Target{}, false); strings.Count(comments, "\n") != 4 || strings.Count(comments, "\n#") != 3 {
+		t.Errorf("%q: not four comments:\n%s", text, comments)
+	}
+	_, after, err := outcome.documents(false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	object := &unstructured.Unstructured{}
+	if err := yaml.Unmarshal(after, &object.Object); err != nil || object.GetAnnotations()["note"+text] != text {
+		t.Errorf("%q: %v of\n%s", text, err, after)
+	}
+}
+
+var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", "\u009b\u0085", "\u2028\ufeff", "\U000e0041", "del\x7f", "\r\t"}
+
+func TestP2NothingRawInDiffs(t *testing.T) {
+	for _, text := range hostileTexts {
+		expectDiff(t, text)
+	}
+}
+
+func FuzzDiff(f *testing.F) {
+	for _, text := range hostileTexts {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if len(text) < 80 {
+			expectDiff(t, text)
+		}
+	})
+}
+
+// TestExternalProgramHasTheTerminal: it draws by itself, of documents in which everything can be seen.
+func TestExternalProgramHasTheTerminal(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "differ")
+	if err := os.WriteFile(program, []byte("#!/bin/sh\nprintf '\\033[2J'\ncat \"$2\"/*\nexit 1\n"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	f := cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out, In: strings.NewReader("")})
+	before, after, err := hostile(t, "\u202e").documents(false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	d := &differ{streams: f.IOStreams, external: program}
+	if err := d.write(t.Context(), "deployment/web", before, after); err != nil {
+		t.Fatal(err)
+	}
+	if drawn, text, _ := strings.Cut(out.String(), "\x1b[2J"); drawn != "" || !strings.Contains(text, `\u202e`) || encode.Lines(text) != text {
+		t.Errorf("%q", out.String())
+	}
+}

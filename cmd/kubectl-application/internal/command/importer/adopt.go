@@ -1,0 +1,202 @@
+package importer
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/validation"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// manager returns the field manager that creates Applications. It has to be the one that applies their files later: any other would
+// stay an owner of their fields.
+func (o *options) manager() string { return cmp.Or(o.fieldManager, cli.KubectlManager) }
+
+// adoptAll asks once and carries out the plans. It creates all Applications before it waits, so that they share the timeout. The
+// failure of a single plan is recorded in that plan.
+func (b *batch) adoptAll(ctx context.Context) error {
+	plans := b.matching(func(p *plan) bool { return p.err == nil && !p.complete })
+	if len(plans) == 0 {
+		return nil
+	}
+	b.saySteps(plans)
+	if !b.yes && !b.factory.Agrees(ctx) {
+		return errors.New("cancelled, nothing was changed; --yes skips the question")
+	}
+	for _, p := range plans {
+		if !p.exists {
+			p.err = b.start(ctx, p)
+		}
+	}
+	if slices.ContainsFunc(plans, func(p *plan) bool { return p.exists }) {
+		b.say("Waiting for the operator...")
+	}
+	deadline := time.Now().Add(b.timeout)
+	for n, p := range plans {
+		result := b.finish(ctx, p, deadline)
+		switch {
+		case b.brief:
+			b.progress(p, n, len(plans), result)
+		case p.err == nil:
+			b.say(p.reference() + ": " + result)
+		}
+	}
+	b.sayToolSteps()
+	if unfinished := b.matching(func(p *plan) bool { return p.unfinished }); len(unfinished) > 0 {
+		b.say("Until the adoption is finished, a release can conflict with the former owners. To finish it, run:")
+		b.sayCommands(unfinished)
+	}
+	return nil
+}
+
+// saySteps prints the steps that the user confirms.
+func (b *batch) saySteps(plans []*plan) {
+	first := plans[0]
+	objects, owners := strings.Join(references(first.needConsent), " and "), words.Managers(first.formerOwners)
+	applications := "Application " + first.name + " in namespace " + first.client.Namespace
+	if len(plans) > 1 {
+		objects, owners = "the Deployments and their Services", "their former owners"
+		applications = "an Application for each Deployment that has none,"
+	}
+	b.say("Plan:")
+	if objects != "" {
+		b.say("- Annotate " + objects + " with " + v1alpha1.AnnotationAdopt + ".")
+	}
+	if slices.ContainsFunc(plans, func(p *plan) bool { return !p.exists }) {
+		step := fmt.Sprintf("- Create %s with the field manager %q.", applications, b.manager())
+		if b.fieldManager == "" {
+			step += " If another tool will apply the file, name it with --" + fieldManagerFlag + "."
+		}
+		b.say(step)
+	}
+	b.say("- Wait up to " + b.timeout.String() + " for the operator to adopt the objects.")
+	if owners != "" {
+		b.say("- Take the imported fields from " + owners + ".")
+	}
+	b.say("- Remove the annotation " + v1alpha1.AnnotationAdopt + ".")
+}
+
+// start gives consent and creates the Application.
+func (b *batch) start(ctx context.Context, p *plan) error {
+	if ctx.Err() != nil {
+		return ctx.Err()
+	}
+	created, err := p.create(ctx, p.client, b.manager())
+	if err == nil {
+		p.application, p.exists, p.needConsent = created, true, nil
+	} else if len(p.needConsent) > 0 {
+		args := slices.Concat([]string{"annotate"}, references(p.needConsent), []string{v1alpha1.AnnotationAdopt + "-"})
+		b.say("The import of " + p.reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
+		b.say("  " + b.factory.Target(p.client.Namespace).Kubectl(args...))
+	}
+	return err
+}
+
+// finish runs the steps that follow the creation, and returns the result as one line. A pending adoption is not a failure.
+func (b *batch) finish(ctx context.Context, p *plan, deadline time.Time) string {
+	if p.err == nil {
+		p.err = adopt.Run(ctx, p.client, p.application, p.needConsent, deadline)
+		p.unfinished = p.err != nil
+	}
+	if pending, is := errors.AsType[*adopt.PendingError](p.err); is {
+		p.err = nil
+		return "pending: " + pending.Error()
+	}
+	if p.err != nil {
+		return "failed: " + p.err.Error()
+	}
+	return "adopted"
+}
+
+// sayToolSteps prints how to remove the objects from the source of each tool that tracks them.
+func (b *batch) sayToolSteps() {
+	for _, tool := range tracker.All() {
+		var tracked []string
+		var plans []*plan
+		for _, p := range b.plans {
+			objects := slices.DeleteFunc(slices.Clone(p.live), func(live *unstructured.Unstructured) bool { return !tool.Tracks(live) })
+			if p.exists && !p.complete && len(objects) > 0 {
+				tracked, plans = append(tracked, references(objects)...), append(plans, p)
+			}
+		}
+		if len(plans) == 0 {
+			continue
+		}
+		b.say(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
+		b.say(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
+		b.say("2. Replace them with the Application, and deploy again.")
+		b.say("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")
+		b.sayCommands(plans)
+	}
+}
+
+// references names objects as TYPE/NAME.
+func references(objects []*unstructured.Unstructured) []string {
+	names := make([]string, 0, len(objects))
+	for _, object := range objects {
+		names = append(names, strings.ToLower(object.GetKind())+"/"+object.GetName())
+	}
+	return names
+}
+
+// create annotates the live objects and, unless their specs have changed since the plan, creates the Application.
+func (p *plan) create(ctx context.Context, c client.Client, manager string) (*unstructured.Unstructured, error) {
+	for _, live := range p.needConsent {
+		annotated, err := adopt.Consent(ctx, c, live, p.name)
+		if err != nil {
+			return nil, err
+		}
+		if !p.sameSpec(live, annotated) {
+			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), live.GetName())
+		}
+	}
+	created := p.application.DeepCopy()
+	return created, c.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
+}
+
+// sameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
+// substitute: an annotation increments that of a Deployment.
+func (p *plan) sameSpec(a, b *unstructured.Unstructured) bool {
+	if _, sets, _ := unstructured.NestedFieldNoCopy(p.application.Object, "spec", "replicas"); !sets {
+		a, b = a.DeepCopy(), b.DeepCopy()
+		unstructured.RemoveNestedField(a.Object, "spec", "replicas")
+		unstructured.RemoveNestedField(b.Object, "spec", "replicas")
+	}
+	return reflect.DeepEqual(a.Object["spec"], b.Object["spec"])
+}
+
+// manifestOf returns the Application to apply. It has the annotation from which a client-side apply computes the fields to remove,
+// unless it is too large for one.
+func manifestOf(app *v1alpha1.Application, namespace string) (*unstructured.Unstructured, error) {
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
+	if err != nil {
+		return nil, err
+	}
+	conversion.DropNulls(content)
+	unstructured.RemoveNestedField(content, "status")
+	unstructured.RemoveNestedField(content, "metadata", "creationTimestamp")
+	application := &unstructured.Unstructured{Object: content}
+	application.SetNamespace(namespace)
+	applied, err := application.MarshalJSON()
+	if annotations := map[string]string{corev1.LastAppliedConfigAnnotation: string(applied)}; validation.ValidateAnnotationsSize(annotations) == nil {
+		application.SetAnnotations(annotations)
+	}
+	return application, err
+}

@@ -1,0 +1,111 @@
+package importer
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// orphanNote explains the deletionPolicy. Without it, "git revert" or "helm rollback" would delete the adopted objects.
+const orphanNote = "The Deployment and the Service are kept if this Application is deleted, for example when its commit is reverted. " +
+	"Argo CD must prune in the background for that. Remove this line once you no longer need to go back."
+
+// convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit.
+func (s *source) convert(ctx context.Context, create defaults.Create) (*conversion.Result, error) {
+	result, err := conversion.FromChildren(cli.TypesOf(cli.DeploymentObject), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
+	if err != nil {
+		return nil, err
+	}
+	s.addOptional(result)
+	result.App.Namespace = s.deployment.GetNamespace()
+	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
+	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})
+	if s.isScaled && result.App.Spec.Autoscaling == nil {
+		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because an autoscaler controls the replica count."})
+	}
+	for _, other := range s.others {
+		text := fmt.Sprintf("Service %s leads to the same pods but is not part of the Application. Keep it and its manifest.", other.GetName())
+		result.Notes = append(result.Notes, conversion.Note{Text: text})
+	}
+	result.Notes = append(result.Notes, s.trackerNotes()...)
+	return result, nil
+}
+
+// withoutDefaults returns an object without its server defaults. It keeps a replica count of 1: an Application without replicas would
+// leave the count to others.
+func (s *source) withoutDefaults(ctx context.Context, object *unstructured.Unstructured, create defaults.Create) *unstructured.Unstructured {
+	if object == nil || create == nil {
+		return object
+	}
+	stripped, err := defaults.Without(ctx, object, create)
+	if replicas, exists, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "replicas"); err == nil && exists {
+		err = unstructured.SetNestedField(stripped.Object, replicas, "spec", "replicas")
+	}
+	if err != nil {
+		s.warning = "the Application includes the API server's defaults, because the dry run that finds them failed: " + printable.Line(err.Error(), 1024)
+		return object
+	}
+	return stripped
+}
+
+// trackerNotes warn of the tools that would delete the objects.
+func (s *source) trackerNotes() []conversion.Note {
+	var notes []conversion.Note
+	for _, object := range append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...) {
+		if object == nil {
+			continue
+		}
+		for _, warning := range tracker.Warnings(object) {
+			notes = append(notes, conversion.Note{Text: warning})
+		}
+	}
+	return notes
+}
+
+// labelNotes announce the labels that the operator adds, for an import without a dry run.
+func (s *source) labelNotes(app *v1alpha1.Application) []conversion.Note {
+	var notes []conversion.Note
+	for n, object := range []*unstructured.Unstructured{s.deployment, s.service} {
+		intent, err := children.Wanted(app, children.Objects[n])
+		if err != nil || intent == nil { // the conversion has validated the spec
+			continue
+		}
+		if added := addedLabels(object, intent.Object()); len(added) > 0 {
+			notes = append(notes, conversion.Note{Text: fmt.Sprintf("The %s gets the labels %s.", object.GetKind(), formatLabels(added))})
+		}
+	}
+	return notes
+}
+
+// addedLabels returns the labels of after whose keys before lacks.
+func addedLabels(before, after *unstructured.Unstructured) labels.Set {
+	added, existing := after.GetLabels(), labelsAt(before, "metadata", "labels")
+	maps.DeleteFunc(added, func(key, _ string) bool { return existing.Has(key) })
+	return added
+}
+
+// formatLabels separates labels by spaces as well, so that a comment can wrap between them.
+func formatLabels(set labels.Set) string { return strings.ReplaceAll(set.String(), ",", ", ") }
+
+// fileNotes warn against replacing the manifest of a live Deployment. A file does not show which tool applies it.
+func (s *source) fileNotes() []conversion.Note {
+	target := shell.Target{Namespace: s.deployment.GetNamespace()}
+	return []conversion.Note{
+		{Text: fmt.Sprintf("If Deployment %s is already running, do not replace its manifest with this one: Flux, Argo CD or Helm would delete it, "+
+			"and the operator would create a new one. Adopt it first, and follow the printed steps:", s.name)},
+		{Text: target.Kubectl("application", "import", s.reference(), "--adopt")},
+	}
+}

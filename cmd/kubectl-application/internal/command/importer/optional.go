@@ -1,0 +1,76 @@
+package importer
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+)
+
+// optionalInCluster lists the objects of the optional kinds that an import can bring along.
+func (o *options) optionalInCluster(ctx context.Context, c *cli.Client) (all []*unstructured.Unstructured) {
+	for _, row := range desired.Table {
+		if row.Import == nil {
+			continue
+		}
+		found, err := c.All(ctx, row.Kind.GroupVersionKind)
+		if all = append(all, found...); err != nil {
+			fmt.Fprintf(o.factory.ErrOut, "Warning: no %s is imported: %v\n", row.Kind.Kind, err)
+		}
+	}
+	return all
+}
+
+// isOptional reports whether an import can bring a manifest along. Only the API server could convert one of another API version.
+func isOptional(object *unstructured.Unstructured) bool {
+	row := desired.RowOf(object.GetKind())
+	return row != nil && row.Import != nil && row.Kind.GroupVersionKind == object.GroupVersionKind()
+}
+
+// tryImport is the Import of an object's row.
+func (s *source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
+	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
+	live := row.Kind.New()
+	deployment.Spec.Template.Labels = labelsAt(s.deployment, "spec", "template", "metadata", "labels")
+	if !conversion.SameNamespace(object, s.deployment) || runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, live) != nil {
+		return false, ""
+	}
+	return row.Import(app, deployment, live)
+}
+
+// has reports whether an object of an optional kind belongs to the Deployment.
+func (s *source) has(object *unstructured.Unstructured) bool {
+	belongs, _ := s.tryImport(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: s.name}}, object)
+	return belongs
+}
+
+// addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
+func (s *source) addOptional(result *conversion.Result) {
+	s.joined = nil
+	for _, object := range s.optional {
+		app := result.App.DeepCopy()
+		belongs, obstacle := s.tryImport(app, object)
+		switch owner := metav1.GetControllerOf(object); {
+		case !belongs:
+			continue
+		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.name):
+			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
+		case object.GetName() != s.name:
+			obstacle = "its name differs from the Deployment's"
+		}
+		if obstacle == "" {
+			result.App, s.joined = app, append(s.joined, object)
+			continue
+		}
+		text := fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.", object.GetKind(), object.GetName(), obstacle)
+		result.Notes = append(result.Notes, conversion.Note{Text: text})
+	}
+}

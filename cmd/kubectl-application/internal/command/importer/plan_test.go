@@ -1,0 +1,162 @@
+package importer
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/manifests"
+)
+
+// adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
+func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.Outcome {
+	t.Helper()
+	objects, err := new(manifest.Input).Objects(manifest.Stdin, strings.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	types := cli.TypesOf(cli.DeploymentObject)
+	result, err := conversion.FromChildren(types, objects[0].Unstructured, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	result.App.UID = "u-1"
+	edit(result.App)
+	server := fieldserver.New(types, cli.DeploymentObject.GroupVersionKind())
+	if err := server.Update("kubectl-client-side-apply", func(content map[string]any) { maps.Copy(content, stored(t, objects[0].Unstructured)) }); err != nil {
+		t.Fatal(err)
+	}
+	before, err := server.Live()
+	if err != nil {
+		t.Fatal(err)
+	}
+	child, err := children.New(result.App, cli.DeploymentObject, adopt.WithConsent(before, result.App))
+	if err != nil {
+		t.Fatal(err)
+	}
+	outcome := &diff.Outcome{Child: child, Effect: diff.Changed, Before: before}
+	if err := server.ForceApply(v1alpha1.FieldManager, string(encoded(t, child))); err != nil {
+		t.Fatal(err)
+	}
+	if outcome.After, err = server.Live(); err != nil {
+		t.Fatal(err)
+	}
+	stored(t, outcome.After)
+	return outcome
+}
+
+// stored returns the content of a Deployment as the API server stores it: with normalized quantities, default protocols, and the
+// defaults inside atomic fields.
+func stored(t *testing.T, object *unstructured.Unstructured) map[string]any {
+	t.Helper()
+	content, err := object.MarshalJSON()
+	deployment := &appsv1.Deployment{}
+	if err == nil {
+		err = json.Unmarshal(content, deployment)
+	}
+	pod := &deployment.Spec.Template.Spec
+	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {
+		for n, port := range container.Ports {
+			if port.Protocol == "" {
+				container.Ports[n].Protocol = corev1.ProtocolTCP
+			}
+		}
+	}
+	if err == nil {
+		content, err = json.Marshal(deployment)
+	}
+	if err == nil {
+		err = object.UnmarshalJSON([]byte(strings.NewReplacer(
+			`"fieldRef":{"fieldPath"`, `"fieldRef":{"apiVersion":"v1","fieldPath"`,
+			`"audience":"vault","path"`, `"audience":"vault","expirationSeconds":3600,"path"`,
+		).Replace(string(content))))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return object.Object
+}
+
+func encoded(t *testing.T, child *children.Child) []byte {
+	t.Helper()
+	content, err := child.Intent.Object().MarshalJSON()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return content
+}
+
+func described(t *testing.T, outcome *diff.Outcome) (string, *plan) {
+	t.Helper()
+	p := &plan{}
+	if err := p.describe(outcome); err != nil {
+		t.Fatal(err)
+	}
+	return p.details.String(), p
+}
+
+// TestAdoptionChangesNothing: the adoption changes no value and no order, and the takeover includes kubectl's claims.
+func TestAdoptionChangesNothing(t *testing.T) {
+	for name, text := range manifests.All() {
+		t.Run(name, func(t *testing.T) {
+			outcome := adopted(t, text, func(*v1alpha1.Application) {})
+			if diff := cmp.Diff(outcome.Before.Object["spec"], outcome.After.Object["spec"]); diff != "" {
+				t.Errorf("the spec changes (-before +after):\n%s", diff)
+			}
+			out, p := described(t, outcome)
+			reference := outcome.Child.Reference()
+			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.changes {
+				t.Errorf("output: %s", out)
+			}
+			takeover := transfer.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
+			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(takeover.From, want) {
+				t.Errorf("former owners: %v", takeover.From)
+			}
+		})
+	}
+}
+
+const twoVariables = `
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web}
+spec:
+  selector: {matchLabels: {app: web}}
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, env: [{name: A, value: a}, {name: B, value: b}]}]}}
+`
+
+func TestChangesAreDescribed(t *testing.T) {
+	outcome := adopted(t, manifests.All()["web"], func(app *v1alpha1.Application) {
+		app.Spec.Image, app.Spec.Replicas = "other", nil
+	})
+	out, p := described(t, outcome)
+	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.changes {
+		t.Errorf("output: %s", out)
+	}
+	outcome = adopted(t, twoVariables, func(app *v1alpha1.Application) { slices.Reverse(app.Spec.Env) })
+	out, p = described(t, outcome)
+	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.changes {
+		t.Errorf("output: %s", out)
+	}
+	outcome.Before = nil
+	if out, p = described(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.changes {
+		t.Errorf("output: %s", out)
+	}
+}

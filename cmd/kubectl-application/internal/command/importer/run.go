@@ -1,0 +1,158 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// batch is one run of the command.
+type batch struct {
+	*options
+	// client and dryCreate are nil if there are no dry runs.
+	client    *cli.Client
+	dryCreate defaults.Create
+	plans     []*plan
+	// brief selects one line for each Deployment and a total, instead of the details.
+	brief bool
+	// separator precedes the next YAML document.
+	separator string
+}
+
+func (o *options) run(ctx context.Context, args []string) error {
+	if err := o.validate(args); err != nil {
+		return err
+	}
+	fromCluster := len(o.input.Names()) == 0
+	dryRuns := o.dryRun != dryRunNone && (fromCluster || o.dryRun == dryRunServer || o.adopt)
+	var c *cli.Client
+	var err error
+	if fromCluster || dryRuns {
+		if c, err = o.factory.Client(); err != nil {
+			return err
+		}
+	}
+	sources, err := o.sources(ctx, c, args)
+	if err != nil {
+		return err
+	}
+	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
+	if dryRuns {
+		b.client = c
+		if b.dryCreate, err = o.factory.DryCreate(c); err != nil {
+			return err
+		}
+	}
+	for n, s := range sources {
+		p := &plan{source: s}
+		if p.err == nil {
+			p.err = b.prepare(ctx, p)
+		}
+		b.plans = append(b.plans, p)
+		if err := errors.Join(ctx.Err(), b.show(p, n, len(sources))); err != nil {
+			return err
+		}
+	}
+	if o.adopt {
+		if err := b.adoptAll(ctx); err != nil {
+			return err
+		}
+	}
+	return b.conclude()
+}
+
+// say prints one escaped line to standard error.
+func (b *batch) say(line string) { fmt.Fprintln(b.factory.ErrOut, printable.Text(line)) }
+
+// progress prints the line about the nth of several Deployments.
+func (b *batch) progress(p *plan, n, total int, text string) {
+	b.say(fmt.Sprintf("[%d/%d] %s: %s", n+1, total, p.reference(), text))
+}
+
+// show prints the Application to standard output, and the result of the dry run to standard error.
+func (b *batch) show(p *plan, n, total int) error {
+	if p.document != nil && (p.err == nil || !b.all) {
+		if _, err := fmt.Fprintf(b.factory.Out, "%s%s", b.separator, p.document); err != nil {
+			return err
+		}
+		b.separator = "---\n"
+	}
+	if p.warning != "" {
+		b.say("Warning: " + p.reference() + ": " + p.warning)
+	}
+	if b.brief {
+		b.progress(p, n, total, p.summary())
+	}
+	if !b.brief || p.changes {
+		fmt.Fprint(b.factory.ErrOut, p.details.String())
+	}
+	if !b.brief && p.refusal != nil && p.err == nil {
+		b.say(p.refusal.Error() + ".")
+	}
+	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
+		for _, live := range p.live {
+			for _, warning := range tracker.Warnings(live) {
+				b.say(warning)
+			}
+		}
+	}
+	if !b.adopt && !b.brief && p.err == nil && p.refusal == nil && len(p.formerOwners) > 0 {
+		b.say("The fields are also owned by " + words.Managers(p.formerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
+		b.sayCommands(b.plans)
+	}
+	return nil
+}
+
+// sayCommands prints the command that adopts the planned Deployments, once for each namespace.
+func (b *batch) sayCommands(plans []*plan) {
+	var namespaces []string
+	names := map[string][]string{}
+	for _, p := range plans {
+		namespace := p.client.Namespace
+		if names[namespace] == nil {
+			namespaces = append(namespaces, namespace)
+		}
+		names[namespace] = append(names[namespace], p.reference())
+	}
+	for _, namespace := range namespaces {
+		b.say("  " + b.factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})...))
+	}
+}
+
+// matching returns the plans that satisfy a condition.
+func (b *batch) matching(condition func(*plan) bool) []*plan {
+	return slices.DeleteFunc(slices.Clone(b.plans), func(p *plan) bool { return !condition(p) })
+}
+
+// conclude prints the total, and returns an error if any Deployment failed.
+func (b *batch) conclude() error {
+	failed := b.matching(func(p *plan) bool { return p.err != nil })
+	if !b.brief {
+		var errs []error
+		for _, p := range failed {
+			if len(b.plans) == 1 {
+				return p.err
+			}
+			errs = append(errs, fmt.Errorf("%s: %w", p.reference(), p.err))
+		}
+		return errors.Join(errs...)
+	}
+	skipped := len(b.matching(func(p *plan) bool { return p.complete }))
+	pending := len(b.matching(func(p *plan) bool { return p.unfinished && p.err == nil }))
+	result := fmt.Sprintf("%d imported", len(b.plans)-len(failed)-skipped)
+	if b.adopt {
+		result = fmt.Sprintf("%d adopted, %d pending", len(b.plans)-len(failed)-skipped-pending, pending)
+	}
+	b.say(fmt.Sprintf("Total: %d (%s, %d already adopted, %d failed)", len(b.plans), result, skipped, len(failed)))
+	if len(failed) > 0 {
+		return &cli.ExitError{Code: cli.ExitFailure}
+	}
+	return nil
+}

@@ -1,0 +1,183 @@
+// Package owners is the command that shows who owns which field of an object.
+package owners
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+)
+
+const long = `Show who owns which field.
+
+The output is the objects as YAML, with the managers of each field beside its line: the operation with which they wrote it (Apply is
+Server-Side Apply, Update any other write), the subresource, and how long ago they last wrote. Managers that agree on a value own the
+field together. "nobody" marks a field without an owner, usually a default of the API server. Lines without a comment are either
+structure, or fields that never have owners, such as the name.
+
+NAME is an Application; its children are shown, unless --object says otherwise. TYPE/NAME is any object of the cluster.
+With --type, all objects of a type are listed, as a table with a row for each manager.
+With --filename, objects are read from files, which must include managedFields, and no cluster is needed.`
+
+const example = `  # Who owns the fields of the Deployment and the Service of the Application web?
+  kubectl application owners web
+
+  # Only of the Application's status
+  kubectl application owners web --object=status
+
+  # What does this manager own?
+  kubectl application owners web --manager=kubectl
+
+  # What was edited by hand in this cluster?
+  kubectl application owners --type=deployments,configmaps --all-namespaces --manager='kubectl*'
+
+  # Who owns this field?
+  kubectl application owners web --field='.spec.template.spec.containers[name="app"].image'
+
+  # Any other object, also from a file or a pipe
+  kubectl application owners configmap/settings
+  kubectl get deployment/web --show-managed-fields --output=yaml | kubectl application owners --filename=-
+
+  # As data: path, value and owners of every field
+  kubectl application owners web --output=json | jq '.items[].fields[] | select(.owners == null) | .path'
+
+  # As a page to send to somebody; it shows no values of variables and Secrets
+  kubectl application owners web --output=html > web.html`
+
+type options struct {
+	factory *cli.Factory
+	// now is replaced in tests.
+	now func() time.Time
+
+	object  cli.Object
+	input   manifest.Input
+	types   []string
+	scope   cli.Scope
+	output  string
+	manager string
+	field   string
+	redact  bool
+}
+
+// Outputs of the command, besides YAML with comments.
+const (
+	outputHTML  = "html"
+	outputJSON  = "json"
+	outputYAML  = "yaml"
+	outputTable = "table"
+)
+
+// NewCommand returns the command.
+func NewCommand(f *cli.Factory) *cobra.Command {
+	return newCommand(&options{factory: f, now: time.Now})
+}
+
+func newCommand(o *options) *cobra.Command {
+	command := &cobra.Command{
+		Use:     "owners (NAME | TYPE/NAME | --type=TYPE | --filename=FILE)",
+		Short:   "Show who owns which field",
+		Long:    long,
+		Example: example,
+		Args:    cobra.MaximumNArgs(2),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := o.complete(cmd, args); err != nil {
+				return err
+			}
+			return o.run(cmd.Context(), args)
+		},
+		ValidArgsFunction: o.factory.CompleteNames,
+	}
+	flags := command.Flags()
+	flags.Var(&o.object, "object", "The object to show. Without it, all children.")
+	o.input.AddFlags(command, "objects that have their managedFields")
+	flags.StringVarP(&o.output, "output", "o", "", "Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
+	flags.StringVar(&o.manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")
+	flags.StringVar(&o.field, "field", "", "Show only this field and what is in it. Its path is written as the operator prints it.")
+	flags.BoolVar(&o.redact, "redact", false, "Hide values of environment variables and of Secrets. On by default for html.")
+
+	flags.StringSliceVar(&o.types, "type", nil, "List all objects of these types, as in kubectl get.")
+	flags.BoolVarP(&o.scope.AllNamespaces, "all-namespaces", "A", false, "With --type, list the objects of all namespaces.")
+	flags.StringVarP(&o.scope.Selector, "selector", "l", "", "With --type, list the objects with these labels.")
+	cli.CompleteNothing(command, "type", "selector")
+
+	which := func() []cli.Object {
+		if o.object != "" {
+			return []cli.Object{o.object}
+		}
+		return cli.Children
+	}
+	utilruntime.Must(command.RegisterFlagCompletionFunc("object", cli.CompleteObjects))
+	utilruntime.Must(command.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{outputHTML, outputJSON, outputTable, outputYAML}, cobra.ShellCompDirectiveNoFileComp)))
+	utilruntime.Must(command.RegisterFlagCompletionFunc("manager", suggest.Managers(o.factory, which)))
+	utilruntime.Must(command.RegisterFlagCompletionFunc("field", suggest.Fields(o.factory, which)))
+	return command
+}
+
+// complete checks the command line.
+func (o *options) complete(cmd *cobra.Command, args []string) error {
+	switch o.output {
+	case "", outputJSON, outputYAML, outputTable:
+	case outputHTML:
+		if !cmd.Flags().Changed("redact") {
+			o.redact = true
+		}
+	default:
+		return fmt.Errorf("--output=%s: must be table, json, yaml or html", o.output)
+	}
+	switch fromFiles := len(o.input.Names()) > 0; {
+	case len(o.types) > 0 && (fromFiles || len(args) > 0 || o.object != "" || o.output == outputHTML):
+		return errors.New("--type cannot be combined with a name, --filename, --object or --output=html")
+	case len(o.types) > 0:
+		o.output = cmp.Or(o.output, outputTable)
+	case o.scope != cli.Scope{}:
+		return errors.New("--all-namespaces and --selector need --type")
+	case fromFiles && len(args) > 0:
+		return errors.New("give either an object's name or --filename, not both")
+	case fromFiles && o.object != "":
+		return errors.New("--object chooses an object of an Application in the cluster: leave it out with --filename")
+	case !fromFiles && len(args) == 0:
+		return fmt.Errorf("name an Application, an object as TYPE/NAME, or a file with --filename; see \"%s --help\"", cmd.CommandPath())
+	}
+	return nil
+}
+
+func (o *options) run(ctx context.Context, args []string) error {
+	if len(o.types) > 0 {
+		return o.list(ctx)
+	}
+	subjects, unread := o.subjects(ctx, args)
+	if len(subjects) == 0 && unread != nil {
+		return unread
+	}
+	subjects, err := o.filter(subjects)
+	if err == nil {
+		err = o.write(ctx, subjects)
+	}
+	return errors.Join(err, unread)
+}
+
+func (o *options) write(ctx context.Context, subjects []*subject) error {
+	switch o.output {
+	case outputJSON, outputYAML:
+		return writeData(o.factory.Out, subjects, o.output)
+	case outputTable:
+		var rows [][]table.Cell
+		for _, s := range subjects {
+			rows = append(rows, o.rowsOf(s.object.GetKind(), s.object)...)
+		}
+		return o.writeTable(rows)
+	case outputHTML:
+		return o.writePage(ctx, subjects)
+	default:
+		return o.writeText(subjects)
+	}
+}

@@ -1,0 +1,93 @@
+package render
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+)
+
+const (
+	formatYAML = "yaml"
+	formatJSON = "json"
+)
+
+var formats = []string{formatYAML, formatJSON}
+
+type options struct {
+	factory *cli.Factory
+	input   manifest.Input
+	format  string
+	redact  bool
+}
+
+// NewCommand returns "kubectl application render".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f, format: formatYAML}
+	cmd := &cobra.Command{
+		Use:   "render -f FILE",
+		Short: "Show what the operator applies for an Application, without a cluster",
+		Long: `Show the apply configurations that the operator builds from the Applications in a file. They have only the fields that it owns on
+the Deployment and the Service. This needs no cluster.
+
+"kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference only if the
+file has the Application's uid, which the API server assigns. Do not apply output without it to an existing child: the child would lose
+its owner.`,
+		Example: `  # What will the operator apply for this file?
+  kubectl application render -f app.yaml
+
+  # The same for an Application in the cluster, with the owner reference
+  kubectl get applications.application.mycompany.io web --output=yaml | kubectl application render -f -`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return fmt.Errorf("%q: render takes no name, but a file, with --filename. Of what is in the cluster, kubectl writes one: "+
+					"kubectl get %s NAME --output=yaml | kubectl application render --filename=-", args[0], cli.ApplicationResource)
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              func(*cobra.Command, []string) error { return o.run() },
+	}
+	flags := cmd.Flags()
+	o.input.AddFlags(cmd, "Applications")
+	flags.StringVarP(&o.format, "output", "o", o.format, "How to print: "+strings.Join(formats, ", ")+".")
+	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables. The output cannot be applied then.")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp)))
+	return cmd
+}
+
+func (o *options) run() error {
+	switch {
+	case len(o.input.Names()) == 0:
+		return errors.New("no file: name one with --filename, or - for the standard input")
+	case !slices.Contains(formats, o.format):
+		return fmt.Errorf("--output=%s: must be one of %s", o.format, strings.Join(formats, ", "))
+	}
+	w := &writer{out: o.factory.Out, format: o.format, redact: o.redact}
+	for _, file := range o.input.Names() {
+		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
+		if err != nil {
+			return err
+		}
+		for _, skipped := range read.Skipped {
+			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, cli.ApplicationResource.Group)
+		}
+		for i := range read.Applications {
+			app := &read.Applications[i]
+			configs, err := Configurations(app.Application)
+			if err != nil {
+				return fmt.Errorf("%s: %w", app.Origin, err)
+			}
+			if err := w.add(app.Application, configs); err != nil {
+				return err
+			}
+		}
+	}
+	return w.close()
+}

@@ -1,0 +1,121 @@
+package status
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Next is what helps most.
+type Next struct {
+	// Why continues "Next:".
+	Why     string `json:"why"`
+	Command string `json:"command"`
+}
+
+// next returns the one command to go on with, or nil if there is nothing to do. What comes first holds up the rest.
+func next(target shell.Target, s *state.State, r *Report) *Next {
+	name, application := s.App.Name, spec.Reference(s.App.Name)
+	do := func(why string, args ...string) *Next {
+		return &Next{Why: why, Command: target.Kubectl(args...)}
+	}
+	switch {
+	case !s.App.DeletionTimestamp.IsZero():
+		return do("wait until the Application is gone", "wait", "--for=delete", application)
+	case s.Invalid != nil, !r.InSync && r.Synced == v1alpha1.ReasonInvalid && s.App.Status.ObservedGeneration == s.App.Generation:
+		return do("correct the spec", "edit", application)
+	case len(r.Conflicts) > 0 && !r.InSync && holdsUp(s.App):
+		return do("resolve the conflicts", "application", "resolve", name)
+	case foreign(s) != nil:
+		return hindered(foreign(s), do)
+	case s.App.Spec.Paused:
+		return do("unpause the Application", "patch", application, "--type=merge", `--patch={"spec":{"paused":false}}`)
+	case s.App.Status.ObservedGeneration != s.App.Generation:
+		return do("wait for the operator, which has not reported on this spec yet; if that times out, see whether the operator runs",
+			"wait", "--for=condition=Ready", application)
+	case !r.InSync:
+		return do("see what is yet to be applied, and what the API server says to it", "application", "diff", name)
+	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas:
+		return do("correct the spec, or return to the revision whose pods still run", "application", "rollback", name)
+	case len(r.Pods) > 0 && r.Pods[0].Container != "":
+		return do("read why the container ended", "logs", "pod/"+r.Pods[0].Pod, "--container="+r.Pods[0].Container)
+	case len(r.Pods) > 0:
+		return do("see what keeps the pod from running", "describe", "pod/"+r.Pods[0].Pod)
+	case len(r.Warnings) > 0:
+		return &r.Warnings[0].Remedy
+	case (r.Rollout == state.Stuck || r.Rollout == state.NotAvailable) && unready(s.Pods) != "":
+		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
+	case r.Rollout == state.Stuck || r.Rollout == state.NotAvailable:
+		return do("see why pods are missing", "describe", "replicasets", "--selector="+s.App.Status.Selector)
+	case r.Rollout == state.Paused && wantsPaused(s):
+		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
+	case r.Rollout == state.Paused:
+		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
+	case state.IsOfRoute(r.Reachable):
+		return do("see the Gateway's answer to the route", "describe", "httproute/"+name)
+	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
+		return do("see why the load balancer has no address", "describe", "service/"+s.App.ServiceName())
+	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue && slices.ContainsFunc(r.Conflicts, isOfService):
+		return do("decide which values of the Service stay", "application", "resolve", name)
+	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue:
+		return do("see who has set the selector and the ports of the Service", "application", "owners", name, "--object=service", "--field=.spec")
+	case r.Rollout == state.RollingOut:
+		return do("watch the rollout", "rollout", "status", "deployment/"+name)
+	case r.Waiting != "" && unready(s.Pods) != "":
+		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
+	case r.Waiting != "":
+		return do("wait for the pods", "application", "wait", name)
+	case r.hasNoEndpoints(s):
+		return do("see why the Service has no ready endpoint", "describe", "service/"+s.App.ServiceName())
+	}
+	return nil
+}
+
+func isOfService(c conflicts.Conflict) bool { return c.Object == cli.ServiceObject }
+
+// wantsPaused reports whether it is the Application that pauses its Deployment: the operator would pause it again.
+func wantsPaused(s *state.State) bool {
+	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
+		return child.Object == cli.DeploymentObject && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
+	})
+}
+
+// foreign returns the first wanted child of which an object of the name is in the way, or nil.
+func foreign(s *state.State) *children.Child {
+	for _, child := range s.Children {
+		if child.Intent != nil && child.Hindrance() != "" {
+			return child
+		}
+	}
+	return nil
+}
+
+// hindered returns what helps where the operator leaves alone an object that has a child's name.
+func hindered(child *children.Child, do func(string, ...string) *Next) *Next {
+	if child.Verdict(child.Live).Decision == adoption.Wait {
+		return do(fmt.Sprintf("wait until the old %s is gone", child.Reference()), "wait", "--for=delete", child.Reference())
+	}
+	consenting := child.Live.DeepCopy()
+	annotations := map[string]string{v1alpha1.AnnotationAdopt: child.App.Name}
+	maps.Copy(annotations, consenting.GetAnnotations())
+	consenting.SetAnnotations(annotations)
+	if child.Verdict(consenting).MayTouch() && adoption.LooksRestored(child.Live, child.App) {
+		return do("finish the restore", "application", "adopt", child.App.Name)
+	} else if child.Verdict(consenting).MayTouch() {
+		return do(fmt.Sprintf("let the Application take over %s, which exists already", child.Reference()),
+			"annotate", child.Reference(), v1alpha1.AnnotationAdopt+"="+child.App.Name)
+	}
+	return do(fmt.Sprintf("see whose %s is, which exists already", child.Reference()), "describe", child.Reference())
+}

@@ -1,0 +1,150 @@
+package status
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Warning is a reason why the next release of an Application that is in sync would not take effect as written.
+type Warning struct {
+	Message string `json:"message"`
+	Remedy  Next   `json:"remedy"`
+}
+
+// warnings returns the warnings about an Application that is in sync, the most urgent first.
+func warnings(target shell.Target, s *state.State, contested []conflicts.Conflict) []Warning {
+	var all []Warning
+	for _, w := range []*Warning{competingAutoscaler(target, s), yielded(target, s, contested), shared(target, s)} {
+		if w != nil {
+			all = append(all, *w)
+		}
+	}
+	for _, child := range s.Children {
+		if o := child.Observe(s.Deployment); o.Warning != "" && o.Unreachable == "" {
+			all = append(all, Warning{
+				Message: child.Reference() + " " + o.Warning + ".",
+				Remedy:  Next{Why: "see its state", Command: target.Kubectl("describe", child.Reference())},
+			})
+		}
+		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
+			return slices.ContainsFunc(contested, func(c conflicts.Conflict) bool { return c.Object == child.Object && children.Within(c.Path, part) })
+		})
+		if len(parts) > 0 && !s.HasNewer {
+			all = append(all, Warning{
+				Message: fmt.Sprintf("%s has fields that are not in the spec, and that no release removes: %s.", child.Reference(), listPaths(parts)),
+				Remedy:  Next{Why: "add these fields to the spec or, if they are not needed, remove them", Command: conflicts.RemoveCommand(target, child, parts)},
+			})
+		}
+	}
+	return all
+}
+
+var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
+
+// competingAutoscaler warns if both an autoscaler and the spec set the replicas of the Deployment.
+func competingAutoscaler(target shell.Target, s *state.State) *Warning {
+	deployment, err := s.Child(cli.DeploymentObject)
+	if err != nil || !deployment.IsManaged() || !deployment.Wants(replicasPath) {
+		return nil
+	}
+	who := "An autoscaler"
+	if s.Autoscaler != "" {
+		who = "HorizontalPodAutoscaler " + s.Autoscaler
+	} else if !managedfields.Recorded(deployment.Live).Fields(managedfields.Autoscaler).Has(replicasPath) {
+		return nil
+	}
+	// The operator hands the count over, so removing it loses nothing.
+	return &Warning{
+		Message: fmt.Sprintf("%s and the spec both set the replicas of %s, so they conflict whenever their counts differ.", who, deployment.Reference()),
+		Remedy: Next{
+			Why:     "remove replicas from the spec, and from its file",
+			Command: target.Kubectl("application", "keep", s.App.Name, "--unset", "--object="+string(deployment.Object), "--field="+replicasPath.String()),
+		},
+	}
+}
+
+// yielded warns about a yielded image, and about yielded fields that no manager will release.
+func yielded(target shell.Target, s *state.State, contested []conflicts.Conflict) *Warning {
+	var fields []fieldpath.Path
+	for i := range contested {
+		c := &contested[i]
+		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool { return o.Identity().IsOneTime() || o.Identity() == record.Kept })
+		if c.Object.IsChild() && (isAbandoned || c.Path.Equals(desired.ImagePath(s.App))) {
+			fields = append(fields, c.Path)
+		}
+	}
+	if len(fields) == 0 {
+		return nil
+	}
+	return &Warning{
+		Message: fmt.Sprintf("These fields are yielded, so their values in the spec have no effect: %s.", listPaths(fields)),
+		Remedy:  Next{Why: "decide which values stay", Command: target.Kubectl("application", "resolve", s.App.Name)},
+	}
+}
+
+// shared warns about fields that have the value of the spec, and another owner besides the operator.
+func shared(target shell.Target, s *state.State) *Warning {
+	var fields []fieldpath.Path
+	var managers []managedfields.Manager
+	sources := desired.SourcesOf(s.App)
+	for _, child := range s.Children {
+		if !child.IsManaged() {
+			continue
+		}
+		for _, c := range sources.Shared(child.Object.GroupVersionKind().Kind, child.Live) {
+			if c.Owner() != managedfields.Autoscaler {
+				fields, managers = append(fields, c.Path), append(managers, c.Owner())
+			}
+		}
+	}
+	if len(fields) == 0 {
+		return nil
+	}
+	slices.SortFunc(managers, managedfields.Compare)
+	managers = slices.Compact(managers)
+	yields := s.App.Spec.ConflictPolicy == v1alpha1.ConflictYield
+	w := &Warning{
+		Message: fmt.Sprintf("These fields are shared with %s, so their next change in the spec would %s: %s.", words.Managers(managers),
+			map[bool]string{false: "conflict", true: "be yielded"}[yields], listPaths(slices.CompactFunc(fields, fieldpath.Path.Equals))),
+		Remedy: Next{Why: "take the shared fields, which changes no value", Command: target.Kubectl("application", "take", s.App.Name, "--shared")},
+	}
+	switch {
+	case slices.Contains(managers, record.Kept):
+		w.Remedy.Why = "once the kept values are in Git, " + w.Remedy.Why
+		w.Remedy.Command = target.Kubectl("application", "take", s.App.Name, "--shared", "--manager="+record.Kept.Name)
+	case slices.ContainsFunc(managers, record.MayKeepWriting):
+		w.Remedy.Why = "if the other manager has stopped writing them, " + w.Remedy.Why
+		if !yields {
+			w.Message += " If the other manager keeps writing them, set spec.conflictPolicy to Yield."
+		}
+	}
+	return w
+}
+
+// maxListedPaths is how many fields a warning names.
+const maxListedPaths = 5
+
+func listPaths(paths []fieldpath.Path) string {
+	names := make([]string, 0, len(paths))
+	for _, path := range paths[:min(len(paths), maxListedPaths)] {
+		names = append(names, words.Path(path))
+	}
+	if more := len(paths) - maxListedPaths; more > 0 {
+		names = append(names, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(names, ", ")
+}

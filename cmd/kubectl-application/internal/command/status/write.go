@@ -1,0 +1,165 @@
+package status
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+)
+
+// writeOne prints one Application as a screen.
+func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) error {
+	fmt.Fprint(out, table.Wrap(terminal, 0, fmt.Sprintf("Application %s in namespace %s", r.Name, r.Namespace)))
+	synced := r.Synced
+	if r.Since != nil {
+		synced += " for " + table.Age(now, r.Since.Time)
+	}
+	facts := [][]table.Cell{
+		{{Text: "  Phase"}, {Text: string(r.Phase)}},
+		{{Text: "  Image"}, {Text: r.Images()}},
+		{{Text: "  Pods"}, {Text: strings.TrimSpace(r.Ready + " ready, " + r.Rollout), Colour: state.Colour(r.Rollout)}},
+		{{Text: "  Synced"}, {Text: synced, Colour: r.Colour()}},
+	}
+	switch {
+	case r.unreadable:
+		facts[2] = table.Row("  Pods", "not readable")
+	case r.Rollout == "":
+		facts[2] = table.Row("  Pods", "no Deployment")
+	}
+	if service := r.Service(); service != "" {
+		facts = append(facts, []table.Cell{{Text: "  Service"}, {Text: service, Colour: r.ServiceColour()}})
+	}
+	if err := table.Write(out, terminal, facts...); err != nil {
+		return err
+	}
+	why := r.Waiting
+	if !r.InSync {
+		why = r.Message
+	}
+	if why != "" {
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, why))
+	}
+	if unreachable := r.Unreachable(); unreachable != "" && r.InSync {
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, unreachable))
+	}
+	for _, trouble := range r.Pods {
+		pods := "pods"
+		if trouble.Count == 1 {
+			pods = "pod"
+		}
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, fmt.Sprintf("%d %s %s: %s", trouble.Count, pods, trouble.Reason, trouble.Message)))
+	}
+	for _, warning := range r.Warnings {
+		fmt.Fprint(out, "\n"+table.Wrap(terminal, 2, "Warning: "+warning.Message))
+	}
+	if len(r.Conflicts) > 0 {
+		fmt.Fprintln(out)
+		if err := table.Write(out, terminal, conflicts.Rows(r.Conflicts, now, conflicts.FromObject)...); err != nil {
+			return err
+		}
+	}
+	if err := writeEvents(out, terminal, r.Events, now); err != nil {
+		return err
+	}
+	return writeNext(out, terminal, r.Next)
+}
+
+func writeEvents(out io.Writer, terminal cli.Terminal, events []Event, now time.Time) error {
+	if len(events) == 0 {
+		return nil
+	}
+	fmt.Fprintln(out)
+	rows := [][]table.Cell{table.Row("LAST EVENTS", "REASON", "OBJECT", "MESSAGE")}
+	for _, event := range events {
+		row := table.Row(table.Age(now, event.Last.Time)+" ago", event.Reason, event.Object, event.Message)
+		if event.Count > 1 {
+			row[0].Text += fmt.Sprintf(", %d times", event.Count)
+		}
+		if event.Type != "Normal" {
+			row[1].Colour = cli.Yellow
+		}
+		rows = append(rows, row)
+	}
+	return table.Write(out, terminal, rows...)
+}
+
+func writeNext(out io.Writer, terminal cli.Terminal, next *Next) error {
+	if next == nil {
+		_, err := fmt.Fprintln(out, "\nThere is nothing to do.")
+		return err
+	}
+	_, err := fmt.Fprintf(out, "\n%s  %s\n", table.Wrap(terminal, 0, "Next, "+next.Why+":"), printable.Text(next.Command))
+	return err
+}
+
+// listColumns are the columns that are not always there.
+type listColumns struct{ namespaces, wide bool }
+
+// writeList prints a line for each Application, and how to look at the first one if that needs somebody.
+func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns listColumns, look *Next, now time.Time) error {
+	row := func(namespace string, cells []table.Cell, image, message string) []table.Cell {
+		if columns.namespaces {
+			cells = append(table.Row(namespace), cells...)
+		}
+		if columns.wide {
+			cells = append(cells, table.Row(image, message)...)
+		}
+		return cells
+	}
+	rows := [][]table.Cell{row("NAMESPACE", table.Row("NAME", "PHASE", "READY", "SYNCED", "CONFLICTS", "SINCE"), "IMAGE", "MESSAGE")}
+	for _, r := range reports {
+		cells := table.Row(r.Name, string(r.Phase), r.Ready, r.Synced, strconv.Itoa(len(r.Conflicts)), "")
+		cells[2].Colour, cells[3].Colour = state.Colour(r.Rollout), r.Colour()
+		if r.Since != nil {
+			cells[5].Text = table.Age(now, r.Since.Time)
+		}
+		rows = append(rows, row(r.Namespace, cells, r.Images(), r.Cause()))
+	}
+	if err := table.Write(out, terminal, rows...); err != nil {
+		return err
+	}
+	if reports[0].Next == nil {
+		return nil
+	}
+	return writeNext(out, terminal, look)
+}
+
+// Cause returns the most important message.
+func (r *Report) Cause() string {
+	if !r.InSync {
+		return r.Message
+	}
+	return cmp.Or(r.Waiting, r.Unreachable(), r.warning(), r.Message)
+}
+
+// Colour returns the colour of the word about what is synced.
+func (r *Report) Colour() int {
+	if r.InSync && r.Synced != v1alpha1.ReasonPaused {
+		return cli.Green
+	}
+	return state.Colour(r.Synced)
+}
+
+// Problem returns the Cause of an Application that needs attention, and nothing for another.
+func (r *Report) Problem() string {
+	if r.trouble() == 0 && r.Synced != v1alpha1.ReasonPaused {
+		return ""
+	}
+	return r.Cause()
+}
+
+func (r *Report) warning() string {
+	if len(r.Warnings) == 0 {
+		return ""
+	}
+	return r.Warnings[0].Message
+}

@@ -1,0 +1,178 @@
+package transfer
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+var (
+	operator = managedfields.Applier(v1alpha1.FieldManager)
+	// handover holds replicas for the operator until somebody takes them.
+	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
+)
+
+// isOperator selects the managers whose claims are the operator's.
+func isOperator(m managedfields.Manager) bool { return m == operator || m == handover }
+
+func isOther(m managedfields.Manager) bool { return !isOperator(m) }
+
+// Change is one patch: of the managedFields of an object, or of the spec of an Application.
+type Change struct {
+	verb   verb
+	Child  *children.Child
+	Fields []FieldChange
+	// Kept is the change of the spec.
+	Kept *spec.Kept
+	// Patch is empty if there is nothing to do.
+	Patch []byte
+	// After is the child with the patched managedFields.
+	After *children.Child
+
+	// move is set if the change only moves claims. It follows a keep if followsKeep is set, and failed is set if it then could not be sent.
+	move                *claimMove
+	followsKeep, failed bool
+}
+
+// FieldChange is the effect of a Change on one field.
+type FieldChange struct {
+	Path fieldpath.Path
+	// From lose their claim, sorted.
+	From []managedfields.Manager
+	// To gains one, if not nil.
+	To *managedfields.Manager
+	// Live is the current value, which the patch does not change. Wanted is the desired value, or nil.
+	Live, Wanted any
+	// Beside is set if the spec does not have the field, so that its value stays without an owner.
+	Beside bool
+}
+
+// sameAs reports whether another change has the same effect, so that the confirmation holds for it, too.
+func (c *Change) sameAs(other *Change) bool {
+	if c.Kept != nil {
+		return reflect.DeepEqual(c.Kept.Steps, other.Kept.Steps)
+	}
+	return slices.EqualFunc(c.Fields, other.Fields, func(a, b FieldChange) bool {
+		return a.Path.Equals(b.Path) && a.Beside == b.Beside && slices.Equal(a.From, b.From) && reflect.DeepEqual(a.To, b.To) &&
+			reflect.DeepEqual(a.Live, b.Live) && reflect.DeepEqual(a.Wanted, b.Wanted)
+	})
+}
+
+// RefusalError says why a transfer is not done, and what to do instead.
+type RefusalError struct {
+	Reason string
+}
+
+func (e *RefusalError) Error() string { return e.Reason }
+
+func refuse(format string, args ...any) error {
+	return &RefusalError{Reason: fmt.Sprintf(format, args...)}
+}
+
+// begin starts a rewrite of managedFields. It fails unless the operator applies to the child.
+func begin(child *children.Child) (*ownership.Rewrite, error) {
+	switch {
+	case child.Intent == nil:
+		return nil, refuse("the Application has no %s", child.Object.GroupVersionKind().Kind)
+	case child.Live == nil:
+		return nil, refuse("there is no %s yet, so nobody owns a field of it", child.Reference())
+	}
+	if hindrance := child.Hindrance(); hindrance != "" {
+		return nil, refuse("%s %s", child.Reference(), hindrance)
+	}
+	rewrite, err := ownership.NewRewrite(child.Live)
+	if errors.Is(err, ownership.ErrNoRecord) {
+		owners, err := child.Intent.Owners(child.Live)
+		rewrite = &ownership.Rewrite{}
+		for _, owner := range owners {
+			rewrite.Add(owner.Fields, owner.Manager, owner.APIVersion, now())
+		}
+		return rewrite, err
+	}
+	return rewrite, err
+}
+
+// end turns a rewrite into a change.
+func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
+	change := &Change{verb: verb, Child: child, Fields: fields, After: child}
+	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
+		return change, nil
+	}
+	entries, err := rewrite.Entries()
+	if err != nil {
+		return nil, err
+	}
+	patch, err := patchOf(child.Live, entries)
+	if errors.Is(err, errLastClaim) {
+		return nil, refuse("%s would be left without any recorded owner, which the API server does not accept. "+
+			"Write the desired value to the object instead, for instance with kubectl edit: the operator then shares the field", child.Reference())
+	}
+	if err != nil {
+		return nil, err
+	}
+	change.Patch, change.After = patch, child.WithRecord(entries)
+	return change, nil
+}
+
+// errLastClaim means that no entry of managedFields would be left. The API server ignores such a patch.
+var errLastClaim = errors.New("the object would be left without any owner on record")
+
+// patchOf returns the JSON patch that replaces the managedFields of an object, under an optimistic lock.
+func patchOf(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {
+	if len(entries) == 0 {
+		return nil, errLastClaim
+	}
+	return json.Marshal([]map[string]any{
+		{"op": "test", "path": "/metadata/resourceVersion", "value": live.GetResourceVersion()},
+		{"op": "add", "path": "/metadata/managedFields", "value": entries},
+	})
+}
+
+// field reads a path, and refuses one that nobody could own for itself.
+func field(child *children.Child, text string) (fieldpath.Path, error) {
+	path, err := cli.ParsePath(child.Object, text)
+	if err != nil {
+		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s", err, cli.DidYouMean(text, leaves(child.Intent.Fields())))
+	}
+	if slices.ContainsFunc(path, func(element fieldpath.PathElement) bool { return element.Index != nil }) {
+		return nil, refuse("%s: an entry of a list cannot be named by its place: use its keys, as in [name=\"app\"], or name the whole list", words.Path(path))
+	}
+	if ownership.IsKey(path) {
+		return nil, refuse("%s is the key of a list item: all that have a part in the item own it together", words.Path(path))
+	}
+	return path, nil
+}
+
+// below returns the fields within a field, keys of list items left out.
+func below(fields *fieldpath.Set, parent fieldpath.Path) []string {
+	var within []string
+	fields.Leaves().Iterate(func(path fieldpath.Path) {
+		if len(path) > len(parent) && path[:len(parent)].Equals(parent) && !ownership.IsKey(path) {
+			within = append(within, words.Path(path))
+		}
+	})
+	slices.Sort(within)
+	return within
+}
+
+// record returns the readable entries of a child's managedFields.
+func record(child *children.Child) managedfields.Entries {
+	managed, _ := managedfields.Parse(child.Live.GetManagedFields())
+	return managed
+}
+
+// now returns the time for a new entry of managedFields.
+func now() metav1.Time { return metav1.Now().Rfc3339Copy() }

@@ -1,0 +1,222 @@
+package transfer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+)
+
+// claimMove takes claims on fields whose live value the spec has, too. It changes no value, now or at the operator's next apply.
+type claimMove struct {
+	from   func(managedfields.Manager) bool
+	to     managedfields.Manager
+	fields *fieldpath.Set
+}
+
+// plan returns the change for a child, or nil if there is no such claim.
+func (m *claimMove) plan(child *children.Child) (*Change, error) {
+	if !child.IsManaged() || len(record(child)) == 0 {
+		return nil, nil
+	}
+	target, err := child.Target()
+	if err != nil {
+		return nil, err
+	}
+	claims, err := operatorrecord.Claims(target, child.Live, m.from, m.fields)
+	if err != nil || len(claims) == 0 {
+		return nil, err
+	}
+	entries, err := operatorrecord.Move(target, child.Live, claims, m.to)
+	if err != nil {
+		return nil, err
+	}
+	change := &Change{verb: takeVerb, Child: child, After: child.WithRecord(entries), move: m}
+	fieldsOf(claims.AllFields()).Iterate(func(path fieldpath.Path) {
+		field := FieldChange{Path: path.Copy(), Beside: !child.Wants(path)}
+		for _, claim := range claims {
+			if managedfields.Holds(claim.Fields, path) {
+				field.From = append(field.From, claim.Manager)
+			}
+		}
+		change.Fields = append(change.Fields, field)
+	})
+	change.Patch, err = patchOf(child.Live, entries)
+	return change, err
+}
+
+// matching returns the fields whose live value the spec has, too.
+func matching(child *children.Child) (*fieldpath.Set, error) {
+	if !child.IsManaged() {
+		return fieldpath.NewSet(), nil
+	}
+	difference, err := child.Intent.Compare(child.Live)
+	if err != nil {
+		return nil, err
+	}
+	return child.Intent.Fields().Difference(difference.Changed).Leaves(), nil
+}
+
+// selectedOf returns the fields of a child that a selection includes.
+func selectedOf(fields *fieldpath.Set, child *children.Child, selection *children.Selection) *fieldpath.Set {
+	if selection.Fields == nil {
+		return fields
+	}
+	var named []fieldpath.Path
+	for _, text := range selection.Fields[child.Object] {
+		if path, err := cli.ParsePath(child.Object, text); err == nil {
+			named = append(named, path)
+		}
+	}
+	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
+}
+
+// takeShared plans "take --shared". An autoscaler keeps its claim, because it would write the field again. A kept hotfix loses its
+// protection only if the command names its manager.
+func takeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
+	from := func(m managedfields.Manager) bool {
+		return m != managedfields.Autoscaler && (selection.Manager == "" && m != operatorrecord.Kept || m.Name == selection.Manager)
+	}
+	var changes []*Change
+	for _, child := range s.Children {
+		if !selection.Includes(child.Object) {
+			continue
+		}
+		fields, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		change, err := (&claimMove{from: from, to: operator, fields: selectedOf(fields, child, selection)}).plan(child)
+		if err != nil {
+			return nil, err
+		}
+		if change != nil {
+			changes = append(changes, change)
+		}
+	}
+	return changes, nil
+}
+
+// afterKeep plans what happens to the one-time claims on the kept fields, which would block their next change. It includes the selected
+// fields that the spec had before, so that repeating an interrupted command finishes it. Earlier are the changes that precede the keep.
+func afterKeep(s *state.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
+	to := operator
+	if tracker.GitOps(s.Application) != nil {
+		to = operatorrecord.Kept
+	}
+	from := func(m managedfields.Manager) bool {
+		return (m.IsOneTime() || m == operatorrecord.Kept) && m != to && (selection.Manager == "" || m.Name == selection.Manager)
+	}
+	var changes []*Change
+	for _, child := range s.Children {
+		if !selection.Includes(child.Object) || child.Intent == nil {
+			continue
+		}
+		for _, change := range earlier {
+			if change.Child.Object == child.Object {
+				child = change.After
+			}
+		}
+		before, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		if child, err = child.After(kept.Kept.Edited); err != nil {
+			return nil, err
+		}
+		after, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		change, err := (&claimMove{from: from, to: to, fields: after.Difference(before).Union(selectedOf(after, child, selection))}).plan(child)
+		if err != nil {
+			return nil, err
+		}
+		if change != nil {
+			change.followsKeep = true
+			changes = append(changes, change)
+		}
+	}
+	return changes, nil
+}
+
+// replan plans a move again for the current version of its child, and the spec that was agreed to.
+func (c *Change) replan(ctx context.Context, client *cli.Client, t *transfer) (*Change, error) {
+	live, err := client.Object(ctx, t.application, c.Child.Object)
+	if err != nil {
+		return nil, err
+	}
+	child, err := children.New(c.Child.App, c.Child.Object, live)
+	if err != nil {
+		return nil, err
+	}
+	return c.move.plan(child)
+}
+
+// operatorTimeout is how long a command waits for the operator to observe a spec.
+const operatorTimeout = 10 * time.Second
+
+// awaitOperator waits until the operator has observed the current spec. Until then only the claim protects a kept value: an operator that
+// sees the claim go first would restore the value of the old spec.
+func awaitOperator(ctx context.Context, c *cli.Client, name string) error {
+	var generation int64
+	//nolint:forbidigo // a watch would need a further right
+	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, operatorTimeout, true, func(context.Context) (bool, error) {
+		app, _, err := c.Application(ctx, name)
+		if err != nil {
+			return false, err
+		}
+		if generation == 0 {
+			generation = app.Generation
+		}
+		return app.Status.ObservedGeneration >= generation, nil
+	})
+	if wait.Interrupted(err) && ctx.Err() == nil {
+		return fmt.Errorf("the operator has not observed the spec within %s", operatorTimeout)
+	}
+	return err
+}
+
+// finishKeep sends a move that follows a keep. The keep has succeeded without it, so a failure only prints the remaining step.
+func (t *transfer) finishKeep(ctx context.Context, c *cli.Client, change *Change) error {
+	var err error
+	if change.move.to == operator && t.dryRun == dryRunNone {
+		err = awaitOperator(ctx, c, change.Child.App.Name)
+	}
+	if err == nil {
+		current := change
+		if t.dryRun == dryRunNone { // the operator has applied the new spec since
+			current, err = change.replan(ctx, c, t)
+		}
+		if current != nil && err == nil {
+			err = t.do(ctx, c, current)
+		}
+	}
+	if err == nil || ctx.Err() != nil {
+		return err
+	}
+	change.failed = true
+	fmt.Fprintf(t.factory.ErrOut, "Warning: the claims on %s were not changed: %v\n", change.Child.Reference(), err)
+	return nil
+}
+
+// losers returns the managers that lose claims by some changes, sorted.
+func losers(changes ...*Change) (managers []managedfields.Manager) {
+	for _, change := range changes {
+		for i := range change.Fields {
+			managers = append(managers, change.Fields[i].From...)
+		}
+	}
+	slices.SortFunc(managers, managedfields.Compare)
+	return slices.Compact(managers)
+}

@@ -1,0 +1,113 @@
+package transfer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+)
+
+// Keep plans the patch that gives the spec the live values of the selected fields.
+func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change, error) {
+	kept, err := spec.Keep(s.Application, s.Children, selection, how)
+	if err != nil {
+		return nil, err
+	}
+	ofStatus, err := contestedStatus(s, selection)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range ofStatus {
+		kept.Left = append(kept.Left, spec.Left{Object: c.Object, Field: c.Field})
+	}
+	change := &Change{verb: keepVerb, Child: &children.Child{Object: cli.ApplicationObject, App: s.App, Live: s.Application}, Kept: kept}
+	if change.After = change.Child; len(kept.Steps) > 0 {
+		change.Patch, err = client.MergeFromWithOptions(s.Application, client.MergeFromWithOptimisticLock{}).Data(kept.Edited)
+	}
+	return change, err
+}
+
+// keepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
+func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
+	if err != nil {
+		return nil, err
+	}
+	var claims []*Change
+	if !unset {
+		claims, err = afterKeep(s, selection, kept, earlier)
+	}
+	if tracker.GitOps(s.Application) != nil {
+		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be moved.
+		return slices.Concat(earlier, claims, []*Change{kept}), err
+	}
+	return slices.Concat(earlier, []*Change{kept}, claims), err
+}
+
+// accepts returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
+// invalid.
+func accepts(ctx context.Context, c *cli.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+		answer, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
+		err := c.Patch(ctx, answer, patch, client.FieldOwner(fieldManager), client.DryRunAll)
+		switch {
+		case err == nil:
+			return answer, nil
+		case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
+			return nil, err
+		}
+		return edited, nil // the real patch reports any other error
+	}
+}
+
+// try returns a func that lets the API server check an apply of the operator's in a dry run.
+func try(ctx context.Context, c *cli.Client) func(*unstructured.Unstructured) error {
+	return func(object *unstructured.Unstructured) error {
+		return c.Apply(ctx, wire.NewConfiguration(object, object), client.FieldOwner(operator.Name), client.DryRunAll)
+	}
+}
+
+// takeAll plans a Take for each object with selected fields.
+func takeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
+	var changes []*Change
+	for _, object := range children.Objects {
+		child, err := s.Child(object)
+		if err != nil {
+			return nil, err
+		}
+		contested, err := selection.Contested(child)
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
+		case !selection.Includes(object), len(contested) == 0 && selection.Fields == nil && !isFormer(child, selection):
+			continue
+		}
+		change, err := Take(child, selection)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, change)
+	}
+	ofStatus, err := takeStatus(s, selection)
+	if ofStatus != nil {
+		changes = append(changes, ofStatus)
+	}
+	return changes, err
+}
+
+// isFormer reports whether a child has a former owner from whom all is to be taken.
+func isFormer(child *children.Child, selection *children.Selection) bool {
+	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
+		slices.ContainsFunc(record(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
+}

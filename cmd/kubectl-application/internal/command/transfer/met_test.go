@@ -1,0 +1,56 @@
+package transfer
+
+import (
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+)
+
+// TestMet: a conflict that only an apply meets is one for as long as the report of it holds.
+func TestMet(t *testing.T) {
+	const limit, requests = app + ".resources.limits.memory", "{image: ours, replicas: 3, resources: {requests: {memory: 128Mi}}}"
+	for name, tc := range map[string]struct {
+		change func(*children.Child)
+		spec   string
+		ended  bool
+	}{
+		"reported":            {},
+		"of another manager":  {change: func(c *children.Child) { c.App.Status.Conflicts[0].Manager = "nobody" }, ended: true},
+		"of another child":    {change: func(c *children.Child) { c.App.Status.Conflicts[0].Kind = "Service" }, ended: true},
+		"of another spec":     {change: func(c *children.Child) { c.App.Generation++ }, ended: true},
+		"of a field":          {change: func(c *children.Child) { c.App.Status.Conflicts[0].Field = "nonsense" }, ended: true},
+		"of a wanted field":   {spec: "{image: ours, replicas: 3, resources: {requests: {memory: 32Mi}, limits: {memory: 64Mi}}}", ended: true},
+		"with all applied":    {spec: ourSpec, ended: true},
+		"with another policy": {change: func(c *children.Child) { c.App.Spec.ConflictPolicy = v1alpha1.ConflictYield }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t).force("other", "spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}}")
+			if tc.spec == "" {
+				tc.spec = requests
+			}
+			child := w.child(tc.spec)
+			child.App.Status = v1alpha1.ApplicationStatus{
+				Conditions: []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, ObservedGeneration: child.App.Generation}},
+				Conflicts:  []v1alpha1.FieldConflict{{Kind: "Deployment", Name: "web", Field: limit, Manager: "other", Operation: metav1.ManagedFieldsOperationApply}},
+			}
+			if tc.change != nil {
+				tc.change(child)
+			}
+			plan, err := child.Plan()
+			if err != nil || (len(plan.Conflicts) == 0) != tc.ended {
+				t.Fatalf("contested: %v, %v", plan.Conflicts, err)
+			}
+			if tc.ended {
+				return
+			}
+			taken, err := Take(child, &children.Selection{})
+			w.do(taken, err)
+			is(t, "the limit", w.state(limit), `64Mi: "application-operator" (Apply)`)
+			w.reconcile(requests)
+			is(t, "the limit, once applied", w.state(limit), "<nil>: nobody")
+		})
+	}
+}

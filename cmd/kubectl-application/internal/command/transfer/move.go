@@ -1,0 +1,118 @@
+package transfer
+
+import (
+	"errors"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// move is the transfer of fields of any object between two managers.
+type move struct {
+	live *unstructured.Unstructured
+	// fields are the transferred ones, and patch is nil if there are none.
+	fields *fieldpath.Set
+	patch  []byte
+}
+
+// planMove moves the fields of all entries of a manager, or those within the given paths, to an Apply entry. The status stays with its
+// writer, because an apply of the object cannot own it.
+func planMove(c *cli.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*move, error) {
+	managed, rewrite, err := recordOf(c, live)
+	if err != nil {
+		return nil, err
+	}
+	m, version, unmatched := &move{live: live, fields: fieldpath.NewSet()}, live.GetAPIVersion(), slices.Clone(paths)
+	var others []string
+	for _, entry := range managed {
+		if entry.Manager == to {
+			version = entry.APIVersion // a manager has one Apply entry
+		}
+		others = append(others, entry.Name)
+	}
+	for _, entry := range managed {
+		if entry.Name != from || entry.Manager == to {
+			continue
+		}
+		moved, claimed := fieldpath.NewSet(), fieldpath.NewSet()
+		entry.Fields.Iterate(func(path fieldpath.Path) {
+			isSelected := func(text string) bool { return cli.Selects(text, path) }
+			if path[0].Equals(statusField) && entry.Subresource != "" || len(paths) > 0 && !slices.ContainsFunc(paths, isSelected) {
+				return
+			}
+			unmatched = slices.DeleteFunc(unmatched, isSelected)
+			moved.Insert(path.Copy())
+			if entry.APIVersion == version || ownership.ValueAt(live.Object, path) != nil { // a field of another version only loses its owner
+				claimOn(path, entry.Fields).Iterate(func(path fieldpath.Path) { claimed.Insert(path.Copy()) })
+			}
+		})
+		rewrite.Drop(moved, func(m managedfields.Manager) bool { return m == entry.Manager })
+		if m.fields = m.fields.Union(moved); !claimed.Empty() {
+			rewrite.Add(claimed, to, version, now())
+		}
+	}
+	for _, text := range unmatched { // after a first run, the recipient has it
+		if !slices.ContainsFunc(managedfields.LeavesWithin(managed.Fields(to), nil), func(path fieldpath.Path) bool { return cli.Selects(text, path) }) {
+			return nil, refuse("%q does not own %s: \"kubectl application owners\" lists the fields and their managers", from, text)
+		}
+	}
+	if m.fields.Empty() {
+		if len(paths) == 0 && !slices.Contains(others, to.Name) {
+			return nil, refuse("%q owns no field%s", from, cli.DidYouMean(from, others))
+		}
+		return m, nil
+	}
+	entries, err := rewrite.Entries()
+	if err == nil {
+		m.patch, err = patchOf(live, entries)
+	}
+	return m, err
+}
+
+var statusField = fieldpath.FieldNameElement("status")
+
+// recordOf returns the entries that an apply meets. Without managedFields, the API server gives all fields to before-first-apply.
+func recordOf(c *cli.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
+	rewrite, err := ownership.NewRewrite(live)
+	if !errors.Is(err, ownership.ErrNoRecord) {
+		return managedfields.Recorded(live), rewrite, err
+	}
+	intent, err := intentOf(c, live)
+	if err != nil {
+		return nil, nil, err
+	}
+	owners, err := intent.Owners(live)
+	rewrite = &ownership.Rewrite{}
+	for _, owner := range owners {
+		rewrite.Add(owner.Fields, owner.Manager, owner.APIVersion, now())
+	}
+	return owners, rewrite, err
+}
+
+func intentOf(c *cli.Client, object *unstructured.Unstructured) (*ownership.Intent, error) {
+	types, err := c.Types(object.GroupVersionKind())
+	if err != nil {
+		return nil, err
+	}
+	return ownership.NewIntent(types, operator, object)
+}
+
+// listed returns the fields to show: a list item stands for its keys.
+func (m *move) listed(selected func(fieldpath.Path) bool) (fields []string) {
+	m.fields.Leaves().Iterate(func(path fieldpath.Path) {
+		if ownership.IsKey(path) {
+			path = path[:len(path)-1]
+		}
+		if selected(path) {
+			fields = append(fields, words.Path(path))
+		}
+	})
+	slices.Sort(fields)
+	return slices.Compact(fields)
+}

@@ -1,0 +1,65 @@
+package transfer
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// removable are the parts of a child in which fields can be removed.
+var removable = []fieldpath.Path{
+	fieldpath.MakePathOrDie("spec"), fieldpath.MakePathOrDie("metadata", "labels"), fieldpath.MakePathOrDie("metadata", "annotations"),
+}
+
+// takeToRemove plans "take --remove": the operator becomes the only owner of fields that the spec does not have, so its next apply removes
+// them.
+func takeToRemove(s *state.State, selection *children.Selection) ([]*Change, error) {
+	var changes []*Change
+	for object, fields := range selection.Fields {
+		if !object.IsChild() {
+			return nil, refuse("--remove works on the fields of a child, not on the %s", object)
+		}
+		child, err := s.Child(object)
+		if err != nil {
+			return nil, err
+		}
+		change, err := remove(child, fields)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, change)
+	}
+	return changes, nil
+}
+
+func remove(child *children.Child, fields []string) (*Change, error) {
+	rewrite, err := begin(child)
+	if err != nil {
+		return nil, err
+	}
+	managed := record(child)
+	var changes []FieldChange
+	for _, text := range fields {
+		path, err := field(child, text)
+		switch {
+		case err != nil:
+			return nil, err
+		case child.Wants(path):
+			return nil, refuse("the spec of Application %s sets %s of %s: remove it from the spec instead", child.App.Name, words.Path(path), child.Reference())
+		case !slices.ContainsFunc(removable, func(root fieldpath.Path) bool { return len(path) > len(root) && children.Within(path, root) }):
+			return nil, refuse("%s of %s cannot be removed: name a field of its spec, a label or an annotation", words.Path(path), child.Reference())
+		case child.LiveAt(path) == nil:
+			continue
+		}
+		part, all := fieldpath.NewSet(path), managed.AllFields()
+		from := rewrite.Drop(all.Difference(all.RecursiveDifference(part)), func(m managedfields.Manager) bool { return m != operator })
+		rewrite.Add(part, operator, child.Object.GroupVersionKind().GroupVersion().String(), now())
+		changes = append(changes, FieldChange{Path: path, From: from, To: &operator, Live: child.LiveAt(path)})
+	}
+	return end(takeVerb, child, rewrite, changes)
+}

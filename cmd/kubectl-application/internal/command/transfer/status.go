@@ -1,0 +1,45 @@
+package transfer
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// contestedStatus returns the selected fields of the Application's own status that are contested.
+func contestedStatus(s *state.State, selection *children.Selection) ([]conflicts.Conflict, error) {
+	if !selection.Includes(cli.StatusObject) {
+		return nil, nil
+	}
+	contested, err := conflicts.Of(s)
+	return slices.DeleteFunc(contested, func(c conflicts.Conflict) bool {
+		return c.Object != cli.StatusObject || !isNamed(selection, &c) ||
+			selection.Manager != "" && selection.Manager != c.Owners[0].Manager
+	}), err
+}
+
+// takeStatus plans how others lose their claims on the Application's own status. It returns nil if none is selected.
+func takeStatus(s *state.State, selection *children.Selection) (*Change, error) {
+	contested, err := contestedStatus(s, selection)
+	if err != nil || len(contested) == 0 {
+		return nil, err
+	}
+	rewrite, err := ownership.NewRewrite(s.Application)
+	if err != nil {
+		return nil, err
+	}
+	var changes []FieldChange
+	for i := range contested {
+		c := &contested[i]
+		from := rewrite.Drop(fieldpath.NewSet(c.Path), func(m managedfields.Manager) bool { return m == c.Owners[0].Identity() })
+		changes = append(changes, FieldChange{Path: c.Path, From: from, Live: c.Live})
+	}
+	return end(takeVerb, &children.Child{Object: cli.StatusObject, App: s.App, Live: s.Application}, rewrite, changes)
+}

@@ -1,0 +1,232 @@
+package transfer
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// maxRounds bounds the replanning. Taking a list item needs a few rounds.
+const maxRounds = 10
+
+// Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers lose their claims on
+// conflicting fields, and on named fields that they share. A former manager loses all its claims in the child's spec. The change has no
+// patch if there is nothing to take. A request that cannot be met returns a *RefusalError.
+func Take(child *children.Child, selection *children.Selection) (*Change, error) {
+	rewrite, err := begin(child)
+	if err != nil {
+		return nil, err
+	}
+	t := &taking{child: child, rewrite: rewrite, manager: selection.Manager, dropped: fieldpath.NewSet()}
+	for _, text := range selection.Fields[child.Object] {
+		path, err := field(child, text)
+		if err != nil {
+			return nil, err
+		}
+		t.shared(path)
+	}
+	if selection.Former {
+		t.shared(nil)
+		t.changes = slices.DeleteFunc(t.changes, func(c FieldChange) bool { return len(c.From) == 0 })
+	}
+	if err := t.settle(selection); err != nil {
+		return nil, err
+	}
+	if selection.Former {
+		t.rest()
+		if err := t.settle(selection); err != nil {
+			return nil, err
+		}
+	}
+	for _, text := range selection.Fields[child.Object] {
+		if err := t.unwanted(text); err != nil {
+			return nil, err
+		}
+	}
+	return end(takeVerb, child, rewrite, t.changes)
+}
+
+// taking is the state of one Take.
+type taking struct {
+	child   *children.Child
+	rewrite *ownership.Rewrite
+	// manager is the name of the only one to take from, if it is not empty.
+	manager string
+	changes []FieldChange
+	dropped *fieldpath.Set
+}
+
+// settle takes the selected conflicting fields, and those that conflict as a result.
+func (t *taking) settle(selection *children.Selection) error {
+	selected := *selection
+	selected.Fields = maps.Clone(selection.Fields)
+	for range maxRounds {
+		now, err := t.after()
+		if err != nil {
+			return err
+		}
+		contested, err := selected.Contested(now)
+		if err != nil || len(contested) == 0 {
+			return err
+		}
+		for _, field := range contested {
+			t.take(field)
+			if against := field.Conflicts[0].Against; against != "" && selected.Fields != nil {
+				// What is left of it excludes the same field.
+				selected.Fields[t.child.Object] = append(slices.Clip(selected.Fields[t.child.Object]), against)
+			}
+		}
+	}
+	return nil
+}
+
+// after returns the child as it is once the others have lost their claims so far. The API server takes an object without any
+// owner for one whose owners are lost, so the last claim goes to the operator.
+func (t *taking) after() (*children.Child, error) {
+	entries, err := t.rewrite.Entries()
+	if err == nil && len(entries) == 0 {
+		t.rewrite.Add(t.dropped, operator, t.version(), now())
+		entries, err = t.rewrite.Entries()
+	}
+	return t.child.WithRecord(entries), err
+}
+
+func (t *taking) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
+
+// shared takes the desired fields at or below a path, whatever their values.
+func (t *taking) shared(path fieldpath.Path) {
+	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
+		if children.Within(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
+			t.drop(leaf.Copy(), t.isSelected)
+		}
+	})
+}
+
+func (t *taking) isSelected(m managedfields.Manager) bool {
+	return isOther(m) && (t.manager == "" || m.Name == t.manager)
+}
+
+// rest takes the manager's other fields in the child's spec. A manager that updates an object also owns its defaults and list keys, which
+// would keep a part of a container or probe alive after it has left the Application.
+func (t *taking) rest() {
+	former := record(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
+	owned := former.AllFields()
+	owned = owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("spec"))))
+	t.rewrite.Drop(owned, t.isSelected)
+
+	noted := fieldpath.NewSet()
+	for i := range t.changes {
+		noted.Insert(t.changes[i].Path)
+	}
+	note := func(path fieldpath.Path) {
+		if managedfields.Holds(noted, path) {
+			return
+		}
+		noted.Insert(path)
+		var from []managedfields.Manager
+		for _, entry := range former {
+			if managedfields.Holds(entry.Fields, path) {
+				from = append(from, entry.Manager)
+			}
+		}
+		t.changes = append(t.changes, FieldChange{Path: path, From: slices.Compact(from), Live: t.child.LiveAt(path), Beside: true})
+	}
+	var items []fieldpath.Path
+	owned.Leaves().Iterate(func(path fieldpath.Path) {
+		if ownership.IsKey(path) {
+			items = append(items, path[:len(path)-1].Copy())
+			return
+		}
+		note(path.Copy())
+	})
+	for _, item := range items { // those of which nothing else was owned
+		note(item)
+	}
+}
+
+// take takes a contested field from those owners that are selected.
+func (t *taking) take(field ownership.FieldConflict) {
+	first := field.Conflicts[0]
+	from := func(m managedfields.Manager) bool {
+		return slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner() == m })
+	}
+	t.drop(first.Path, from)
+	switch {
+	case first.Owner() == managedfields.ScaledToZero:
+		// Whoever scales to zero leaves no claim that could be taken. With one of its own the operator goes on.
+		t.rewrite.Add(fieldpath.NewSet(first.Path), operator, t.version(), now())
+		t.note(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
+	case first.Against == "" && !t.child.Wants(first.Path):
+		t.give(first.Path, from)
+	}
+}
+
+// give makes the operator the owner of a field to remove, because an apply removes only its manager's fields. It gives a whole list item
+// if the other managers would keep only its keys.
+func (t *taking) give(path fieldpath.Path, from func(managedfields.Manager) bool) {
+	owned := record(t.child).Filter(func(e managedfields.Entry) bool { return from(e.Manager) }).AllFields()
+	part := path
+	for n := len(path) - 1; n > 0 && !t.child.Wants(path[:n]); n-- {
+		if path[n-1].Key == nil {
+			continue
+		}
+		if slices.ContainsFunc(managedfields.LeavesWithin(owned, path[:n]), func(leaf fieldpath.Path) bool {
+			return !ownership.IsKey(leaf) && !managedfields.IsWithin(leaf, part) && !t.dropped.Has(leaf)
+		}) {
+			break
+		}
+		part = path[:n]
+	}
+	given := owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(part)))
+	t.rewrite.Drop(given, from)
+	t.rewrite.Add(given, operator, t.version(), now())
+}
+
+func (t *taking) drop(path fieldpath.Path, from func(managedfields.Manager) bool) {
+	t.dropped.Insert(path)
+	t.note(path, t.rewrite.Drop(fieldpath.NewSet(path), from))
+}
+
+// note adds a change of a field, or managers to one that is there.
+func (t *taking) note(path fieldpath.Path, from []managedfields.Manager) {
+	at := slices.IndexFunc(t.changes, func(c FieldChange) bool { return c.Path.Equals(path) })
+	if at < 0 {
+		at = len(t.changes)
+		t.changes = append(t.changes, FieldChange{Path: path, Live: t.child.LiveAt(path), Wanted: t.child.WantedAt(path)})
+	}
+	change := &t.changes[at]
+	change.Beside = false
+	if len(change.From) == 0 {
+		change.From = from
+	}
+}
+
+// unwanted rejects a field that is neither in the spec nor in conflict with it.
+func (t *taking) unwanted(text string) error {
+	path, err := field(t.child, text)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return children.Within(c.Path, path) }) {
+		return nil
+	}
+	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), wantFirst(t.child, path),
+		cli.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
+}
+
+// wantFirst says how the operator comes to want a field.
+func wantFirst(child *children.Child, path fieldpath.Path) string {
+	source, exists := child.Source(path)
+	if !exists {
+		return "no field of the Application's spec is about it, and it stays with those who own it"
+	}
+	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
+}

@@ -1,0 +1,86 @@
+package transfer
+
+import (
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+)
+
+// Takeover removes other managers' claims on the fields of an adopted child that already have their desired values. It includes the
+// server defaults and list keys that those managers own, which would block the removal of a container or a probe. Unlike Take, it
+// leaves conflicting fields and fields outside the spec with their owners, so it never leads to a change of a value.
+type Takeover struct {
+	// From are the managers that lose claims, sorted.
+	From []managedfields.Manager
+
+	child  *children.Child
+	fields *fieldpath.Set
+}
+
+// PlanTakeover plans a Takeover from all managers except the operator and the spared ones. Defaulted is the desired object with the API
+// server's defaults.
+func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, spare func(managedfields.Manager) bool) *Takeover {
+	managed := record(child)
+	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
+	for _, entry := range managed {
+		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" {
+			// Such as the CPU target of an autoscaling/v1 manifest. It has another path in this version, and would conflict there.
+			t.fields = t.fields.Union(entry.Fields.Difference(fieldsIn(entry.Fields, child.Live)))
+		}
+	}
+	for _, entry := range managed {
+		if !isOperator(entry.Manager) && !spare(entry.Manager) && sharesField(entry.Fields, t.fields) {
+			t.From = append(t.From, entry.Manager)
+		}
+	}
+	t.From = slices.Compact(t.From)
+	return t
+}
+
+// Patch returns the JSON patch of managedFields. It fails on the server if the child has changed since it was read.
+func (t *Takeover) Patch() ([]byte, error) {
+	rewrite, err := begin(t.child)
+	if err != nil {
+		return nil, err
+	}
+	rewrite.Drop(t.fields, func(m managedfields.Manager) bool { return slices.Contains(t.From, m) })
+	entries, err := rewrite.Entries()
+	if err != nil {
+		return nil, err
+	}
+	return patchOf(t.child.Live, entries)
+}
+
+// matchingFields returns the fields that have the same value in both objects, and the maps and list items that both objects have.
+func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstructured) *fieldpath.Set {
+	matching := fieldpath.NewSet()
+	fields.Iterate(func(path fieldpath.Path) {
+		value, isParent := ownership.ValueAt(defaulted.Object, path), !managedfields.Inside(fields, path).Empty()
+		if value != nil && (isParent || reflect.DeepEqual(value, ownership.ValueAt(live.Object, path))) {
+			matching.Insert(path.Copy())
+		}
+	})
+	return matching
+}
+
+// fieldsIn returns the fields that an object has.
+func fieldsIn(fields *fieldpath.Set, object *unstructured.Unstructured) *fieldpath.Set {
+	return matchingFields(fields, object, object)
+}
+
+// sharesField reports whether a manager owns any of the fields, other than the parents and list keys of its remaining fields.
+func sharesField(owned, fields *fieldpath.Set) bool {
+	remaining := owned.Difference(fields)
+	return slices.ContainsFunc(managedfields.LeavesWithin(owned.Intersection(fields), nil), func(path fieldpath.Path) bool {
+		if ownership.IsKey(path) {
+			path = path[:len(path)-1]
+		}
+		return !managedfields.Holds(remaining, path)
+	})
+}

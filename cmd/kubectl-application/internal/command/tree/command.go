@@ -1,0 +1,66 @@
+// Package tree is the command that shows an Application with all that came of it at one glance.
+package tree
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+const long = `Show an Application, its Deployment and Service, and the ReplicaSets and Pods of the Deployment: how many pods are ready, the state, and
+the number of contested fields.
+
+CONFLICTS is the number of fields that another manager owns with a value that differs from the spec.
+"kubectl application status" has the details. ReplicaSets without pods are only counted. Without NAME, all Applications of the namespace
+are shown.`
+
+const example = `  # The Application web and all its objects
+  kubectl application tree web
+
+  # All Applications of a namespace, with live updates
+  kubectl application tree --namespace=shop --watch`
+
+// NewCommand returns the command.
+func NewCommand(f *cli.Factory) *cobra.Command {
+	q := &cli.Question{Factory: f, ShowsPods: func([]string) bool { return true }}
+	return q.Ask(&cobra.Command{
+		Use:     "tree [NAME]",
+		Short:   "Show an Application with all its objects as a tree",
+		Long:    long,
+		Example: example,
+	}, func(ctx context.Context, c *cli.Client, args []string) error { return show(ctx, q, c, args) })
+}
+
+// show prints a tree, or those of all Applications in the scope. What could be read is shown, whatever went wrong with the rest.
+func show(ctx context.Context, q *cli.Question, c *cli.Client, args []string) error {
+	all, err := state.Find(ctx, c, args, q.Scope)
+	if err != nil {
+		return err
+	}
+	if q.AllNamespaces {
+		c = c.In("")
+	}
+	if len(args) > 0 {
+		err = all[0].ReadPods(ctx, c)
+	} else {
+		err = state.ReadAllPods(ctx, c, all)
+	}
+	state.ReadEndpoints(ctx, c, all...)
+	roots := make([]Row, 0, len(all))
+	for _, found := range all {
+		contested, contestedErr := conflicts.Of(found)
+		err = errors.Join(err, contestedErr)
+		root := Of(found, contested)
+		if q.AllNamespaces {
+			root.Name += " in " + found.App.Namespace
+		}
+		roots = append(roots, root)
+	}
+	return errors.Join(write(q.Factory.Out, q.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
+}

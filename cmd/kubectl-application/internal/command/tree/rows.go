@@ -1,0 +1,233 @@
+package tree
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// Row is one line of the tree, and those beneath it.
+type Row struct {
+	Name, Ready, Status string
+	// Contested is how many fields are, or nothing where none can be.
+	Contested string
+	Created   time.Time
+	// Colour is that of the status.
+	Colour   int
+	Children []Row
+}
+
+// revisionAnnotation is where the Deployment controller counts its ReplicaSets.
+const revisionAnnotation = "deployment.kubernetes.io/revision"
+
+// Of returns an Application with all that came of it, and of which this is contested.
+func Of(found *state.State, contested []conflicts.Conflict) Row {
+	app := found.App
+	return Row{
+		Name:      "Application/" + app.Name,
+		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
+		Status:    applicationStatus(app),
+		Colour:    state.Colour(state.OfSynced(app)),
+		Contested: strconv.Itoa(len(contested)),
+		Created:   app.CreationTimestamp.Time,
+		Children:  slices.Concat(deploymentRow(found, contested), serviceRow(found, contested), observedRows(found, contested)),
+	}
+}
+
+func conditionStatus(app *v1alpha1.Application, conditionType string) string {
+	if condition := meta.FindStatusCondition(app.Status.Conditions, conditionType); condition != nil {
+		return string(condition.Status)
+	}
+	return "Unknown"
+}
+
+func applicationStatus(app *v1alpha1.Application) string {
+	synced := state.OfSynced(app)
+	if app.Status.Phase == "" || synced == state.Terminating {
+		return synced
+	}
+	return string(app.Status.Phase) + ", " + synced
+}
+
+// count returns how many fields are contested in the object of this kind.
+func count(contested []conflicts.Conflict, kind string) string {
+	n := 0
+	for i := range contested {
+		if contested[i].Kind == kind {
+			n++
+		}
+	}
+	return strconv.Itoa(n)
+}
+
+func deploymentRow(found *state.State, contested []conflicts.Conflict) []Row {
+	deployment := found.Deployment
+	if deployment == nil {
+		return absentRow(found, contested, cli.DeploymentObject, true)
+	}
+	return []Row{{
+		Name:      "Deployment/" + deployment.Name,
+		Ready:     fmt.Sprintf("%d/%d", deployment.Status.ReadyReplicas, ptr.Deref(deployment.Spec.Replicas, 1)),
+		Status:    strange(found.App, deployment, state.OfDeployment(deployment)),
+		Colour:    state.Colour(state.OfDeployment(deployment)),
+		Contested: count(contested, "Deployment"),
+		Created:   deployment.CreationTimestamp.Time,
+		Children:  replicaSetRows(found),
+	}}
+}
+
+func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
+	service := found.Service
+	if service == nil {
+		return absentRow(found, contested, cli.ServiceObject, found.App.Spec.Expose != "")
+	}
+	row := Row{
+		Name:      "Service/" + service.Name,
+		Status:    strange(found.App, service, serviceStatus(service)),
+		Contested: count(contested, "Service"),
+		Created:   service.CreationTimestamp.Time,
+	}
+	if found.Endpoints != nil {
+		row.Ready = fmt.Sprintf("%d/%d", found.Endpoints.Ready, found.Endpoints.Total)
+	}
+	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP && found.App.Spec.Route == nil {
+		row.Status += ", at " + address
+	}
+	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue && !state.IsOfRoute(reachable) {
+		row.Status, row.Colour = row.Status+", "+reachable.Reason, state.Colour(reachable.Reason)
+	}
+	return []Row{row}
+}
+
+// observedRows returns the rows of the children that describe themselves.
+func observedRows(found *state.State, contested []conflicts.Conflict) (rows []Row) {
+	for _, object := range cli.Children {
+		child, err := found.Child(object)
+		if object.Row().Observe == nil {
+			continue
+		}
+		if err != nil || child.Live == nil {
+			rows = append(rows, absentRow(found, contested, object, object.Row().Wanted(found.App))...)
+			continue
+		}
+		o, kind := child.Observe(found.Deployment), child.Live.GetKind()
+		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: count(contested, kind), Created: child.Live.GetCreationTimestamp().Time}
+		if o.Warning != "" {
+			problem, _, _ := strings.Cut(o.Warning, ":")
+			row.Status, row.Colour = row.Status+", "+cmp.Or(o.Unreachable, problem), cli.Yellow
+		}
+		row.Status = strange(found.App, child.Live, row.Status)
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func serviceStatus(service *corev1.Service) string {
+	parts := []string{string(service.Spec.Type)}
+	if ip := service.Spec.ClusterIP; ip != "" {
+		parts = append(parts, ip)
+	}
+	for _, port := range service.Spec.Ports {
+		parts = append(parts, fmt.Sprintf("%d/%s", port.Port, port.Protocol))
+	}
+	return strings.Join(parts, " ")
+}
+
+// absentRow tells why there is nothing to be seen of a child, if there should be something.
+func absentRow(found *state.State, contested []conflicts.Conflict, object cli.Object, wanted bool) []Row {
+	kind := object.GroupVersionKind().Kind
+	r := Row{Name: kind + "/" + object.Name(found.App), Contested: count(contested, kind)}
+	switch {
+	case found.Unreadable[object] != nil:
+		r.Status = "not readable"
+	case wanted:
+		r.Status = "does not exist"
+	default:
+		return nil
+	}
+	return []Row{r}
+}
+
+// strange says so if the object is of the child's name only.
+func strange(app *v1alpha1.Application, object metav1.Object, status string) string {
+	if metav1.IsControlledBy(object, app) {
+		return status
+	}
+	return "not the Application's: " + status
+}
+
+func replicaSetRows(found *state.State) []Row {
+	var (
+		shown  []appsv1.ReplicaSet
+		hidden int
+	)
+	for _, replicaSet := range state.ControlledBy(found.Deployment, found.ReplicaSets) {
+		if ptr.Deref(replicaSet.Spec.Replicas, 1) == 0 && replicaSet.Status.Replicas == 0 {
+			hidden++
+			continue
+		}
+		shown = append(shown, replicaSet)
+	}
+	slices.SortFunc(shown, func(a, b appsv1.ReplicaSet) int {
+		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
+	result := make([]Row, 0, len(shown)+1)
+	for i := range shown {
+		result = append(result, replicaSetRow(found, &shown[i]))
+	}
+	switch {
+	case hidden == 1:
+		result = append(result, Row{Name: "1 ReplicaSet without pods"})
+	case hidden > 1:
+		result = append(result, Row{Name: fmt.Sprintf("%d ReplicaSets without pods", hidden)})
+	}
+	return result
+}
+
+func replicaSetRow(found *state.State, replicaSet *appsv1.ReplicaSet) Row {
+	r := Row{
+		Name:    "ReplicaSet/" + replicaSet.Name,
+		Ready:   fmt.Sprintf("%d/%d", replicaSet.Status.ReadyReplicas, ptr.Deref(replicaSet.Spec.Replicas, 1)),
+		Created: replicaSet.CreationTimestamp.Time,
+	}
+	if revision := replicaSet.Annotations[revisionAnnotation]; revision != "" {
+		r.Status = "revision " + revision
+	}
+	pods := state.ControlledBy(replicaSet, found.Pods)
+	slices.SortFunc(pods, func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
+	for i := range pods {
+		r.Children = append(r.Children, podRow(&pods[i]))
+	}
+	return r
+}
+
+func podRow(pod *corev1.Pod) Row {
+	ready := 0
+	for _, status := range pod.Status.ContainerStatuses {
+		if status.Ready {
+			ready++
+		}
+	}
+	word, _ := state.OfPod(pod)
+	return Row{
+		Name:    "Pod/" + pod.Name,
+		Ready:   fmt.Sprintf("%d/%d", ready, len(pod.Spec.Containers)),
+		Status:  word,
+		Colour:  state.Colour(word),
+		Created: pod.CreationTimestamp.Time,
+	}
+}

@@ -1,0 +1,61 @@
+package tree
+
+import (
+	"bytes"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/test/support/golden"
+)
+
+// world is a file of testdata: the objects that a cluster has.
+type world struct {
+	Application *v1alpha1.Application
+	Deployment  *appsv1.Deployment
+	Service     *corev1.Service
+	ReplicaSets []appsv1.ReplicaSet
+	Pods        []corev1.Pod
+	Unknown     []string
+	Conflicts   []conflicts.Conflict
+}
+
+func TestTree(t *testing.T) {
+	files, err := filepath.Glob("testdata/*.input.yaml")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no files: %v", err)
+	}
+	now := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			encoded, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var w world
+			if err := yaml.UnmarshalStrict(encoded, &w); err != nil {
+				t.Fatal(err)
+			}
+			found := &state.State{App: w.Application, Deployment: w.Deployment, Service: w.Service, ReplicaSets: w.ReplicaSets, Pods: w.Pods, Unreadable: map[cli.Object]error{}}
+			for _, kind := range w.Unknown {
+				found.Unreadable[cli.Object(strings.ToLower(kind))] = errors.New("forbidden")
+			}
+			var out bytes.Buffer
+			if err := write(&out, cli.Terminal{}, now, Of(found, w.Conflicts)); err != nil {
+				t.Fatal(err)
+			}
+			golden.Check(t, strings.TrimSuffix(filepath.Base(file), ".input.yaml")+".txt", out.String())
+		})
+	}
+}

@@ -1,0 +1,36 @@
+package tree
+
+import (
+	"io"
+	"time"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+)
+
+// write prints the rows as a table, of which the first column is a tree.
+func write(out io.Writer, terminal cli.Terminal, now time.Time, roots ...Row) error {
+	lines := [][]table.Cell{table.Row("NAME", "READY", "STATUS", "CONFLICTS", "AGE")}
+	for _, root := range roots {
+		lines = flatten(lines, now, root, "", "")
+	}
+	return table.Write(out, terminal, lines...)
+}
+
+// flatten adds the row, whose name follows lead, and those beneath it, whose names follow indent and a branch.
+func flatten(lines [][]table.Cell, now time.Time, r Row, lead, indent string) [][]table.Cell {
+	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Contested, table.Age(now, r.Created))
+	cells[2].Colour = r.Colour
+	if r.Contested != "" && r.Contested != "0" {
+		cells[3].Colour = cli.Red
+	}
+	lines = append(lines, cells)
+	for i, child := range r.Children {
+		branch, deeper := "├─ ", "│  "
+		if i == len(r.Children)-1 {
+			branch, deeper = "└─ ", "   "
+		}
+		lines = flatten(lines, now, child, indent+branch, indent+deeper)
+	}
+	return lines
+}

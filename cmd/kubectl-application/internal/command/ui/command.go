@@ -1,0 +1,84 @@
+// Package ui is the command that serves the page of Applications live, to the browser of the user's own machine.
+package ui
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+const long = `Show Applications in a browser: which need attention, their contested fields with the commands that end each conflict, their children,
+who owns which field, and the last Events. The page updates itself until this command ends.
+
+The page is read-only and uses your own rights. It is served only on this machine, at an address that cannot be guessed. Anyone on this
+machine who knows the address sees what you see. Without NAME, the page begins with a list, problems first.`
+
+const example = `  # The Applications of a namespace
+  kubectl application ui --namespace=shop
+
+  # One of them
+  kubectl application ui web`
+
+// headerTimeout bounds how long a browser takes to say what it wants.
+const headerTimeout = 10 * time.Second
+
+// NewCommand returns the command.
+func NewCommand(f *cli.Factory) *cobra.Command {
+	q := cli.Question{Factory: f}
+	cmd := &cobra.Command{
+		Use:               "ui [NAME]",
+		Short:             "Show Applications in a browser, with live updates",
+		Long:              long,
+		Example:           example,
+		Args:              cobra.MaximumNArgs(1),
+		ValidArgsFunction: f.CompleteNames,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := f.HoldContext(); err != nil {
+				return err
+			}
+			c, err := f.Client()
+			if err != nil {
+				return err
+			}
+			// What is wrong with the cluster, the rights or the name is told here, and not only in the browser.
+			found, err := state.Find(cmd.Context(), c, args, q.Scope)
+			if err != nil {
+				return err
+			}
+			path := ""
+			if len(args) > 0 {
+				path = c.Namespace + "/" + found[0].App.Name
+			}
+			return serve(cmd.Context(), f, &server{cluster: f.Cluster(), client: c, target: f.Target, scope: q.Scope, redact: q.Redact, token: rand.Text(), now: time.Now}, path)
+		},
+	}
+	q.AddScope(cmd)
+	q.AddRedact(cmd)
+	return cmd
+}
+
+// serve prints where the page of a path is, and serves it until the user ends the command.
+func serve(ctx context.Context, f *cli.Factory, s *server, path string) error {
+	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(f.Out, "http://%s/%s/%s\n", listener.Addr(), s.token, path)
+	fmt.Fprintln(f.ErrOut, "Open this address in a browser on this machine. Ctrl-C ends it.")
+
+	server := &http.Server{Handler: s.handler(), ReadHeaderTimeout: headerTimeout, BaseContext: func(net.Listener) context.Context { return ctx }}
+	defer context.AfterFunc(ctx, func() { _ = server.Close() })()
+	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
+		return err
+	}
+	return nil
+}

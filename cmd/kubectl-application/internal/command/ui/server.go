@@ -1,0 +1,172 @@
+package ui
+
+import (
+	"bytes"
+	"context"
+	"crypto/subtle"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
+)
+
+// server answers the user's browser.
+type server struct {
+	client  *cli.Client
+	target  func(namespace string) shell.Target
+	scope   cli.Scope
+	redact  bool
+	cluster string
+	// token is a part of each address: who does not know it gets nothing.
+	token string
+	now   func() time.Time
+}
+
+func (s *server) handler() http.Handler {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /{token}/{$}", func(w http.ResponseWriter, r *http.Request) {
+		there := s.client
+		if s.scope.AllNamespaces {
+			there = there.In("")
+		}
+		s.answer(w, r, there, cli.Summarized, s.list)
+	})
+	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
+		there := s.client.In(r.PathValue("namespace"))
+		s.answer(w, r, there, cli.Detailed, func(ctx context.Context) (page.Page, error) { return s.application(ctx, there, r.PathValue("name")) })
+	})
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Cache-Control", "no-store")
+		w.Header().Set("Content-Security-Policy", "frame-ancestors 'none'")
+		w.Header().Set("Cross-Origin-Resource-Policy", "same-origin")
+		w.Header().Set("Referrer-Policy", "no-referrer")
+		w.Header().Set("X-Content-Type-Options", "nosniff")
+		// A page of somebody else's can have its own name lead here, and would then read the answers.
+		if host := hostOf(r); host != "127.0.0.1" && host != "localhost" {
+			http.Error(w, "this is served as 127.0.0.1 only", http.StatusForbidden)
+			return
+		}
+		mux.ServeHTTP(w, r)
+	})
+}
+
+func hostOf(r *http.Request) string {
+	if host, _, err := net.SplitHostPort(r.Host); err == nil {
+		return host
+	}
+	return r.Host
+}
+
+// reader reads what a page shows.
+type reader func(context.Context) (page.Page, error)
+
+// answer sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
+func (s *server) answer(w http.ResponseWriter, r *http.Request, c *cli.Client, kinds []schema.GroupVersionKind, read reader) {
+	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
+		http.NotFound(w, r)
+		return
+	}
+	if r.Header.Get("Accept") == "text/event-stream" {
+		s.follow(w, r, c, kinds, read)
+		return
+	}
+	p, err := read(r.Context())
+	content, renderErr := s.render(p, err)
+	if renderErr != nil {
+		http.Error(w, renderErr.Error(), http.StatusInternalServerError)
+		return
+	}
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.WriteHeader(codeOf(p, err))
+	_, _ = w.Write(content) // to a browser that may have gone
+}
+
+// codeOf returns the code for a page of which not all, or nothing, could be read.
+func codeOf(p page.Page, err error) int {
+	switch {
+	case err == nil || p.Title != "":
+		return http.StatusOK
+	case apierrors.IsNotFound(err):
+		return http.StatusNotFound
+	case apierrors.IsForbidden(err):
+		return http.StatusForbidden
+	}
+	return http.StatusBadGateway
+}
+
+// follow sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
+func (s *server) follow(w http.ResponseWriter, r *http.Request, c *cli.Client, kinds []schema.GroupVersionKind, read reader) {
+	w.Header().Set("Content-Type", "text/event-stream")
+	var last page.Page
+	var sent []byte
+	send := func() {
+		p, err := read(r.Context())
+		if p.Title == "" {
+			p = last
+		}
+		last = p
+		content, renderErr := s.render(p, err)
+		if renderErr != nil || r.Context().Err() != nil || bytes.Equal(content, sent) {
+			return
+		}
+		encoded, err := json.Marshal(string(content))
+		if err != nil {
+			return
+		}
+		fmt.Fprintf(w, "data: %s\n\n", encoded)
+		_ = http.NewResponseController(w).Flush()
+		sent = content
+	}
+	send()
+	c.AfterChanges(r.Context(), kinds, send)
+}
+
+// render makes a page that says what could not be found out.
+func (s *server) render(p page.Page, err error) ([]byte, error) {
+	if p.Title == "" {
+		p.Title, p.Now = "Applications", s.now()
+	}
+	p.Live, p.Cluster = true, s.cluster
+	if err != nil {
+		p.Trouble = "Not all of this is up to date: " + err.Error()
+	}
+	var b bytes.Buffer
+	err = page.Write(&b, p)
+	return b.Bytes(), err
+}
+
+func (s *server) list(ctx context.Context) (page.Page, error) {
+	states, err := state.List(ctx, s.client, s.scope)
+	if err != nil {
+		return page.Page{}, err
+	}
+	p := page.Page{Title: "Applications", Redacted: s.redact, Now: s.now()}
+	if !s.scope.AllNamespaces {
+		p.Title += " in " + s.client.Namespace
+	}
+	p.List, err = status.List(s.target, states, s.redact)
+	return p, err
+}
+
+func (s *server) application(ctx context.Context, c *cli.Client, name string) (page.Page, error) {
+	found, err := state.Read(ctx, c, name)
+	if err != nil {
+		return page.Page{}, err
+	}
+	err = found.ReadDetails(ctx, c)
+	p, pageErr := owners.PageOf(s.target(c.Namespace), found, s.redact, s.now())
+	p.Up = "All Applications"
+	return p, errors.Join(err, pageErr)
+}

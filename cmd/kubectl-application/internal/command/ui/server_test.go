@@ -1,0 +1,143 @@
+package ui
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+const token = "SECRET"
+
+// newServer serves a cluster that has the Application web. While down is true, the API server does not answer.
+func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
+	t.Helper()
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}, Spec: v1alpha1.ApplicationSpec{Image: "nginx:1.29"}}
+	refused := errors.New("connection refused")
+	mapper := meta.NewDefaultRESTMapper(nil)
+	for _, object := range cli.Objects {
+		mapper.Add(object.GroupVersionKind(), meta.RESTScopeNamespace)
+	}
+	cluster := fake.NewClientBuilder().WithScheme(cli.Scheme()).WithObjects(app).WithInterceptorFuncs(interceptor.Funcs{
+		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
+			if down.Load() {
+				return refused
+			}
+			return c.Get(ctx, key, object, options...)
+		},
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			if down.Load() {
+				return refused
+			}
+			return c.List(ctx, list, options...)
+		},
+	}).WithRESTMapper(mapper).Build()
+	return &server{
+		client: &cli.Client{WithWatch: cluster, Namespace: "shop"}, token: token, now: time.Now,
+		target: func(namespace string) shell.Target { return shell.Target{Namespace: namespace} },
+	}, cluster
+}
+
+// TestDoors: who does not know the token, comes by another name, or wants to write, gets nothing.
+func TestDoors(t *testing.T) {
+	s, _ := newServer(t, &atomic.Bool{})
+	for name, test := range map[string]struct {
+		method, host, path string
+		want               int
+	}{
+		"the list":                     {path: "/SECRET/", want: http.StatusOK},
+		"through a tunnel":             {host: "localhost:8080", path: "/SECRET/", want: http.StatusOK},
+		"no token":                     {path: "/", want: http.StatusNotFound},
+		"another token":                {path: "/SECRES/", want: http.StatusNotFound},
+		"another token, an object":     {path: "/SECRE/shop/web", want: http.StatusNotFound},
+		"a name that was led here":     {host: "evil.example:80", path: "/SECRET/", want: http.StatusForbidden},
+		"a name that looks like ours":  {host: "127.0.0.1.evil.example", path: "/SECRET/", want: http.StatusForbidden},
+		"a write":                      {method: http.MethodPost, path: "/SECRET/", want: http.StatusMethodNotAllowed},
+		"a removal":                    {method: http.MethodDelete, path: "/SECRET/shop/web", want: http.StatusMethodNotAllowed},
+		"an Application that is not":   {path: "/SECRET/shop/absent", want: http.StatusNotFound},
+		"something else that is not":   {path: "/SECRET/shop/web/else", want: http.StatusNotFound},
+		"a namespace with odd letters": {path: "/SECRET/..%2fshop/web", want: http.StatusNotFound},
+	} {
+		r := httptest.NewRequestWithContext(t.Context(), test.method, test.path, nil)
+		if r.Host = test.host; r.Host == "" {
+			r.Host = "127.0.0.1:1234"
+		}
+		w := httptest.NewRecorder()
+		s.handler().ServeHTTP(w, r)
+		if w.Code != test.want {
+			t.Errorf("%s: %d, not %d", name, w.Code, test.want)
+		}
+		if known := strings.Contains(w.Body.String(), "nginx:1.29"); known != (test.want == http.StatusOK) {
+			t.Errorf("%s: is told of the Application: %v", name, known)
+		}
+		if w.Header().Get("Content-Security-Policy") == "" || w.Header().Get("Cache-Control") != "no-store" {
+			t.Errorf("%s: headers are %v", name, w.Header())
+		}
+	}
+}
+
+// TestFollows: a change arrives as an event. While the API server is gone, the last page stays, with the reason.
+func TestFollows(t *testing.T) {
+	down := &atomic.Bool{}
+	s, cluster := newServer(t, down)
+	there := httptest.NewServer(s.handler())
+	defer there.Close()
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, there.URL+"/SECRET/", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	request.Header.Set("Accept", "text/event-stream")
+	response, err := http.DefaultClient.Do(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	events := bufio.NewReader(response.Body)
+	expect := func(image string, trouble bool) {
+		t.Helper()
+		for {
+			line, err := events.ReadString('\n')
+			if err != nil {
+				t.Fatalf("%s: %v", image, err)
+			}
+			var content string
+			if data, is := strings.CutPrefix(line, "data: "); is && json.Unmarshal([]byte(data), &content) == nil &&
+				strings.Contains(content, image) && strings.Contains(content, "connection refused") == trouble {
+				return
+			}
+		}
+	}
+	change := func(image string) {
+		t.Helper()
+		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}}
+		patch := client.RawPatch("application/merge-patch+json", []byte(`{"spec":{"image":"`+image+`"}}`))
+		if err := cluster.Patch(t.Context(), app, patch); err != nil {
+			t.Fatal(err)
+		}
+	}
+	expect("nginx:1.29", false)
+	change("nginx:1.30")
+	expect("nginx:1.30", false)
+	down.Store(true)
+	change("nginx:1.31")
+	expect("nginx:1.30", true)
+	down.Store(false)
+	change("nginx:1.32")
+	expect("nginx:1.32", false)
+}

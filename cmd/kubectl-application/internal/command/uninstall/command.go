@@ -1,0 +1,107 @@
+// Package uninstall is the command that says what would go with the operator, before it goes.
+package uninstall
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+const long = `Show what would be lost if you uninstalled the operator now. Deleting its CustomResourceDefinition deletes all Applications of the
+cluster, and their children as well, unless they are to be kept. Below the list are the commands that keep or delete them.
+
+After you have deleted Applications, the list shows which of their children the garbage collector has not deleted yet. This needs the
+CustomResourceDefinition.
+
+An operator of one namespace can be removed without deleting the definition: with --namespace, the list and the commands are about that
+namespace only.
+
+Nothing is changed. With --check, the exit code is 0 if nothing would be lost, 1 if something would be lost or the removal would have to
+wait, and 2 if that could not be found out.`
+
+const example = `  # What would be deleted with the operator?
+  kubectl application uninstall
+
+  # Remove it together with all Deployments and Services of Applications; to keep these, add --cascade=orphan to the first command
+  kubectl delete applications.application.mycompany.io --all --all-namespaces
+  until kubectl application uninstall --check; do sleep 5; done
+  kubectl delete -k .    # the overlay that you installed with
+
+  # What would be lost with the operator of one namespace?
+  kubectl application uninstall --namespace shop`
+
+// NewCommand returns the command.
+func NewCommand(f *cli.Factory) *cobra.Command {
+	check := false
+	cmd := &cobra.Command{
+		Use:               "uninstall",
+		Short:             "Show what would be lost with the operator, and how to keep it",
+		Long:              long,
+		Example:           example,
+		Args:              cobra.NoArgs,
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return run(cmd.Context(), f, check)
+		},
+	}
+	cmd.Flags().BoolVar(&check, "check", false, "Exit with 1 if something would be lost.")
+	return cli.AnswersByExitCode(cmd)
+}
+
+func run(ctx context.Context, f *cli.Factory, check bool) error {
+	if err := f.HoldContext(); err != nil {
+		return err
+	}
+	c, err := f.Client()
+	if err != nil {
+		return err
+	}
+	c = c.In(f.ChosenNamespace()) // without the flag, all: the definition is the cluster's
+	all, err := state.List(ctx, c, cli.Scope{})
+	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		err = undefined(ctx, c)
+	}
+	if err != nil {
+		return err
+	}
+	losses := make([]loss, 0, len(all))
+	err = state.Err(all...)
+	for _, s := range all {
+		losses = append(losses, lossOf(s))
+	}
+	abandoned, leftErr := left(ctx, c, all)
+	losses, err = append(losses, abandoned...), errors.Join(err, leftErr)
+	if err != nil && len(losses) == 0 {
+		return err // rather than to say that nothing is there
+	}
+	if err := errors.Join(write(f.Out, f.Terminal(), f.DeletionTarget(c.Namespace), losses), err); err != nil {
+		return err
+	}
+	if check && len(losses) > 0 { // also for an Application without children: its spec may be nowhere else
+		return cli.Found()
+	}
+	return nil
+}
+
+// undefined makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
+func undefined(ctx context.Context, c *cli.Client) error {
+	definitions := &metav1.PartialObjectMetadataList{}
+	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
+	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": cli.ApplicationResource.String()}); err != nil {
+		return fmt.Errorf("looking for the definition of Applications: %w", err)
+	}
+	if len(definitions.Items) > 0 {
+		return errors.New("the API server does not list Applications at the moment, although it has their definition: repeat the command")
+	}
+	return nil
+}

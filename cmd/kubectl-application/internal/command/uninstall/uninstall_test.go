@@ -1,0 +1,117 @@
+package uninstall
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+const uid = types.UID("u-1")
+
+// application returns the state of an Application whose Deployment belongs to this owner.
+func application(t *testing.T, name string, owner types.UID, change func(*v1alpha1.Application)) *state.State {
+	t.Helper()
+	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, UID: uid}}
+	app.Spec.Image = "nginx"
+	change(app)
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := state.Of(&unstructured.Unstructured{Object: content}, func(object cli.Object) (*unstructured.Unstructured, error) {
+		if object != cli.DeploymentObject {
+			return nil, nil
+		}
+		deployment := &unstructured.Unstructured{}
+		deployment.SetGroupVersionKind(object.GroupVersionKind())
+		deployment.SetName(name)
+		deployment.SetOwnerReferences([]metav1.OwnerReference{{UID: owner, Name: name, Controller: new(true)}})
+		return deployment, nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestLoss(t *testing.T) {
+	orphan := func(finalizers ...string) func(*v1alpha1.Application) {
+		return func(app *v1alpha1.Application) {
+			app.Spec.DeletionPolicy, app.Finalizers = v1alpha1.DeletionOrphan, finalizers
+		}
+	}
+	for _, c := range []struct {
+		name   string
+		owner  types.UID
+		change func(*v1alpha1.Application)
+		want   string
+	}{
+		{"plain", uid, func(*v1alpha1.Application) {}, "deployment/plain deleted"},
+		{"kept", uid, orphan(v1alpha1.Finalizer), "deployment/kept kept"},
+		{"early", uid, orphan(), "deployment/early deleted"},
+		{"foreign", "u-2", func(*v1alpha1.Application) {}, ""},
+		{"changed", uid, func(app *v1alpha1.Application) { app.Finalizers = []string{v1alpha1.Finalizer} }, "deployment/changed deleted"},
+	} {
+		row := lossOf(application(t, c.name, c.owner, c.change)).row()
+		if got := strings.TrimSpace(row[2].Text + " " + row[3].Text); got != c.want {
+			t.Errorf("%s: %q", c.name, got)
+		}
+	}
+}
+
+// TestLossOfDeleted: whatever has a finalizer holds up the rest.
+func TestLossOfDeleted(t *testing.T) {
+	now := metav1.Now()
+	l := lossOf(application(t, "web", uid, func(app *v1alpha1.Application) {
+		app.DeletionTimestamp, app.Finalizers = &now, []string{metav1.FinalizerOrphanDependents, "example.com/backup"}
+	}))
+	if !l.kept || l.row()[4].Text != "orphan, example.com/backup" {
+		t.Errorf("%+v", l)
+	}
+}
+
+func TestWrite(t *testing.T) {
+	web := loss{namespace: "shop", name: "web", children: []string{"deployment/web", "service/web"}}
+	for want, tc := range map[string]struct {
+		namespace string
+		losses    []loss
+	}{
+		"No Applications or leftover children found.\n": {},
+		"No Applications or leftover children found in namespace shop. Other namespaces may have some, and deleting the\nCustomResourceDefinition would delete them: omit --namespace to look everywhere.\n": {namespace: "shop"},
+		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
+shop        web           deployment/web, service/web   deleted
+
+While the operator still runs, delete the Applications, and keep what they run:
+  kubectl delete applications.application.mycompany.io --all --all-namespaces --cascade=orphan --context=test
+or delete that as well, except what is kept anyway:
+  kubectl delete applications.application.mycompany.io --all --all-namespaces --context=test
+`: {losses: []loss{web}},
+		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
+shop        web           deployment/web, service/web   deleted
+
+While the operator still runs, delete the Applications, and keep what they run:
+  kubectl delete applications.application.mycompany.io --all --cascade=orphan --namespace=shop --context=test
+or delete that as well, except what is kept anyway:
+  kubectl delete applications.application.mycompany.io --all --namespace=shop --context=test
+`: {namespace: "shop", losses: []loss{web}},
+	} {
+		var out bytes.Buffer
+		if err := write(&out, cli.Terminal{}, shell.Target{Namespace: tc.namespace, Flags: []string{"--context=test"}}, tc.losses); err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(want, out.String()); diff != "" {
+			t.Errorf("(-want +got):\n%s", diff)
+		}
+	}
+}

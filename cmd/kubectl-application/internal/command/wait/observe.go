@@ -1,0 +1,114 @@
+package wait
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// observe checks the status against the live children. The status alone counts for a child that cannot be read or planned.
+func observe(s *state.State) observation {
+	o := observation{app: s.App, deployment: s.Deployment}
+	conflicts := map[string][]ownership.Conflict{}
+	isNameTaken := len(s.Unreadable) > 0
+	for _, child := range s.Children {
+		isNameTaken = isNameTaken || child.Hindrance() != ""
+		if child.Intent == nil || s.HasNewer || child.Hindrance() != "" {
+			continue
+		}
+		if plan, err := child.Plan(); err == nil {
+			conflicts[child.Intent.Kind()] = plan.Conflicts
+		}
+	}
+	synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced)
+	o.statusOutdated = synced != nil && synced.Reason == v1alpha1.ReasonResourceExists && !isNameTaken
+
+	image := imagePath(s.App).String()
+	var owners []managedfields.Manager
+	for _, reported := range s.App.Status.Conflicts {
+		if live, isKnown := conflicts[reported.Kind]; isKnown {
+			persists := slices.ContainsFunc(live, func(c ownership.Conflict) bool { return printable.Text(c.Field) == reported.Field })
+			o.statusOutdated = o.statusOutdated || !persists
+		} else if reported.Field == image {
+			owners = append(owners, managedfields.Manager{Name: reported.Manager, Operation: reported.Operation, Subresource: reported.Subresource})
+		}
+	}
+	for _, c := range conflicts[cli.DeploymentObject.GroupVersionKind().Kind] {
+		if c.Field == image {
+			owners = append(owners, c.Owner())
+		}
+	}
+	o.imageOwners = words.Managers(owners)
+	return o
+}
+
+func imagePath(app *v1alpha1.Application) fieldpath.Path {
+	return fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", app.ContainerName()), "image")
+}
+
+func imageOf(pod *corev1.PodSpec, app *v1alpha1.Application) string {
+	for i := range pod.Containers {
+		if pod.Containers[i].Name == app.ContainerName() {
+			return pod.Containers[i].Image
+		}
+	}
+	return ""
+}
+
+// podFailure is one reason why pods do not run.
+type podFailure struct {
+	// key is the same for all pods of a ReplicaSet that fail for this reason.
+	key     string
+	message string
+}
+
+// podFailures returns the failures of the pods of the current generation, with the first pod for each reason.
+func podFailures(s *state.State) (failures []podFailure) {
+	if synced := currentCondition(s.App, v1alpha1.ConditionSynced); s.Deployment == nil || synced == nil || synced.Status != metav1.ConditionTrue {
+		return nil
+	}
+	current := revision.Current(s.Deployment, s.ReplicaSets)
+	for i := range s.Pods {
+		pod := &s.Pods[i]
+		isCurrent := current != nil && metav1.IsControlledBy(pod, current)
+		if len(s.ReplicaSets) == 0 { // the user may not list them
+			isCurrent = imageOf(&pod.Spec, s.App) == imageOf(&s.Deployment.Spec.Template.Spec, s.App)
+		}
+		reason, detail := failureOf(pod)
+		key := pod.GenerateName + reason
+		if isCurrent && reason != "" && !slices.ContainsFunc(failures, func(f podFailure) bool { return f.key == key }) {
+			failures = append(failures, podFailure{key: key, message: strings.TrimSuffix(fmt.Sprintf("pod %s: %s: %s", pod.Name, reason, detail), ": ")})
+		}
+	}
+	return failures
+}
+
+func failureOf(pod *corev1.Pod) (reason, detail string) {
+	reason, container := state.OfPod(pod)
+	switch {
+	case state.Colour(reason) != cli.Red:
+		return "", ""
+	case container == nil:
+		return reason, cmp.Or(state.Unschedulable(pod), pod.Status.Message)
+	case container.State.Waiting != nil:
+		detail = container.State.Waiting.Message
+	default:
+		detail = fmt.Sprintf("exit code %d", container.State.Terminated.ExitCode)
+	}
+	return reason + " in container " + container.Name, detail
+}

@@ -1,0 +1,176 @@
+package conversion
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/test/support/golden"
+	"mycompany.io/application-operator/test/support/manifests"
+)
+
+var types = cli.TypesOf(cli.DeploymentObject)
+
+// TestManifests: of each Application that is made of a manifest, the operator makes what the manifest says, to the last value.
+func TestManifests(t *testing.T) {
+	all := manifests.All()
+	if len(all) < 20 {
+		t.Errorf("only %d manifests", len(all))
+	}
+	for name, manifest := range all {
+		t.Run(name, func(t *testing.T) {
+			deployment, service := parse(t, manifest)
+			result, err := FromChildren(types, deployment, service)
+			if err != nil {
+				t.Fatal(err)
+			}
+			document, err := result.YAML()
+			if err != nil {
+				t.Fatal(err)
+			}
+			golden.Check(t, name+".yaml", string(document))
+			app := &v1alpha1.Application{}
+			if err := yaml.UnmarshalStrict(document, app); err != nil {
+				t.Fatal(err)
+			}
+			if app.Spec.Expose == "" && service != nil && service.GetName() == app.Name {
+				t.Error("the Service is lost")
+			}
+			for _, expected := range []struct {
+				object   cli.Object
+				manifest *unstructured.Unstructured
+			}{{cli.DeploymentObject, deployment}, {cli.ServiceObject, service}} {
+				intent, err := children.Wanted(app, expected.object)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if intent == nil {
+					continue
+				}
+				made := intent.Object()
+				compare(t, "spec", expected.manifest.Object["spec"], made.Object["spec"])
+				for _, field := range []string{"labels", "annotations"} {
+					is, _, _ := unstructured.NestedMap(made.Object, "metadata", field)
+					wanted, _, _ := unstructured.NestedMap(expected.manifest.Object, "metadata", field)
+					for key, value := range wanted {
+						if is[key] != value && !tracker.IsMark(key, fmt.Sprint(value)) {
+							t.Errorf("%s: %s %s is %v, want %v", expected.object, field, key, is[key], value)
+						}
+					}
+				}
+			}
+		})
+	}
+}
+
+// byDefault are the fields that the operator may add to a manifest, since the API server would.
+var byDefault = map[string]any{
+	"protocol": "TCP", "type": "ClusterIP", "apiVersion": "v1", "divisor": "0", "expirationSeconds": int64(3600),
+}
+
+// compare reports where two objects differ, but for what is as good as nothing, and for defaults.
+func compare(t *testing.T, path string, wanted, is any) {
+	t.Helper()
+	switch wanted := wanted.(type) {
+	case map[string]any:
+		fields, _ := is.(map[string]any)
+		for _, name := range slices.Sorted(maps.Keys(wanted)) {
+			compare(t, path+"."+name, wanted[name], fields[name])
+		}
+		for name, value := range fields {
+			if _, exists := wanted[name]; !exists && byDefault[name] != value && !(name == "targetPort" && value == fields["port"]) {
+				t.Errorf("%s.%s is %v, and is not in the manifest", path, name, value)
+			}
+		}
+	case []any:
+		items, _ := is.([]any)
+		if len(items) != len(wanted) {
+			t.Errorf("%s has %d entries, want %d", path, len(items), len(wanted))
+			return
+		}
+		for n := range wanted {
+			compare(t, fmt.Sprintf("%s[%d]", path, n), wanted[n], items[n])
+		}
+	case nil:
+	default:
+		if is == nil && (reflect.ValueOf(wanted).IsZero() || wanted == "TCP" && strings.HasSuffix(path, ".protocol")) || fmt.Sprint(wanted) == fmt.Sprint(is) || sameQuantity(path, wanted, is) {
+			return
+		}
+		t.Errorf("%s is %v, want %v", path, is, wanted)
+	}
+}
+
+func sameQuantity(path string, wanted, is any) bool {
+	if !strings.Contains(path, ".resources.") && !strings.HasSuffix(path, "sizeLimit") {
+		return false
+	}
+	a, errA := resource.ParseQuantity(fmt.Sprint(wanted))
+	b, errB := resource.ParseQuantity(fmt.Sprint(is))
+	return errA == nil && errB == nil && a.Cmp(b) == 0
+}
+
+// TestWithoutEffect: what a Service has kept from the time when it was of another type is left out, and the address of a load balancer is not.
+func TestWithoutEffect(t *testing.T) {
+	for kind, want := range map[string]string{"NodePort": "", "LoadBalancer": `{"spec":{"loadBalancerIP":"192.0.2.1"}}`} {
+		deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
+  template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, ports: [{name: app, containerPort: 80}]}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: `+kind+`, externalName: a.example.com, loadBalancerIP: 192.0.2.1,
+  selector: {app: web}, ports: [{name: app, port: 80, targetPort: app}]}}`)
+		result, err := FromChildren(types, deployment, service)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rest := ""
+		if result.App.Spec.Service != nil {
+			rest = string(result.App.Spec.Service.Raw)
+		}
+		if rest != want {
+			t.Errorf("%s: got %s, want %s", kind, rest, want)
+		}
+		if _, err := children.Wanted(result.App, cli.ServiceObject); err != nil {
+			t.Errorf("%s: %v", kind, err)
+		}
+	}
+}
+
+// parse reads a Deployment and, if there is one, a Service.
+func parse(t *testing.T, manifest string) (deployment, service *unstructured.Unstructured) {
+	t.Helper()
+	for document := range strings.SplitSeq(manifest, "\n---\n") {
+		encoded, err := yaml.YAMLToJSONStrict([]byte(document))
+		object := &unstructured.Unstructured{}
+		if err == nil {
+			err = object.UnmarshalJSON(encoded)
+		}
+		switch {
+		case err != nil:
+			t.Fatal(err)
+		case object.GetKind() == "Service":
+			service = object
+		default:
+			deployment = object
+		}
+	}
+	return deployment, service
+}
+
+// TestCommandsStayWhole: whoever pastes the first line of a broken command leaves out its namespace.
+func TestCommandsStayWhole(t *testing.T) {
+	command := "kubectl application import deployment/" + strings.Repeat("a", lineLength) + " --adopt --namespace=shop"
+	result := &Result{Notes: []Note{{Text: command}}}
+	if got := result.comments("", func(string) bool { return true }); got != "# "+command+"\n" {
+		t.Errorf("got %s", got)
+	}
+}

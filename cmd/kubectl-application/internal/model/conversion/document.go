@@ -1,0 +1,108 @@
+package conversion
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"reflect"
+	"strings"
+
+	utiljson "k8s.io/apimachinery/pkg/util/json"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+)
+
+// lineLength is where comments are broken.
+const lineLength = 110
+
+// YAML returns the Application for people to review: the fields of the spec in the order in which the API describes them,
+// with notes above the fields that they are about, or at the top where there is none.
+func (r *Result) YAML() ([]byte, error) {
+	metadata := map[string]any{"name": r.App.Name}
+	if r.App.Namespace != "" {
+		metadata["namespace"] = r.App.Namespace
+	}
+	head, err := encode.YAML(map[string]any{"apiVersion": r.App.APIVersion, "kind": r.App.Kind, "metadata": metadata})
+	if err != nil {
+		return nil, err
+	}
+	encoded, err := json.Marshal(r.App.Spec)
+	if err != nil {
+		return nil, err
+	}
+	var spec map[string]any
+	if err := utiljson.Unmarshal(encoded, &spec); err != nil {
+		return nil, err
+	}
+	DropNulls(spec)
+	var b bytes.Buffer
+	b.WriteString(r.comments("", func(field string) bool { return spec[field] == nil }))
+	b.Write(head)
+	b.WriteString("spec:\n")
+	for _, name := range specFields() {
+		value, exists := spec[name]
+		if !exists {
+			continue
+		}
+		field, err := encode.YAML(map[string]any{name: value})
+		if err != nil {
+			return nil, fmt.Errorf("spec.%s: %w", name, err)
+		}
+		b.WriteString(r.comments("  ", func(field string) bool { return field == name }))
+		for line := range strings.Lines(string(field)) {
+			if line != "\n" {
+				b.WriteString("  ")
+			}
+			b.WriteString(line)
+		}
+	}
+	return b.Bytes(), nil
+}
+
+// DropNulls takes the fields out that are null, as Go writes some that are not set.
+func DropNulls(content any) {
+	switch content := content.(type) {
+	case map[string]any:
+		maps.DeleteFunc(content, func(_ string, value any) bool { return value == nil })
+		for _, value := range content {
+			DropNulls(value)
+		}
+	case []any:
+		for _, item := range content {
+			DropNulls(item)
+		}
+	}
+}
+
+// specFields returns the names of the fields of a spec in the order of the API.
+func specFields() []string {
+	var names []string
+	for field := range reflect.TypeFor[v1alpha1.ApplicationSpec]().Fields() {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		names = append(names, name)
+	}
+	return names
+}
+
+// comments returns the notes about some fields.
+func (r *Result) comments(indent string, isAbout func(field string) bool) string {
+	var b strings.Builder
+	for _, note := range r.Notes {
+		if !isAbout(note.Field) {
+			continue
+		}
+		line := indent + "#"
+		for word := range strings.FieldsSeq(printable.Text(note.Text)) {
+			if len(line)+1+len(word) > lineLength && !strings.HasSuffix(line, "#") && !strings.HasPrefix(note.Text, "kubectl ") {
+				b.WriteString(line + "\n")
+				line = indent + "#"
+			}
+			line += " " + word
+		}
+		b.WriteString(line + "\n")
+	}
+	return b.String()
+}

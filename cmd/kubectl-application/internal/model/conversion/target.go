@@ -1,0 +1,180 @@
+package conversion
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+	"sigs.k8s.io/structured-merge-diff/v6/value"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+)
+
+// deploymentController is the domain of the annotations that the Deployment controller keeps its notes in.
+const deploymentController = "deployment.kubernetes.io/"
+
+// target returns what the operator shall apply of an object: what somebody wants of it, in the form that the operator's own
+// objects have.
+func (c *converter) target(kind *desired.Kind, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	name := kind.Kind + " " + object.GetName()
+	normal, err := normalized(c, kind, name, c.wanted(kind, object))
+	if err != nil {
+		return nil, fmt.Errorf("%s cannot be applied as it is: %w", name, err)
+	}
+	return normal, nil
+}
+
+func normalized(c *converter, kind *desired.Kind, name string, content map[string]any) (*unstructured.Unstructured, error) {
+	encoded, err := json.Marshal(content)
+	if err != nil {
+		return nil, err
+	}
+	object, err := partial.Parse(c.types, *kind, name, encoded)
+	if err != nil {
+		return nil, err
+	}
+	identity := &unstructured.Unstructured{}
+	identity.SetGroupVersionKind(kind.GroupVersionKind)
+	config, err := object.MergeOver(identity)
+	if err != nil {
+		return nil, err
+	}
+	intent, err := ownership.NewIntent(c.types, managedfields.Applier(v1alpha1.FieldManager), config)
+	if err != nil {
+		return nil, err
+	}
+	return intent.Object(), nil
+}
+
+// wanted leaves out what the API server and controllers have written.
+func (c *converter) wanted(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
+	metadata := map[string]any{"name": object.GetName()}
+	if labels := c.labels(kind, object.GetLabels()); len(labels) > 0 {
+		metadata["labels"] = labels
+	}
+	if annotations := c.annotations(object.GetAnnotations()); len(annotations) > 0 {
+		metadata["annotations"] = annotations
+	}
+	content := map[string]any{
+		"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata,
+		"spec": object.DeepCopy().Object["spec"],
+	}
+	c.leaveRewritten(kind, managedfields.Recorded(object), content)
+	switch kind {
+	case desired.DeploymentKind:
+		c.cleanDeployment(content)
+	case desired.ServiceKind:
+		c.cleanService(object, content)
+	}
+	return content
+}
+
+func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string]any {
+	rest := map[string]any{}
+	for key, value := range all {
+		switch {
+		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
+			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
+				kind.Kind, key, value)
+		case !tracker.IsMark(key, value):
+			rest[key] = value
+		}
+	}
+	return rest
+}
+
+func (c *converter) annotations(all map[string]string) map[string]any {
+	rest := map[string]any{}
+	for key, value := range all {
+		switch {
+		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentController):
+		case !tracker.IsMark(key, value):
+			rest[key] = value
+		}
+	}
+	return rest
+}
+
+func (c *converter) cleanDeployment(content map[string]any) {
+	// Where the API server keeps its record of an object, a template has nothing.
+	unstructured.RemoveNestedField(content, "spec", "template", "metadata", "creationTimestamp")
+	pod, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "template", "spec")
+	spec, _ := pod.(map[string]any)
+	if spec["serviceAccount"] == spec["serviceAccountName"] {
+		delete(spec, "serviceAccount") // an old name of the same field, which the API server fills in
+	}
+	for _, container := range slices.Concat(items(spec["initContainers"]), items(spec["containers"])) {
+		withoutProtocol(items(container["ports"]))
+		c.leaveVariables(container)
+	}
+}
+
+// cleanService leaves out what the API server has allocated, which nobody owns. What somebody has chosen stays, and a node port in
+// any case: it is one of a kind, and clients may know it.
+func (c *converter) cleanService(object *unstructured.Unstructured, content map[string]any) {
+	spec, is := content["spec"].(map[string]any)
+	if !is {
+		return
+	}
+	// The operator always says these two.
+	if spec["type"] == nil {
+		spec["type"] = string(corev1.ServiceTypeClusterIP)
+	}
+	// These fields have no effect in a Service of another type, and the operator would warn about them.
+	delete(spec, "externalName")
+	if spec["type"] != string(corev1.ServiceTypeLoadBalancer) {
+		delete(spec, "loadBalancerIP")
+	}
+	ports := items(spec["ports"])
+	withoutProtocol(ports)
+	for _, port := range ports {
+		if port["targetPort"] == nil && spec["clusterIP"] != corev1.ClusterIPNone {
+			port["targetPort"] = port["port"]
+		}
+	}
+	if object.GetUID() == "" {
+		return // somebody has written all of it
+	}
+	chosen := c.chosen(object)
+	for _, field := range []string{"clusterIP", "clusterIPs", "healthCheckNodePort"} {
+		if spec[field] != corev1.ClusterIPNone && !chosen(field) {
+			delete(spec, field)
+		}
+	}
+	for _, port := range ports {
+		switch {
+		case port["nodePort"] == nil, chosen("ports", portKey(port), "nodePort"):
+		case spec["type"] == string(corev1.ServiceTypeNodePort):
+			c.note("service", "Node port %v stays, since clients may know it. Remove it if any other would do.", port["nodePort"])
+		default:
+			delete(port, "nodePort")
+		}
+	}
+}
+
+// chosen returns a func that reports whether somebody owns a field of the spec of a live object.
+func (c *converter) chosen(object *unstructured.Unstructured) func(path ...any) bool {
+	managed, _ := managedfields.Parse(object.GetManagedFields()) // of a broken record nothing is known
+	return func(path ...any) bool {
+		field := fieldpath.MakePathOrDie(append([]any{"spec"}, path...)...)
+		return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool { return entry.Fields.Has(field) })
+	}
+}
+
+// portKey is what tells a port of a Service from the others.
+func portKey(port map[string]any) *value.FieldList {
+	protocol := port["protocol"]
+	if protocol == nil {
+		protocol = string(corev1.ProtocolTCP)
+	}
+	return fieldpath.KeyByFields("port", port["port"], "protocol", protocol)
+}

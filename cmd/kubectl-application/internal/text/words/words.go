@@ -1,0 +1,100 @@
+// Package words puts managers and values into sentences.
+package words
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+)
+
+// Scaler names ownership.ScaledToZero.
+const Scaler = "no recorded owner (left by a scale to zero)"
+
+// Rescales says what managedfields.Autoscaler does about a count that is taken from it.
+const Rescales = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
+	`which removes replicas from the spec`
+
+// Managers names managers: "kubectl" (Update, subresource scale) and "helm" (Apply). A manager's name may hold anything:
+// quoted, it cannot be taken for a part of the sentence.
+func Managers(managers []managedfields.Manager) string {
+	names := make([]string, 0, len(managers))
+	for _, m := range managers {
+		if m == managedfields.ScaledToZero {
+			names = append(names, Scaler)
+			continue
+		}
+		how := printable.Text(string(m.Operation))
+		if m.Subresource != "" {
+			how += ", subresource " + printable.Text(m.Subresource)
+		}
+		names = append(names, fmt.Sprintf("%q (%s)", m.Name, how))
+	}
+	return strings.Join(names, " and ")
+}
+
+// Owners names the owners of a contested field, as Managers does.
+func Owners(field ownership.FieldConflict) string {
+	managers := make([]managedfields.Manager, 0, len(field.Conflicts))
+	for _, c := range field.Conflicts {
+		managers = append(managers, c.Owner())
+	}
+	return Managers(managers)
+}
+
+// Count returns a number with its noun.
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// Path renders the path of a field on one line. Keys of maps may hold anything.
+func Path(path fieldpath.Path) string { return printable.Text(path.String()) }
+
+// Value renders a value as JSON on one line, and none as nothing.
+func Value(value any, nothing string) string {
+	if value == nil {
+		return nothing
+	}
+	var b strings.Builder
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(value); err != nil {
+		return fmt.Sprintf("%q", fmt.Sprint(value)) // no value of an object is so
+	}
+	return encode.EscapeJSON(strings.TrimSuffix(b.String(), "\n"))
+}
+
+// Policy returns the conflict policy of an Application, its default included.
+func Policy(app *v1alpha1.Application) v1alpha1.ConflictPolicy {
+	if app.Spec.ConflictPolicy == "" {
+		return v1alpha1.ConflictAbort
+	}
+	return app.Spec.ConflictPolicy
+}
+
+// Matches reports whether the name of a manager matches a pattern, in which * stands for any text.
+func Matches(pattern, name string) bool {
+	before, after, hasStar := strings.Cut(pattern, "*")
+	rest, hasPrefix := strings.CutPrefix(name, before)
+	if !hasStar || !hasPrefix {
+		return pattern == name
+	}
+	parts := strings.Split(after, "*")
+	for _, part := range parts[:len(parts)-1] {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found {
+			return false
+		}
+	}
+	return strings.HasSuffix(rest, parts[len(parts)-1])
+}

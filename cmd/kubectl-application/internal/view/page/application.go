@@ -1,0 +1,35 @@
+package page
+
+import (
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Application is one Application, as status, conflicts and tree show it.
+type Application struct {
+	*status.Report
+
+	Contested conflicts.Contested
+	Tree      tree.Row
+}
+
+// Of returns what there is to tell of an Application.
+func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
+	contested, err := conflicts.Settle(target, s)
+	if redact {
+		conflicts.Redact(contested.Conflicts)
+	}
+	found := contested.Conflicts
+	report := status.New(target, s, found)
+	if next := report.Next; next != nil && next.Command == target.Kubectl("application", "resolve", s.App.Name) {
+		report.Next = nil // the page has commands for what is contested
+		if report.Synced == v1alpha1.ReasonFieldConflict {
+			report.Message = "" // and a table that says the same
+		}
+	}
+	return Application{Report: report, Contested: contested, Tree: tree.Of(s, found)}, err
+}

@@ -1,0 +1,66 @@
+package page_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+// TestTroubleBesideConflicts: contested fields do not hide what else is wrong, and are not told twice.
+func TestTroubleBesideConflicts(t *testing.T) {
+	const message, diff, resolve = "This is why", "kubectl application diff web", "kubectl application resolve web"
+	for _, tc := range []struct {
+		policy       v1alpha1.ConflictPolicy
+		reason       string
+		shown, spare []string
+	}{
+		{v1alpha1.ConflictYield, v1alpha1.ReasonForbidden, []string{message, diff}, []string{resolve}},
+		{v1alpha1.ConflictAbort, v1alpha1.ReasonForbidden, []string{message}, []string{diff, resolve}},
+		{v1alpha1.ConflictAbort, v1alpha1.ReasonFieldConflict, nil, []string{message, diff, resolve}},
+	} {
+		app := fixture.App()
+		app.Spec.ConflictPolicy = tc.policy
+		app.Status = v1alpha1.ApplicationStatus{
+			ObservedGeneration: app.Generation,
+			Conditions: []metav1.Condition{{
+				Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: tc.reason, Message: message, ObservedGeneration: app.Generation,
+			}},
+			Conflicts: []v1alpha1.FieldConflict{{Kind: "Deployment", Name: app.Name, Field: ".spec.replicas", Manager: "hpa", Operation: "Update"}},
+		}
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// Of children that cannot be read, the status tells what is contested.
+		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(cli.Object) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
+		if err != nil {
+			t.Fatal(err)
+		}
+		application, err := page.Of(shell.Target{}, s, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		source := render(t, page.Page{Applications: []page.Application{application}, Now: now})
+		for _, text := range append(tc.shown, "1 field is in conflict", "kubectl application take web --all") {
+			if !strings.Contains(source, text) {
+				t.Errorf("%s, %s: %q is missing", tc.policy, tc.reason, text)
+			}
+		}
+		for _, text := range tc.spare {
+			if strings.Contains(source, text) {
+				t.Errorf("%s, %s: %q is there", tc.policy, tc.reason, text)
+			}
+		}
+	}
+}

@@ -1,0 +1,208 @@
+package page_test
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"golang.org/x/net/html"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
+	"mycompany.io/application-operator/test/support/golden"
+)
+
+// What the page says. The style is a file of its own.
+func TestGolden(t *testing.T) {
+	source := render(t, example(t))
+	document := parse(t, source)
+	for _, ownWords := range []string{text(all(document, "style")[0]), strings.ReplaceAll(policyOf(document), "'", "&#39;")} {
+		source = strings.Replace(source, strings.ReplaceAll(ownWords, "+", "&#43;"), "…", 1)
+		source = strings.Replace(source, ownWords, "…", 1)
+	}
+	golden.Check(t, "deployment.html", source)
+}
+
+// The page loads nothing and runs nothing, and its policy lets a browser see to that.
+func TestStandsOnItsOwn(t *testing.T) {
+	source := render(t, example(t))
+	document := parse(t, source)
+	for _, element := range all(document, "") {
+		switch element.Data {
+		case "script", "link", "img", "iframe", "object", "embed", "form", "base", "svg", "video", "audio", "source":
+			t.Errorf("there is a <%s>", element.Data)
+		}
+		for _, a := range element.Attr {
+			if strings.HasPrefix(a.Key, "on") || a.Key == "style" || a.Key == "src" || a.Key == "href" && !strings.HasPrefix(a.Val, "#") {
+				t.Errorf("<%s> has %s=%q", element.Data, a.Key, a.Val)
+			}
+		}
+	}
+	styles := all(document, "style")
+	if len(styles) != 1 {
+		t.Fatalf("%d styles", len(styles))
+	}
+	style := text(styles[0])
+	for _, loads := range []string{"url(", "@import", "image-set("} {
+		if strings.Contains(style, loads) {
+			t.Errorf("the style has %s", loads)
+		}
+	}
+	policy := policyOf(document)
+	sum := sha256.Sum256([]byte(style))
+	want := "default-src 'none'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; base-uri 'none'; form-action 'none'"
+	if policy != want {
+		t.Errorf("policy is %q, not %q", policy, want)
+	}
+	if strings.Index(source, "Content-Security-Policy") > strings.Index(source, "<style>") {
+		t.Error("the policy comes after the style")
+	}
+}
+
+func policyOf(document *html.Node) string {
+	for _, meta := range all(document, "meta") {
+		if attribute(meta, "http-equiv") == "Content-Security-Policy" {
+			return attribute(meta, "content")
+		}
+	}
+	return ""
+}
+
+// A live page has one script, which its policy knows, and which may ask the page's own origin only.
+func TestLive(t *testing.T) {
+	p := example(t)
+	p.Live = true
+	document := parse(t, render(t, p))
+	scripts := all(document, "script")
+	if len(scripts) != 1 {
+		t.Fatalf("%d scripts", len(scripts))
+	}
+	sum := sha256.Sum256([]byte(text(scripts[0])))
+	if want := "; script-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; connect-src 'self'"; !strings.HasSuffix(policyOf(document), want) {
+		t.Errorf("policy is %q, which ends not with %q", policyOf(document), want)
+	}
+}
+
+func TestShowsTheObject(t *testing.T) {
+	p := example(t)
+	p.Applications = nil // so that nothing is contested
+	document := parse(t, render(t, p))
+
+	var want, got []string
+	for _, line := range yamlview.Lines(p.Objects[0].Tree) {
+		want = append(want, line.Text)
+	}
+	for _, li := range lines(document) {
+		got = append(got, strings.Split(codeOf(li), "\n")...)
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("lines (-want +got):\n%s", diff)
+	}
+
+	for _, li := range lines(document) {
+		labelled := attribute(li, "tabindex") == "0"
+		if owned := strings.Contains(attribute(li, "class"), " o"); owned != labelled {
+			t.Errorf("%s: has owners: %v, can be focused: %v", text(li), owned, labelled)
+		}
+	}
+	replicas := lineOf(t, document, "  replicas: 4")
+	for _, shown := range []string{".spec.replicas", "application-operator", "hpa", "scale", "1 January 2026, 11:55:00 UTC", "apps/v1"} {
+		if !strings.Contains(text(replicas), shown) {
+			t.Errorf("replicas do not show %q: %s", shown, text(replicas))
+		}
+	}
+	if !hasClass(replicas, "shared") {
+		t.Error("two owners are shown as one")
+	}
+	if defaulted := lineOf(t, document, "  revisionHistoryLimit: 10"); !strings.Contains(text(defaulted), "nobody") || !hasClass(defaulted, "unowned") {
+		t.Errorf("a default is not marked: %s", text(defaulted))
+	}
+}
+
+// Conflicts come before everything else, and there is a word if there are none.
+func TestConflicts(t *testing.T) {
+	p := example(t)
+	source := render(t, p)
+	for _, want := range []string{
+		`<a href="#contested-0"><code>.spec.replicas</code></a> <small>deployment/web</small></td><td data-is="wanted"><code>3</code></td><td data-is="live"><code><b>4</b></code></td><td>hpa (Update, scale)</td><td class="word" data-is="since">11:00</td>`,
+		"kubectl application take web --all",
+	} {
+		if at := strings.Index(source, want); at < 0 || at > strings.Index(source, "<main>") {
+			t.Errorf("this is not on top: %s", want)
+		}
+	}
+	marked := lineOf(t, parse(t, source), "  replicas: 4")
+	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the Application wants 3") {
+		t.Errorf("the contested line is not marked: %s", text(marked))
+	}
+	p.Applications[0].Contested, p.Applications[0].InSync = conflicts.Contested{}, true
+	p.Applications[0].Waiting = "The rollout is paused"
+	if source := render(t, p); !strings.Contains(source, "No conflicts.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
+		t.Error("peace, or what is waited for, is not told")
+	}
+	p.Applications = nil
+	if source := render(t, p); strings.Contains(source, "contested") && strings.Contains(source, "No conflicts.") {
+		t.Error("peace is told of an object of which nothing is known")
+	}
+}
+
+// Each filter is a button that a label presses, and has its rules in the style.
+func TestFilters(t *testing.T) {
+	contested, peaceful := example(t), example(t)
+	peaceful.Applications = nil
+	checkFilters(t, contested, 7) // everything, contested, four managers, nobody
+	checkFilters(t, peaceful, 6)
+}
+
+func checkFilters(t *testing.T, p page.Page, want int) {
+	t.Helper()
+	document := parse(t, render(t, p))
+	style := text(all(document, "style")[0])
+	ids := map[string]bool{}
+	for _, input := range all(document, "input") {
+		if attribute(input, "type") != "radio" || attribute(input, "name") != "filter" || input.Parent.Data != "label" {
+			t.Errorf("odd input: %+v", input.Attr)
+		}
+		ids[attribute(input, "id")] = true
+	}
+	labels := all(document, "label")
+	if len(labels) != len(ids) || len(labels) != want {
+		t.Fatalf("%d labels for %d filters", len(labels), len(ids))
+	}
+	for _, label := range labels {
+		id := attribute(all(label, "input")[0], "id")
+		if !ids[id] {
+			t.Errorf("label %q presses nothing", text(label))
+		}
+		if hides := strings.Contains(style, "#"+id+":checked) .line:not(.o"); hides == (id == "f0") {
+			t.Errorf("filter %s hides: %v", id, hides)
+		}
+	}
+}
+
+func lines(document *html.Node) []*html.Node {
+	var found []*html.Node
+	for _, li := range all(document, "li") {
+		if hasClass(li, "line") {
+			found = append(found, li)
+		}
+	}
+	return found
+}
+
+// codeOf returns what a line has of the object, without what is remarked about it.
+func codeOf(li *html.Node) string { return all(li, "code")[0].FirstChild.Data }
+
+func lineOf(t *testing.T, document *html.Node, code string) *html.Node {
+	t.Helper()
+	for _, li := range lines(document) {
+		if codeOf(li) == code {
+			return li
+		}
+	}
+	t.Fatalf("there is no line %q", code)
+	return nil
+}

@@ -1,0 +1,117 @@
+package page
+
+import (
+	"html/template"
+	"strings"
+	"time"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
+)
+
+// view is what the template shows.
+type view struct {
+	Page
+
+	Policy  string
+	Style   template.CSS
+	Script  template.JS
+	Filters []filter
+	// Shown are the objects, line by line.
+	Shown []object
+	// anchors are the names of the lines that show contested fields.
+	anchors map[contestedField]string
+}
+
+func newView(page Page) view {
+	b := newBuilder(page)
+	v := view{Page: page, anchors: b.anchors}
+	for _, o := range page.Objects {
+		v.Shown = append(v.Shown, b.object(o))
+	}
+	v.Filters = b.filters()
+	v.Style = styleFor(firstManager+len(b.managers), b.indent)
+	v.Policy = policy(v.Style, page.Live)
+	if page.Live {
+		v.Script = template.JS(script) //nolint:gosec // nothing of an object is in it
+	}
+	return v
+}
+
+// Clock tells a moment as people do who look at the page at its time.
+func (v view) Clock(t time.Time) string { return clock(t, v.Now) }
+
+func clock(t, now time.Time) string {
+	t = t.In(now.Location())
+	switch {
+	case t.IsZero():
+		return ""
+	case t.Format(time.DateOnly) == now.Format(time.DateOnly):
+		return t.Format("15:04")
+	case t.Year() == now.Year():
+		return t.Format("2 Jan 15:04")
+	}
+	return t.Format("2 Jan 2006")
+}
+
+// Taken tells the page's own time.
+func (v view) Taken() string { return v.Now.Format("2 January 2006, 15:04 MST") }
+
+// row is one owner of a contested field.
+type row struct{ Field, Object, Wanted, Live, Owner, Since, Anchor string }
+
+// Rows lists what is contested, each field once for each owner.
+func (v view) Rows(of conflicts.Contested) []row {
+	var rows []row
+	for i := range of.Conflicts {
+		c := &of.Conflicts[i]
+		wanted, live := c.Values()
+		for _, owner := range c.Owners {
+			r := row{Field: c.Field, Object: c.Reference(), Wanted: wanted, Live: live, Owner: owner.String(), Anchor: v.anchors[fieldOf(c)]}
+			if owner.Since != nil {
+				r.Since = v.Clock(owner.Since.Time)
+			}
+			rows = append(rows, r)
+		}
+	}
+	return rows
+}
+
+// Next returns what is to be done, with a title, or nothing.
+func (view) Next(a Application) []string {
+	if a.Report.Next == nil {
+		return nil
+	}
+	why := a.Report.Next.Why
+	return []string{strings.ToUpper(why[:1]) + why[1:], a.Report.Next.Command}
+}
+
+// tone returns the class of a colour.
+func tone(colour int) string {
+	return map[int]string{cli.Green: "good", cli.Yellow: "passing", cli.Red: "bad"}[colour]
+}
+
+// Leaf is one line of a tree, and how deep it is in it.
+type Leaf struct {
+	tree.Row
+	Kind, Rest string
+	Depth      int
+}
+
+// IsContested reports whether a field of the object is.
+func (l Leaf) IsContested() bool { return l.Contested != "" && l.Contested != "0" }
+
+// Leaves returns all that came of the Application.
+func (a Application) Leaves() []Leaf { return leaves(nil, a.Tree.Children, 0) }
+
+func leaves(all []Leaf, rows []tree.Row, depth int) []Leaf {
+	for _, row := range rows {
+		l := Leaf{Row: row, Rest: row.Name, Depth: depth}
+		if kind, name, named := strings.Cut(row.Name, "/"); named {
+			l.Kind, l.Rest = kind, name
+		}
+		all = leaves(append(all, l), row.Children, depth+1)
+	}
+	return all
+}
