@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/ui"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/uninstall"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/wait"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // newRootCommand puts the plugin together. Each command has a package of its own.
@@ -77,5 +78,5 @@ func knownCommand(root *cobra.Command, args []string) error {
 			known = append(known, command.Name())
 		}
 	}
-	return fmt.Errorf("unknown command %q for %q%s", args[0], root.CommandPath(), cli.DidYouMean(args[0], known))
+	return fmt.Errorf("unknown command %q for %q%s", args[0], root.CommandPath(), words.DidYouMean(args[0], known))
 }

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
@@ -24,22 +24,22 @@ func (f *Factory) CompleteNames(cmd *cobra.Command, args []string, toComplete st
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return f.complete(cmd, toComplete, func(ctx context.Context, c *Client) ([]string, error) {
+	return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
 		return c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
 	})
 }
 
 // CompleteNamespaces offers the names of namespaces.
 func (f *Factory) CompleteNamespaces(cmd *cobra.Command, _ []string, toComplete string) ([]string, cobra.ShellCompDirective) {
-	return f.complete(cmd, toComplete, func(ctx context.Context, c *Client) ([]string, error) {
+	return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
 		return c.In("").Names(ctx, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"})
 	})
 }
 
 // CompleteFrom returns a completion that offers what candidates finds in the cluster.
-func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *Client, args []string) ([]string, error)) cobra.CompletionFunc {
+func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *kube.Client, args []string) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
-		return f.complete(cmd, toComplete, func(ctx context.Context, c *Client) ([]string, error) {
+		return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
 			return candidates(ctx, c, args)
 		})
 	}
@@ -47,21 +47,10 @@ func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *Client, a
 
 // CompleteObjects offers the values of --object.
 func CompleteObjects(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-	return strings.Split(joinObjects(" "), " "), cobra.ShellCompDirectiveNoFileComp
+	return appobject.Names(appobject.All...), cobra.ShellCompDirectiveNoFileComp
 }
 
-// Names returns the names of the objects of a kind in the client's namespace.
-func (c *Client) Names(ctx context.Context, gvk schema.GroupVersionKind) (names []string, err error) {
-	err = Pages(ctx, c, gvk, func(page *metav1.PartialObjectMetadataList) error {
-		for i := range page.Items {
-			names = append(names, page.Items[i].Name)
-		}
-		return nil
-	}, client.InNamespace(c.Namespace))
-	return names, err
-}
-
-func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates func(context.Context, *Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
+func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates func(context.Context, *kube.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
 	parent := cmd.Context()
 	if parent == nil {
 		parent = context.Background()

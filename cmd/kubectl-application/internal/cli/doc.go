@@ -1,3 +1,3 @@
-// Package cli holds what all commands of the plugin share: the user's cluster and rights, the objects of an Application,
-// exit codes, errors that say what to do, the terminal, and completion.
+// Package cli holds the parts of the command line that all commands share: the factory, common flags, exit codes, the terminal and
+// completion.
 package cli

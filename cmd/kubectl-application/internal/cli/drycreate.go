@@ -6,18 +6,20 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // DryCreate returns a function that asks what the API server would store if an object were created. Its warnings are not shown:
 // nobody has written such an object.
-func (f *Factory) DryCreate(c *Client) (func(context.Context, *unstructured.Unstructured) (*unstructured.Unstructured, error), error) {
+func (f *Factory) DryCreate(c *kube.Client) (func(context.Context, *unstructured.Unstructured) (*unstructured.Unstructured, error), error) {
 	config, err := f.restConfig()
 	if err != nil {
 		return nil, err
 	}
 	config = rest.CopyConfig(config)
 	config.WarningHandler = rest.NoWarnings{}
-	quiet, err := client.New(config, client.Options{Scheme: Scheme(), Mapper: c.RESTMapper()})
+	quiet, err := client.New(config, client.Options{Scheme: kube.Scheme(), Mapper: c.RESTMapper()})
 	if err != nil {
 		return nil, err
 	}

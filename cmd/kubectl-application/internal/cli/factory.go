@@ -7,19 +7,13 @@ import (
 	"io"
 
 	"github.com/spf13/pflag"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // Factory is what every command is made with: its streams, and the cluster that the flags and the environment choose.
@@ -67,7 +61,7 @@ func (f *Factory) AddFlags(flags *pflag.FlagSet) {
 func (f *Factory) Namespace() (string, error) {
 	namespace, _, err := f.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
-		return "", fmt.Errorf("finding the namespace: %w", explainConfig(err))
+		return "", fmt.Errorf("finding the namespace: %w", kube.ExplainConfig(err))
 	}
 	return namespace, nil
 }
@@ -89,7 +83,7 @@ func (f *Factory) Cluster() string {
 }
 
 // Client returns a client with the user's rights, which reads without any cache.
-func (f *Factory) Client() (*Client, error) {
+func (f *Factory) Client() (*kube.Client, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
 		return nil, err
@@ -100,32 +94,21 @@ func (f *Factory) Client() (*Client, error) {
 	}
 	mapper, err := f.Config.ToRESTMapper()
 	if err != nil {
-		return nil, explainConfig(err)
+		return nil, kube.ExplainConfig(err)
 	}
-	kubernetes, err := client.NewWithWatch(config, client.Options{Scheme: Scheme(), Mapper: mapper})
+	kubernetes, err := client.NewWithWatch(config, client.Options{Scheme: kube.Scheme(), Mapper: mapper})
 	if err != nil {
 		return nil, fmt.Errorf("creating a client: %w", err)
 	}
-	c := &Client{Namespace: namespace, flags: f.Target("").Flags, discovery: f.Config.ToDiscoveryClient, types: map[schema.GroupVersion]apimanagedfields.TypeConverter{}}
-	c.WithWatch = c.explaining(kubernetes)
-	return c, nil
+	return kube.NewClient(kubernetes, namespace, f.Target("").Flags, f.Config.ToDiscoveryClient), nil
 }
 
 func (f *Factory) restConfig() (*rest.Config, error) {
 	config, err := f.Config.ToRESTConfig()
 	if err != nil {
-		return nil, explainConfig(err)
+		return nil, kube.ExplainConfig(err)
 	}
 	config.QPS = -1 // the API server sees to fairness by itself
 	config.WarningHandler = rest.NewWarningWriter(f.ErrOut, rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil
-}
-
-// Scheme knows the kinds of Kubernetes and ours.
-func Scheme() *runtime.Scheme {
-	scheme := runtime.NewScheme()
-	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
-	utilruntime.Must(v1alpha1.AddToScheme(scheme))
-	utilruntime.Must(desired.AddToScheme(scheme))
-	return scheme
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // Question is a command that tells something of the Application that it is given, or of all in a namespace, once or after each
@@ -21,21 +23,14 @@ type Question struct {
 	// ShowsPods reports whether the answer tells of pods or Events. Nil: it never does.
 	ShowsPods func(args []string) bool
 
-	Scope
+	kube.Scope
 
 	Redact bool
 	watch  bool
 }
 
-// Scope says which Applications are meant where none is named.
-type Scope struct {
-	AllNamespaces bool
-	// Selector is one of labels, as kubectl reads it. Empty means all.
-	Selector string
-}
-
 // Ask makes a command put the question: show prints the answer.
-func (q *Question) Ask(cmd *cobra.Command, show func(ctx context.Context, c *Client, args []string) error) *cobra.Command {
+func (q *Question) Ask(cmd *cobra.Command, show func(ctx context.Context, c *kube.Client, args []string) error) *cobra.Command {
 	cmd.Args = cobra.MaximumNArgs(1)
 	cmd.ValidArgsFunction = q.Factory.CompleteNames
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -82,7 +77,7 @@ func (q *Question) AddRedact(cmd *cobra.Command) {
 }
 
 // client checks the command line, and returns the client that answers.
-func (q *Question) client(args []string) (*Client, error) {
+func (q *Question) client(args []string) (*kube.Client, error) {
 	switch {
 	case q.Format != "" && !slices.Contains(q.Formats, q.Format):
 		return nil, fmt.Errorf("--output=%s: must be one of %s", q.Format, strings.Join(q.Formats, ", "))

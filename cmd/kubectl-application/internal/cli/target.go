@@ -8,6 +8,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -47,7 +48,7 @@ func (f *Factory) HoldContext() error {
 	}
 	config, err := f.Config.ToRawKubeConfigLoader().RawConfig()
 	if err != nil || config.CurrentContext == "" {
-		return explainConfig(err)
+		return kube.ExplainConfig(err)
 	}
 	return f.flags.Set("context", config.CurrentContext)
 }

@@ -7,86 +7,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
-
-// TestAfterChangesRests: however much changes, what takes long is not done without a pause.
-func TestAfterChangesRests(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-		defer cancel()
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				return watch.NewEmptyWatch(), nil // it ends at once, so that there is something new each second
-			},
-		})}
-		var busy time.Duration
-		c.AfterChanges(ctx, Summarized[:1], func() {
-			time.Sleep(5 * time.Second)
-			busy += 5 * time.Second
-		})
-		if busy == 0 || busy > 10*time.Second {
-			t.Errorf("busy for %s of a minute", busy)
-		}
-	})
-}
-
-// TestAfterChangesOfCalm: after a rest, a change is shown at once, however long the reads take.
-func TestAfterChangesOfCalm(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-		defer cancel()
-		changes := watch.NewFake()
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				return changes, nil
-			},
-		})}
-		changed := time.Now().Add(2 * time.Minute)
-		time.AfterFunc(time.Until(changed), func() { changes.Modify(nil) })
-		var begun time.Time
-		c.AfterChanges(ctx, Summarized[:1], func() {
-			begun = time.Now()
-			time.Sleep(5 * time.Second)
-		})
-		if waited := begun.Sub(changed); waited < 0 || waited > time.Second {
-			t.Errorf("shown after %s", waited)
-		}
-		changes.Stop()
-	})
-}
-
-// TestAfterChangesOfOneSlowRead: an API server that starts lets a client wait for some seconds. What changes then is shown soon.
-func TestAfterChangesOfOneSlowRead(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
-		defer cancel()
-		changes := watch.NewFake()
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				return changes, nil
-			},
-		})}
-		for _, at := range []time.Duration{time.Minute, time.Minute + 6*time.Second} { // the second comes right after the slow read
-			time.AfterFunc(at, func() { changes.Modify(nil) })
-		}
-		begin, reads := time.Now(), []time.Duration{}
-		c.AfterChanges(ctx, Summarized[:1], func() {
-			reads = append(reads, time.Since(begin))
-			if len(reads) == 2 {
-				time.Sleep(5 * time.Second)
-			}
-		})
-		if len(reads) != 3 || reads[2] > time.Minute+11*time.Second {
-			t.Errorf("read after %s", reads)
-		}
-		changes.Stop()
-	})
-}
 
 // TestWatchShowsWhatDiffers: what is as it was printed last is not printed again.
 func TestWatchShowsWhatDiffers(t *testing.T) {
@@ -95,7 +22,7 @@ func TestWatchShowsWhatDiffers(t *testing.T) {
 		defer cancel()
 		streams, _, out, errOut := genericiooptions.NewTestIOStreams()
 		f := NewFactory(streams)
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+		c := &kube.Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
 				return watch.NewEmptyWatch(), nil
 			},
@@ -109,27 +36,6 @@ func TestWatchShowsWhatDiffers(t *testing.T) {
 		})
 		if err != nil || out.String() != "a: 0\n---\na: 1\n---\na: 2\n" || errOut.String() != "No conflicts.\n" || shown < 8 {
 			t.Errorf("%v, shown %d times: %q, %q", err, shown, out, errOut)
-		}
-	})
-}
-
-// TestWatchForbidden: who may not watch sees what is new all the same, and does not ask each second.
-func TestWatchForbidden(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
-		defer cancel()
-		asked := 0
-		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
-			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				asked++
-				return nil, apierrors.NewForbidden(ApplicationResource, "", nil)
-			},
-		})}
-		shown := 0
-		c.AfterChanges(ctx, Summarized[:1], func() { shown++ })
-		synctest.Wait()
-		if asked < 200 || asked > 250 || shown < asked-1 {
-			t.Errorf("asked %d times in an hour, and shown %d times", asked, shown)
 		}
 	})
 }

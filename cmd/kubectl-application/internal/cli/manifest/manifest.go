@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // Application is one Application from a file.
@@ -251,7 +251,7 @@ func decode(object *unstructured.Unstructured, encoded []byte) (*v1alpha1.Applic
 		return nil, err
 	}
 	app := &v1alpha1.Application{}
-	_, _, err := serializer.NewCodecFactory(cli.Scheme(), serializer.EnableStrict).UniversalDeserializer().Decode(encoded, nil, app)
+	_, _, err := serializer.NewCodecFactory(kube.Scheme(), serializer.EnableStrict).UniversalDeserializer().Decode(encoded, nil, app)
 	return app, err
 }
 

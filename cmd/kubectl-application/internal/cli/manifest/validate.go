@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 //go:embed zz_generated.crd.yaml
@@ -88,7 +88,7 @@ func (v *validator) suggest(path string) string {
 			parent = *parent.Items
 		}
 	}
-	if nearest := cli.DidYouMean(names[len(names)-1], slices.Sorted(maps.Keys(parent.Properties))); nearest != "" {
+	if nearest := words.DidYouMean(names[len(names)-1], slices.Sorted(maps.Keys(parent.Properties))); nearest != "" {
 		return nearest
 	}
 	return "; if the operator knows it, update this plugin"

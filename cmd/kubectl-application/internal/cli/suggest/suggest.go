@@ -9,17 +9,19 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 )
 
 // Fields completes paths of fields of the objects that the first argument names: an Application's children, or those that
 // which chooses; or TYPE/NAME.
-func Fields(f *cli.Factory, which func() []cli.Object) cobra.CompletionFunc {
+func Fields(f *cli.Factory, which func() []appobject.ID) cobra.CompletionFunc {
 	return fromTrees(f, which, (*fieldtree.Tree).Paths)
 }
 
 // Managers completes names of managers of those objects.
-func Managers(f *cli.Factory, which func() []cli.Object) cobra.CompletionFunc {
+func Managers(f *cli.Factory, which func() []appobject.ID) cobra.CompletionFunc {
 	return fromTrees(f, which, func(tree *fieldtree.Tree) []string {
 		names := make([]string, 0, len(tree.Entries))
 		for _, entry := range tree.Entries {
@@ -29,8 +31,8 @@ func Managers(f *cli.Factory, which func() []cli.Object) cobra.CompletionFunc {
 	})
 }
 
-func fromTrees(f *cli.Factory, which func() []cli.Object, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
-	return f.CompleteFrom(func(ctx context.Context, c *cli.Client, args []string) ([]string, error) {
+func fromTrees(f *cli.Factory, which func() []appobject.ID, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
+	return f.CompleteFrom(func(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 		if len(args) == 0 {
 			return nil, nil
 		}
@@ -40,14 +42,14 @@ func fromTrees(f *cli.Factory, which func() []cli.Object, candidates func(*field
 		}
 		var found []string
 		for _, object := range objects {
-			tree := fieldtree.Build(object.Object, object.GetManagedFields(), cli.SchemaOf(object.GroupVersionKind()))
+			tree := fieldtree.Build(object.Object, object.GetManagedFields(), appobject.SchemaOf(object.GroupVersionKind()))
 			found = append(found, candidates(tree)...)
 		}
 		return found, nil
 	})
 }
 
-func read(ctx context.Context, c *cli.Client, arg string, which []cli.Object) ([]*unstructured.Unstructured, error) {
+func read(ctx context.Context, c *kube.Client, arg string, which []appobject.ID) ([]*unstructured.Unstructured, error) {
 	if strings.Contains(arg, "/") {
 		reference, err := c.Resolve(arg)
 		if err != nil {
@@ -63,7 +65,7 @@ func read(ctx context.Context, c *cli.Client, arg string, which []cli.Object) ([
 	var objects []*unstructured.Unstructured
 	for _, one := range which {
 		// A child that is not there has nothing to offer.
-		if object, err := c.Object(ctx, application, one); err == nil {
+		if object, err := appobject.Read(ctx, c, application, one); err == nil {
 			objects = append(objects, object)
 		}
 	}

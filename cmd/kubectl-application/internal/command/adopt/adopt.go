@@ -22,7 +22,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
@@ -39,7 +39,7 @@ func (e *PendingError) Unwrap() error { return e.error }
 
 // Run completes an Application's adoption of its children. It gives consent only on the listed objects, which the user has reviewed.
 // It checks at least once whether the operator has adopted the children, so several calls can share one deadline.
-func Run(ctx context.Context, c *cli.Client, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
+func Run(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
 	err := run(ctx, c, application, reviewed, deadline)
 	if isRejection(err) {
 		return &PendingError{err}
@@ -47,7 +47,7 @@ func Run(ctx context.Context, c *cli.Client, application *unstructured.Unstructu
 	return err
 }
 
-func run(ctx context.Context, c *cli.Client, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
+func run(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
 	for _, live := range reviewed {
 		if _, err := Consent(ctx, c, live, application.GetName()); err != nil {
 			return err
@@ -104,7 +104,7 @@ func annotate(ctx context.Context, c client.Client, live *unstructured.Unstructu
 }
 
 // await returns the desired children once the Application controls them all. It polls, because a watch needs further permissions.
-func await(ctx context.Context, c *cli.Client, application *unstructured.Unstructured, deadline time.Time) ([]*children.Child, error) {
+func await(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, deadline time.Time) ([]*children.Child, error) {
 	for {
 		// A user who may not read the Application can still see the adoption on the children.
 		if _, current, err := c.Application(ctx, application.GetName()); err == nil {
@@ -132,8 +132,8 @@ func await(ctx context.Context, c *cli.Client, application *unstructured.Unstruc
 }
 
 // Children reads the children that an Application's spec asks for.
-func Children(ctx context.Context, c *cli.Client, application *unstructured.Unstructured) ([]*children.Child, error) {
-	app, err := cli.AsApplication(application)
+func Children(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) ([]*children.Child, error) {
+	app, err := kube.AsApplication(application)
 	if err != nil {
 		return nil, err
 	}

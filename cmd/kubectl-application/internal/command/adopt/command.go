@@ -19,6 +19,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -115,9 +116,9 @@ func (o *options) say(format string, args ...any) {
 }
 
 // find reads the named Applications or, without names, all of the namespace.
-func find(ctx context.Context, c *cli.Client, names []string) (states []*state.State, err error) {
+func find(ctx context.Context, c *kube.Client, names []string) (states []*state.State, err error) {
 	if len(names) == 0 {
-		return state.List(ctx, c, cli.Scope{})
+		return state.List(ctx, c, kube.Scope{})
 	}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		s, err := state.Read(ctx, c, name)
@@ -131,7 +132,7 @@ func find(ctx context.Context, c *cli.Client, names []string) (states []*state.S
 	return states, nil
 }
 
-func (o *options) plan(ctx context.Context, c *cli.Client, s *state.State) *job {
+func (o *options) plan(ctx context.Context, c *kube.Client, s *state.State) *job {
 	j := &job{State: s, err: errors.Join(s.Err(), s.Invalid)}
 	for _, child := range s.Children {
 		switch {
@@ -173,7 +174,7 @@ func (j *job) add(child *children.Child) {
 }
 
 // awaitsDeployment fails if pods were restored without their Deployment. A new one would adopt them, and scale them to its own count.
-func awaitsDeployment(ctx context.Context, c *cli.Client, s *state.State) error {
+func awaitsDeployment(ctx context.Context, c *kube.Client, s *state.State) error {
 	replicaSets := &appsv1.ReplicaSetList{}
 	if err := c.List(ctx, replicaSets, client.InNamespace(c.Namespace), client.MatchingLabels(s.App.Selector().MatchLabels)); err != nil {
 		return err

@@ -14,8 +14,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -29,7 +29,7 @@ func isSpared(m managedfields.Manager) bool {
 }
 
 // FormerOwners returns the managers from which Run takes fields of an existing child.
-func FormerOwners(ctx context.Context, c *cli.Client, child *children.Child) ([]managedfields.Manager, error) {
+func FormerOwners(ctx context.Context, c *kube.Client, child *children.Child) ([]managedfields.Manager, error) {
 	defaulted, err := withDefaults(ctx, c, child)
 	if err != nil {
 		return nil, err
@@ -38,7 +38,7 @@ func FormerOwners(ctx context.Context, c *cli.Client, child *children.Child) ([]
 }
 
 // takeOver removes the former owners' claims on a child, and updates child.Live.
-func takeOver(ctx context.Context, c *cli.Client, child *children.Child) error {
+func takeOver(ctx context.Context, c *kube.Client, child *children.Child) error {
 	defaulted, err := withDefaults(ctx, c, child)
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ func takeOver(ctx context.Context, c *cli.Client, child *children.Child) error {
 		err = c.Patch(ctx, live, client.RawPatch(types.JSONPatchType, patch), fieldOwner)
 		if apierrors.IsConflict(err) || apierrors.IsInvalid(err) { // a failed test operation is reported as Invalid
 			var readErr error
-			if live, readErr = c.Read(ctx, cli.Reference{Kind: live.GroupVersionKind(), Name: live.GetName()}); readErr != nil {
+			if live, readErr = c.Read(ctx, kube.Reference{Kind: live.GroupVersionKind(), Name: live.GetName()}); readErr != nil {
 				return readErr
 			}
 		} else if err != nil {
@@ -75,7 +75,7 @@ func takeOver(ctx context.Context, c *cli.Client, child *children.Child) error {
 
 // withDefaults returns the desired child with the API server's defaults, from a dry run that replaces the live spec. If the dry run is
 // rejected, it returns the desired child alone, and the defaults stay with their owners.
-func withDefaults(ctx context.Context, c *cli.Client, child *children.Child) (*unstructured.Unstructured, error) {
+func withDefaults(ctx context.Context, c *kube.Client, child *children.Child) (*unstructured.Unstructured, error) {
 	desired, replaced := child.Intent.Object(), child.Live.DeepCopy()
 	spec, err := json.Marshal(desired.Object["spec"])
 	if err != nil {

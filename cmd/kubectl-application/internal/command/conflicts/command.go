@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -61,7 +62,7 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 		switch fromFiles := len(o.input.Names()) > 0; {
 		case fromFiles != (o.manager != ""):
 			return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
-		case fromFiles && (len(args) > 0 || o.Scope != cli.Scope{} || cmd.Flags().Changed("watch")):
+		case fromFiles && (len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")):
 			return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
 		}
 		return nil
@@ -69,7 +70,7 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 	return cli.AnswersByExitCode(cmd)
 }
 
-func (o *options) show(ctx context.Context, c *cli.Client, args []string) error {
+func (o *options) show(ctx context.Context, c *kube.Client, args []string) error {
 	found, err := o.find(ctx, c, args)
 	if found == nil && err != nil {
 		return err
@@ -97,7 +98,7 @@ func (o *options) show(ctx context.Context, c *cli.Client, args []string) error 
 	return nil
 }
 
-func (o *options) find(ctx context.Context, c *cli.Client, args []string) (found []Contested, err error) {
+func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []Contested, err error) {
 	if o.manager != "" {
 		return o.ofFiles(ctx, c)
 	}

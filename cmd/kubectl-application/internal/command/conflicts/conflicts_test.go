@@ -16,6 +16,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -48,7 +50,7 @@ spec:
 
 // scenario is a Deployment, or a Service, with a history.
 type scenario struct {
-	object cli.Object
+	object appobject.ID
 	spec   string
 	// others write after the operator has applied.
 	others func(t *testing.T, s *fieldserver.Server)
@@ -90,10 +92,10 @@ var scenarios = map[string]scenario{
 	"identity": {spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		forced(t, s, "labeller", "spec: {template: {metadata: {labels: {owner: me}}}}")
 	}},
-	"service-type": {object: cli.ServiceObject, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
+	"service-type": {object: appobject.Service, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "NodePort" })
 	}},
-	"service-external": {object: cli.ServiceObject, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
+	"service-external": {object: appobject.Service, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "ExternalName" })
 	}},
 	"partial": {spec: partialSpec, others: func(t *testing.T, s *fieldserver.Server) {
@@ -118,7 +120,7 @@ var scenarios = map[string]scenario{
 			container(d)["ports"].([]any)[0].(map[string]any)["containerPort"] = int64(9090)
 		})
 	}},
-	"service-port": {object: cli.ServiceObject, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
+	"service-port": {object: appobject.Service, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		updated(t, s, "kubectl-edit", func(d map[string]any) {
 			d["spec"].(map[string]any)["ports"].([]any)[0].(map[string]any)["port"] = int64(9090)
 		})
@@ -128,7 +130,7 @@ var scenarios = map[string]scenario{
 			container(d)["env"] = append(container(d)["env"].([]any), map[string]any{"name": "GREETING", "value": "theirs"})
 		})
 	}},
-	"selector": {object: cli.ServiceObject, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
+	"selector": {object: appobject.Service, spec: ourSpec, others: func(t *testing.T, s *fieldserver.Server) {
 		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["selector"].(map[string]any)["x"] = "y" })
 	}},
 	"value-for-source": {spec: "spec: {image: nginx:1.29, env: [{name: A, valueFrom: {configMapKeyRef: {name: c, key: k}}}]}", others: func(t *testing.T, s *fieldserver.Server) {
@@ -355,7 +357,7 @@ func find(t *testing.T, name string, s scenario) Contested {
 // of returns what is contested of an Application with these children.
 func of(t *testing.T, application *unstructured.Unstructured, all ...*children.Child) Contested {
 	t.Helper()
-	app, err := cli.AsApplication(application)
+	app, err := kube.AsApplication(application)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -371,9 +373,9 @@ func of(t *testing.T, application *unstructured.Unstructured, all ...*children.C
 func childOf(t *testing.T, name string, s scenario) *children.Child {
 	t.Helper()
 	if s.object == "" {
-		s.object = cli.DeploymentObject
+		s.object = appobject.Deployment
 	}
-	app, err := cli.AsApplication(application(t, s.spec))
+	app, err := kube.AsApplication(application(t, s.spec))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -381,7 +383,7 @@ func childOf(t *testing.T, name string, s scenario) *children.Child {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := fieldserver.New(cli.TypesOf(s.object), s.object.GroupVersionKind())
+	server := fieldserver.New(appobject.TypesOf(s.object), s.object.GroupVersionKind())
 	if err := server.ApplyObject(v1alpha1.FieldManager, intent.Object()); err != nil {
 		t.Fatal(err)
 	}

@@ -10,15 +10,15 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // ofFiles predicts the apply of the manifests. An object that cannot be checked does not stop the others.
-func (o *options) ofFiles(ctx context.Context, c *cli.Client) (found []Contested, failed error) {
+func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []Contested, failed error) {
 	objects, err := o.input.All(o.Factory.In)
 	if err != nil {
 		return nil, err
@@ -58,7 +58,7 @@ func (o *options) ofFiles(ctx context.Context, c *cli.Client) (found []Contested
 }
 
 // ofForecast describes the conflicts and leftovers of one object, with one command for each of their owners.
-func (o *options) ofForecast(c *cli.Client, f *forecast.Forecast) (all Contested) {
+func (o *options) ofForecast(c *kube.Client, f *forecast.Forecast) (all Contested) {
 	target, reference, managed := o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), managedfields.Recorded(f.Live)
 	command := func(from string, fields ...string) string {
 		return target.Kubectl(append([]string{"application", "transfer", reference, "--from=" + from, "--to=" + o.manager}, fields...)...)

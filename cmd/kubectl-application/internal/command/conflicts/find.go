@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -48,7 +48,7 @@ type Conflict struct {
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 
 	// Object and Path say the same as Kind and Field.
-	Object  cli.Object     `json:"-"`
+	Object  appobject.ID   `json:"-"`
 	Path    fieldpath.Path `json:"-"`
 	against fieldpath.Path
 	// isFirm: no conflictPolicy gives way.
@@ -133,7 +133,7 @@ func reportedSince(app *v1alpha1.Application, kind string, c ownership.Conflict)
 		return nil
 	}
 	reported := v1alpha1.FieldConflict{
-		Kind: kind, Name: cli.Object(strings.ToLower(kind)).Name(app), Field: c.Field,
+		Kind: kind, Name: appobject.ID(strings.ToLower(kind)).Name(app), Field: c.Field,
 		Manager: c.Manager, Operation: c.Operation, Subresource: c.Subresource, APIVersion: c.APIVersion,
 	}
 	if !slices.Contains(app.Status.Conflicts, reported) {

@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -23,11 +23,11 @@ func reported(s *state.State) []Conflict {
 			Field: reported.Field, Manager: reported.Manager, Operation: reported.Operation,
 			Subresource: reported.Subresource, APIVersion: reported.APIVersion,
 		}
-		object := cli.StatusObject
+		object := appobject.Status
 		if reported.Kind != v1alpha1.Kind {
-			object = cli.Object(strings.ToLower(reported.Kind))
+			object = appobject.ID(strings.ToLower(reported.Kind))
 		}
-		path, err := cli.ParsePath(object, reported.Field)
+		path, err := appobject.ParsePath(object, reported.Field)
 		if err != nil || object.IsChild() && s.Unreadable[object] == nil || !object.IsChild() && !managed.Fields(owner.Owner()).Has(path) {
 			continue
 		}

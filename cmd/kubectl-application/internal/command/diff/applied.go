@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -80,7 +80,7 @@ var (
 // Foretell returns what the operator would do to a child, by the API server's answer to an unforced dry run. Nil means that the
 // child is neither wanted nor the Application's. The child is read anew if somebody has changed it between the read and the dry run: that
 // would look like the operator's doing. The last time it may: in a large rollout the status changes all the time.
-func Foretell(ctx context.Context, c *cli.Client, read func() (*children.Child, error)) (*Outcome, error) {
+func Foretell(ctx context.Context, c *kube.Client, read func() (*children.Child, error)) (*Outcome, error) {
 	for attempt := 1; ; attempt++ {
 		child, err := read()
 		if err != nil {
@@ -100,7 +100,7 @@ func Foretell(ctx context.Context, c *cli.Client, read func() (*children.Child, 
 }
 
 // foretell is Foretell for a child as it was read. Pinned, the dry run fails if it is another by now.
-func foretell(ctx context.Context, c *cli.Client, child *children.Child, pinned bool) (*Outcome, error) {
+func foretell(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
 	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
 	hindrance := child.Hindrance()
 	switch {
@@ -167,7 +167,7 @@ func leaves(fields *fieldpath.Set) []string {
 
 // dryRun lets the API server answer the plan as one write of the operator, and sets the outcome's After. It returns the
 // fields that are handed over.
-func dryRun(ctx context.Context, c *cli.Client, outcome *Outcome, plan *plan.Plan, pinned bool) (*fieldpath.Set, error) {
+func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Plan, pinned bool) (*fieldpath.Set, error) {
 	child := outcome.Child
 	short, err := shorten(plan, child)
 	if err != nil {

@@ -11,7 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
@@ -25,10 +26,10 @@ func TestChangedMeanwhile(t *testing.T) {
 		"it changes forever": {writes: 100, want: attempts},
 	} {
 		t.Run(name, func(t *testing.T) {
-			server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
-			apply(t, server, cli.DeploymentObject, application(t, was))
+			server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
+			apply(t, server, appobject.Deployment, application(t, was))
 			version, asked := 1, 0
-			c := &cli.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+			c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 				Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 					asked++
 					if asked <= tc.writes {
@@ -36,7 +37,7 @@ func TestChangedMeanwhile(t *testing.T) {
 					}
 					read := config.(*wire.Configuration).Object().GetResourceVersion()
 					if read != "" && read != strconv.Itoa(version) {
-						return apierrors.NewConflict(cli.ApplicationResource, "web", nil)
+						return apierrors.NewConflict(kube.ApplicationResource, "web", nil)
 					}
 					return nil
 				},
@@ -45,7 +46,7 @@ func TestChangedMeanwhile(t *testing.T) {
 			outcome, err := Foretell(t.Context(), c, func() (*children.Child, error) {
 				before := live(t, server)
 				before.SetResourceVersion(strconv.Itoa(version))
-				return children.New(app, cli.DeploymentObject, before)
+				return children.New(app, appobject.Deployment, before)
 			})
 			if err != nil || outcome.Effect != Changed || asked != tc.want {
 				t.Errorf("asked %d times: %v, %v", asked, outcome, err)

@@ -13,6 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 type options struct {
@@ -104,7 +105,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	return nil
 }
 
-func (o *options) subjects(ctx context.Context, c *cli.Client, args []string) ([]*subject, error) {
+func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*subject, error) {
 	if len(args) > 0 {
 		app, application, err := c.Application(ctx, args[0])
 		return []*subject{{app: app, application: application}}, err
@@ -116,7 +117,7 @@ func (o *options) subjects(ctx context.Context, c *cli.Client, args []string) ([
 			return nil, err
 		}
 		for _, skipped := range read.Skipped {
-			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, cli.ApplicationResource.Group)
+			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
 		}
 		for i := range read.Applications {
 			fromFile := &read.Applications[i]
@@ -134,7 +135,7 @@ func (o *options) subjects(ctx context.Context, c *cli.Client, args []string) ([
 }
 
 // show shows what one Application would do, and reports whether it would do anything.
-func (o *options) show(ctx context.Context, c *cli.Client, d *differ, s *subject) (differs bool, err error) {
+func (o *options) show(ctx context.Context, c *kube.Client, d *differ, s *subject) (differs bool, err error) {
 	name := printable.Text(fmt.Sprintf("Application %s in namespace %s", s.app.Name, s.app.Namespace))
 	if s.warning != "" {
 		fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s.\n", name, printable.Text(s.warning))

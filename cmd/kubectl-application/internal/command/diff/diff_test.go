@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -34,7 +34,7 @@ const (
 // TestPrinted shows outcomes as the in-memory server makes them, in place of the API server's dry run.
 func TestPrinted(t *testing.T) {
 	for name, tc := range map[string]struct {
-		object        cli.Object
+		object        appobject.ID
 		before, after string
 		others        string
 		effect        Effect
@@ -48,13 +48,13 @@ func TestPrinted(t *testing.T) {
 		"aborting": {before: was, after: is, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
 		"yielding": {before: was, after: strings.Replace(is, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: Changed},
 		"shared":   {before: was, after: is, others: "{replicas: 3}", effect: Changed},
-		"service":  {object: cli.ServiceObject, after: "{image: ours, port: 80, expose: NodePort}", effect: Created, isNew: true},
+		"service":  {object: appobject.Service, after: "{image: ours, port: 80, expose: NodePort}", effect: Created, isNew: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if tc.object == "" {
-				tc.object = cli.DeploymentObject
+				tc.object = appobject.Deployment
 			}
-			server := fieldserver.New(cli.TypesOf(tc.object), tc.object.GroupVersionKind())
+			server := fieldserver.New(appobject.TypesOf(tc.object), tc.object.GroupVersionKind())
 			var before *unstructured.Unstructured
 			if tc.before != "" {
 				apply(t, server, tc.object, application(t, tc.before))
@@ -95,7 +95,7 @@ func TestPrinted(t *testing.T) {
 					}
 				}
 			}
-			if tc.object == cli.ServiceObject {
+			if tc.object == appobject.Service {
 				// As the API server allocates them.
 				spec := outcome.After.Object["spec"].(map[string]any)
 				spec["clusterIP"], spec["clusterIPs"] = "10.0.0.1", []any{"10.0.0.1"}
@@ -115,9 +115,9 @@ func TestPrinted(t *testing.T) {
 
 // TestRedactedWhole: a contested list is a value as well, with secrets in it.
 func TestRedactedWhole(t *testing.T) {
-	server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
-	apply(t, server, cli.DeploymentObject, application(t, was))
-	child, err := children.New(application(t, is), cli.DeploymentObject, live(t, server))
+	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
+	apply(t, server, appobject.Deployment, application(t, was))
+	child, err := children.New(application(t, is), appobject.Deployment, live(t, server))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,8 +165,8 @@ func TestSeveralSteps(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			schemas := cli.TypesOf(cli.DeploymentObject)
-			server := fieldserver.New(schemas, cli.DeploymentObject.GroupVersionKind())
+			schemas := appobject.TypesOf(appobject.Deployment)
+			server := fieldserver.New(schemas, appobject.Deployment.GroupVersionKind())
 			if err := server.ForceApply("somebody", tc.live); err != nil {
 				t.Fatal(err)
 			}
@@ -191,7 +191,7 @@ func TestSeveralSteps(t *testing.T) {
 			if err != nil || len(plan.Steps) != tc.steps {
 				t.Fatalf("the plan is %+v, %v", plan, err)
 			}
-			short, err := shorten(plan, &children.Child{App: &v1alpha1.Application{}, Object: cli.DeploymentObject, Live: before, Intent: intent})
+			short, err := shorten(plan, &children.Child{App: &v1alpha1.Application{}, Object: appobject.Deployment, Live: before, Intent: intent})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -264,7 +264,7 @@ func show(t *testing.T, outcome *Outcome, hide bool) string {
 	return out.String()
 }
 
-func apply(t *testing.T, server *fieldserver.Server, object cli.Object, app *v1alpha1.Application) {
+func apply(t *testing.T, server *fieldserver.Server, object appobject.ID, app *v1alpha1.Application) {
 	t.Helper()
 	intent, err := children.Wanted(app, object)
 	if err == nil {

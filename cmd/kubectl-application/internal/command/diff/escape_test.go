@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -33,13 +34,13 @@ func hostile(t *testing.T, text string) *Outcome {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
-	apply(t, server, cli.DeploymentObject, application(t, spec("ours"+text)))
+	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
+	apply(t, server, appobject.Deployment, application(t, spec("ours"+text)))
 	if err := server.ForceApply("rival"+text, encode.EscapeYAML(string(theirs))); err != nil {
 		t.Fatal(err)
 	}
 	before := live(t, server)
-	child, err := children.New(application(t, spec("ours"+text)), cli.DeploymentObject, before)
+	child, err := children.New(application(t, spec("ours"+text)), appobject.Deployment, before)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -122,7 +122,7 @@ func (o *Outcome) withoutAllocations(created *unstructured.Unstructured) *unstru
 	if o.isNew {
 		withoutEach(bare, "uid", "metadata", "ownerReferences")
 	}
-	if o.Child.Object == cli.ServiceObject {
+	if o.Child.Object == appobject.Service {
 		unstructured.RemoveNestedField(bare.Object, "spec", "clusterIP")
 		unstructured.RemoveNestedField(bare.Object, "spec", "clusterIPs")
 		withoutEach(bare, "nodePort", "spec", "ports")

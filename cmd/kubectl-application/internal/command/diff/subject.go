@@ -18,8 +18,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // subject is the Application that the children are compared with.
@@ -39,13 +40,13 @@ type subject struct {
 
 // written returns the Application as it would be once the file is applied. The API server tells, in a dry run: it validates,
 // it knows the uid, and what others have set in the Application stays.
-func written(ctx context.Context, c *cli.Client, fromFile *manifest.Application, chosen way) (*subject, error) {
+func written(ctx context.Context, c *kube.Client, fromFile *manifest.Application, chosen way) (*subject, error) {
 	config := fromFile.Content.DeepCopy()
 	for _, field := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation"} {
 		unstructured.RemoveNestedField(config.Object, "metadata", field)
 	}
 	stored, live, err := c.Application(ctx, config.GetName())
-	s := &subject{stored: stored, isNew: apierrors.IsNotFound(err), isChosen: chosen.mode != "", way: way{manager: cmp.Or(chosen.manager, cli.KubectlManager)}}
+	s := &subject{stored: stored, isNew: apierrors.IsNotFound(err), isChosen: chosen.mode != "", way: way{manager: cmp.Or(chosen.manager, kube.KubectlManager)}}
 	if err != nil && !s.isNew {
 		return nil, err
 	}
@@ -63,13 +64,13 @@ func written(ctx context.Context, c *cli.Client, fromFile *manifest.Application,
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", fromFile.Origin, err)
 	}
-	s.app, err = cli.AsApplication(s.application)
+	s.app, err = kube.AsApplication(s.application)
 	return s, err
 }
 
 // applyServerSide lets the API server answer an unforced apply. What that cannot tell is computed: what comes of the file if it wins over
 // the managers that it conflicts with, of which the user is warned, and if its manager takes over from client-side apply.
-func (s *subject) applyServerSide(ctx context.Context, c *cli.Client, live, config *unstructured.Unstructured) error {
+func (s *subject) applyServerSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) error {
 	s.application = config.DeepCopy()
 	err := c.Apply(ctx, wire.NewConfiguration(s.application, s.application), client.FieldOwner(s.way.manager), client.DryRunAll)
 	conflicts := apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict)
@@ -79,7 +80,7 @@ func (s *subject) applyServerSide(ctx context.Context, c *cli.Client, live, conf
 	if !conflicts && !slices.ContainsFunc(managedfields.Recorded(live), isClientSide) {
 		return nil
 	}
-	intent, err := ownership.NewIntent(cli.TypesOf(cli.ApplicationObject), managedfields.Applier(s.way.manager), config)
+	intent, err := ownership.NewIntent(appobject.TypesOf(appobject.Application), managedfields.Applier(s.way.manager), config)
 	if err != nil {
 		return err
 	}
@@ -97,7 +98,7 @@ func (s *subject) applyServerSide(ctx context.Context, c *cli.Client, live, conf
 
 // appliedClientSide lets the API server answer the patch that kubectl apply makes of what was applied last, what is to be
 // applied and what is there.
-func appliedClientSide(ctx context.Context, c *cli.Client, live, config *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	modified, err := config.MarshalJSON()
 	if err != nil {
 		return nil, err

@@ -9,13 +9,13 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/reach"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
 // outcomesOf returns the outcome of each child that an Application wants or has, after the operator's check of the plans together. After an
 // error it returns the outcomes up to the failed child.
-func outcomesOf(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Outcome, failure error) {
+func outcomesOf(ctx context.Context, c *kube.Client, s *subject) (outcomes []*Outcome, failure error) {
 	byID, planned := map[desired.ID]*Outcome{}, map[desired.ID]*reach.Child{}
 	for i, row := range desired.Table {
 		outcome, err := Foretell(ctx, c, func() (*children.Child, error) {
@@ -47,12 +47,12 @@ func outcomesOf(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Out
 }
 
 // formerChildren returns the deletions of the children that have another name in the stored spec.
-func formerChildren(ctx context.Context, c *cli.Client, s *subject) (outcomes []*Outcome, err error) {
+func formerChildren(ctx context.Context, c *kube.Client, s *subject) (outcomes []*Outcome, err error) {
 	for _, object := range children.Objects {
 		if s.stored == nil || object.Name(s.stored) == object.Name(s.app) {
 			continue
 		}
-		live, err := c.Read(ctx, cli.Reference{Kind: object.GroupVersionKind(), Name: object.Name(s.stored)})
+		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(s.stored)})
 		if err == nil && metav1.IsControlledBy(live, s.stored) {
 			outcomes = append(outcomes, &Outcome{Child: &children.Child{Object: object, App: s.stored, Live: live}, Effect: Deleted, Before: live})
 		} else if err != nil && !apierrors.IsNotFound(err) {

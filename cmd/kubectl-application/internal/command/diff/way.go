@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -33,7 +33,7 @@ type way struct {
 
 // String returns the command that applies a file in this way.
 func (w way) String() string {
-	if w.mode == clientSide || w.manager == cli.KubectlManager {
+	if w.mode == clientSide || w.manager == kube.KubectlManager {
 		return string(w.mode)
 	}
 	return shell.Target{}.Kubectl("apply", "--"+serverSideFlag, "--"+fieldManagerFlag+"="+w.manager)
@@ -46,7 +46,7 @@ func (w way) complete(live *unstructured.Unstructured) (completed way, isRecorde
 	if !managed.Fields(managedfields.Applier(w.manager)).Empty() {
 		applier = w.manager
 	}
-	completed = way{mode: cmp.Or(w.mode, modes[applier != "" || w.manager != ""]), manager: cmp.Or(w.manager, applier, cli.KubectlManager)}
+	completed = way{mode: cmp.Or(w.mode, modes[applier != "" || w.manager != ""]), manager: cmp.Or(w.manager, applier, kube.KubectlManager)}
 	if completed.mode == clientSide {
 		return completed, live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
 	}

@@ -10,6 +10,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -53,7 +54,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	autoscalers := f.Autoscalers(ctx, c)
 	separator := ""
 	for _, child := range s.Children {
-		if child.Live == nil || !cli.Controls(s.Application, child.Live) {
+		if child.Live == nil || !kube.Controls(s.Application, child.Live) {
 			continue
 		}
 		child, _ := conversion.WithoutScale(child.Live, autoscalers)
@@ -94,7 +95,7 @@ func stated(ctx context.Context, f *cli.Factory, create defaults.Create, child *
 // release says how the Application goes without its children. The policy keeps them, with the operator's claims released; the
 // flag does as well if the Application goes before the operator has read the policy.
 func release(f *cli.Factory, namespace, name string) {
-	target, reference := f.DeletionTarget(namespace), cli.ApplicationResource.String()+"/"+name
+	target, reference := f.DeletionTarget(namespace), kube.ApplicationResource.String()+"/"+name
 	policy := target.Kubectl("patch", reference, "--type=merge", `--patch={"spec":{"deletionPolicy":"Orphan"}}`)
 	remove := target.Kubectl("delete", reference, "--cascade=orphan")
 	fmt.Fprintf(f.ErrOut, "To remove the Application, release the operator's claims, and keep what runs:\n  %s\n  %s\n", policy, remove)

@@ -18,8 +18,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -27,7 +27,7 @@ import (
 
 // manager returns the field manager that creates Applications. It has to be the one that applies their files later: any other would
 // stay an owner of their fields.
-func (o *options) manager() string { return cmp.Or(o.fieldManager, cli.KubectlManager) }
+func (o *options) manager() string { return cmp.Or(o.fieldManager, kube.KubectlManager) }
 
 // adoptAll asks once and carries out the plans. It creates all Applications before it waits, so that they share the timeout. The
 // failure of a single plan is recorded in that plan.

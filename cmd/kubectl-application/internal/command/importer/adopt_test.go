@@ -16,6 +16,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // TestFailedCreation: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
@@ -32,7 +34,7 @@ func TestFailedCreation(t *testing.T) {
 		"somebody scales it":            {edited: "replicas", spec: map[string]any{"replicas": int64(3)}, want: "has changed since it was examined"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(cli.Scheme()).Build(), interceptor.Funcs{
+			cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(kube.Scheme()).Build(), interceptor.Funcs{
 				Patch: func(_ context.Context, _ client.WithWatch, response client.Object, _ client.Patch, _ ...client.PatchOption) error {
 					response.SetGeneration(response.GetGeneration() + 1) // as for any annotation of a Deployment
 					if tc.edited == "" {
@@ -46,11 +48,11 @@ func TestFailedCreation(t *testing.T) {
 			})
 			var out bytes.Buffer
 			live := &unstructured.Unstructured{}
-			live.SetGroupVersionKind(cli.DeploymentObject.GroupVersionKind())
+			live.SetGroupVersionKind(appobject.Deployment.GroupVersionKind())
 			live.SetName("web")
 			live.Object["spec"] = map[string]any{"replicas": int64(3)}
 			p := &plan{
-				source: &source{name: "web"}, client: &cli.Client{WithWatch: cluster, Namespace: "shop"},
+				source: &source{name: "web"}, client: &kube.Client{WithWatch: cluster, Namespace: "shop"},
 				application: &unstructured.Unstructured{Object: map[string]any{"spec": tc.spec}}, needConsent: []*unstructured.Unstructured{live},
 			}
 			b := &batch{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})}}

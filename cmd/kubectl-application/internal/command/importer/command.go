@@ -12,6 +12,8 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // Values of --dry-run.
@@ -87,11 +89,11 @@ fields: a changed value may conflict, and a removed field stays.`,
 }
 
 // candidates completes a Deployment as the first argument, and a Service as the second.
-func candidates(ctx context.Context, c *cli.Client, args []string) ([]string, error) {
+func candidates(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 	if len(args) > 1 {
 		return nil, nil
 	}
-	object := []cli.Object{cli.DeploymentObject, cli.ServiceObject}[len(args)]
+	object := []appobject.ID{appobject.Deployment, appobject.Service}[len(args)]
 	names, err := c.Names(ctx, object.GroupVersionKind())
 	for n := range names {
 		names[n] = string(object) + "/" + names[n]

@@ -11,7 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
@@ -25,7 +25,7 @@ const orphanNote = "The Deployment and the Service are kept if this Application 
 
 // convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit.
 func (s *source) convert(ctx context.Context, create defaults.Create) (*conversion.Result, error) {
-	result, err := conversion.FromChildren(cli.TypesOf(cli.DeploymentObject), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
+	result, err := conversion.FromChildren(appobject.TypesOf(appobject.Deployment), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
 	if err != nil {
 		return nil, err
 	}

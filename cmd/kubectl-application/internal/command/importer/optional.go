@@ -11,12 +11,12 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
 // optionalInCluster lists the objects of the optional kinds that an import can bring along.
-func (o *options) optionalInCluster(ctx context.Context, c *cli.Client) (all []*unstructured.Unstructured) {
+func (o *options) optionalInCluster(ctx context.Context, c *kube.Client) (all []*unstructured.Unstructured) {
 	for _, row := range desired.Table {
 		if row.Import == nil {
 			continue

@@ -21,9 +21,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
@@ -34,7 +35,7 @@ import (
 type plan struct {
 	*source
 	// client is for the Deployment's namespace. It is nil if there are no dry runs.
-	client *cli.Client
+	client *kube.Client
 	// document is the Application as YAML.
 	document []byte
 	// application is the object to create, or the stored one if exists is set.
@@ -124,7 +125,7 @@ func (b *batch) planCreation(ctx context.Context, p *plan) error {
 
 // resume plans the remaining steps, and sets p.exists, if an Application has adopted the Deployment or has the consent to do so.
 func (b *batch) resume(ctx context.Context, p *plan) error {
-	application, err := p.client.Read(ctx, cli.Reference{Kind: cli.ApplicationObject.GroupVersionKind(), Name: p.name})
+	application, err := p.client.Read(ctx, kube.Reference{Kind: appobject.Application.GroupVersionKind(), Name: p.name})
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) { // the dry run of the creation finds an unreadable Application
 		return nil
 	} else if err != nil {
@@ -177,15 +178,15 @@ func (b *batch) resume(ctx context.Context, p *plan) error {
 }
 
 // preview adds the dry run of a child's adoption to the plan.
-func (p *plan) preview(ctx context.Context, application *unstructured.Unstructured, object cli.Object) error {
-	app, err := cli.AsApplication(application)
+func (p *plan) preview(ctx context.Context, application *unstructured.Unstructured, object appobject.ID) error {
+	app, err := kube.AsApplication(application)
 	if err != nil {
 		return err
 	}
 	var live *unstructured.Unstructured
 	outcome, err := diff.Foretell(ctx, p.client, func() (*children.Child, error) {
 		var err error
-		if live, err = p.client.Object(ctx, application, object); err != nil && !apierrors.IsNotFound(err) {
+		if live, err = appobject.Read(ctx, p.client, application, object); err != nil && !apierrors.IsNotFound(err) {
 			return nil, err
 		}
 		return children.New(app, object, adopt.WithConsent(live, app))
@@ -242,7 +243,7 @@ func (p *plan) describe(outcome *diff.Outcome) error {
 		if err := p.describeChange(outcome); err != nil {
 			return err
 		}
-	case outcome.Child.Object == cli.DeploymentObject:
+	case outcome.Child.Object == appobject.Deployment:
 		p.detail("Adopting " + name + " changes nothing in its spec. No pods will restart.")
 	default:
 		p.detail("Adopting " + name + " changes nothing in its spec.")

@@ -14,11 +14,11 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -32,14 +32,14 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	if err != nil {
 		t.Fatal(err)
 	}
-	types := cli.TypesOf(cli.DeploymentObject)
+	types := appobject.TypesOf(appobject.Deployment)
 	result, err := conversion.FromChildren(types, objects[0].Unstructured, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	result.App.UID = "u-1"
 	edit(result.App)
-	server := fieldserver.New(types, cli.DeploymentObject.GroupVersionKind())
+	server := fieldserver.New(types, appobject.Deployment.GroupVersionKind())
 	if err := server.Update("kubectl-client-side-apply", func(content map[string]any) { maps.Copy(content, stored(t, objects[0].Unstructured)) }); err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	if err != nil {
 		t.Fatal(err)
 	}
-	child, err := children.New(result.App, cli.DeploymentObject, adopt.WithConsent(before, result.App))
+	child, err := children.New(result.App, appobject.Deployment, adopt.WithConsent(before, result.App))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -17,7 +18,7 @@ import (
 type batch struct {
 	*options
 	// client and dryCreate are nil if there are no dry runs.
-	client    *cli.Client
+	client    *kube.Client
 	dryCreate defaults.Create
 	plans     []*plan
 	// brief selects one line for each Deployment and a total, instead of the details.
@@ -32,7 +33,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	}
 	fromCluster := len(o.input.Names()) == 0
 	dryRuns := o.dryRun != dryRunNone && (fromCluster || o.dryRun == dryRunServer || o.adopt)
-	var c *cli.Client
+	var c *kube.Client
 	var err error
 	if fromCluster || dryRuns {
 		if c, err = o.factory.Client(); err != nil {

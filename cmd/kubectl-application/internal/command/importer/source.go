@@ -13,8 +13,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
@@ -38,7 +39,7 @@ type source struct {
 func (s *source) reference() string { return "deployment/" + s.name }
 
 // sources reads the Deployments that the command line selects.
-func (o *options) sources(ctx context.Context, c *cli.Client, args []string) ([]*source, error) {
+func (o *options) sources(ctx context.Context, c *kube.Client, args []string) ([]*source, error) {
 	if len(o.input.Names()) > 0 {
 		return o.fromFiles(ctx, c)
 	}
@@ -48,7 +49,7 @@ func (o *options) sources(ctx context.Context, c *cli.Client, args []string) ([]
 	}
 	inCluster, optional := o.autoscalers(ctx, c), o.optionalInCluster(ctx, c)
 	deployments := sync.OnceValue(func() []*unstructured.Unstructured {
-		all, _ := c.All(ctx, cli.DeploymentObject.GroupVersionKind()) // without them, a Service with another name is left out
+		all, _ := c.All(ctx, appobject.Deployment.GroupVersionKind()) // without them, a Service with another name is left out
 		return all
 	})
 	for _, s := range sources {
@@ -62,9 +63,9 @@ func (o *options) sources(ctx context.Context, c *cli.Client, args []string) ([]
 }
 
 // fromCluster reads the named Deployments, one Deployment and a named Service, or all Deployments of the namespace.
-func (o *options) fromCluster(ctx context.Context, c *cli.Client, args []string) ([]*source, error) {
+func (o *options) fromCluster(ctx context.Context, c *kube.Client, args []string) ([]*source, error) {
 	if len(args) == 2 && strings.Contains(args[1], "/") {
-		if second, err := c.Resolve(args[1]); err == nil && second.Kind == cli.ServiceObject.GroupVersionKind() {
+		if second, err := c.Resolve(args[1]); err == nil && second.Kind == appobject.Service.GroupVersionKind() {
 			deployment, err := readDeployment(ctx, c, args[0])
 			if err != nil {
 				return nil, err
@@ -73,13 +74,13 @@ func (o *options) fromCluster(ctx context.Context, c *cli.Client, args []string)
 			return []*source{{name: deployment.GetName(), deployment: deployment, service: service, err: err}}, nil
 		}
 	}
-	services, err := c.All(ctx, cli.ServiceObject.GroupVersionKind())
+	services, err := c.All(ctx, appobject.Service.GroupVersionKind())
 	if err != nil {
 		return nil, err
 	}
 	var sources []*source
 	if o.all {
-		deployments, err := c.All(ctx, cli.DeploymentObject.GroupVersionKind())
+		deployments, err := c.All(ctx, appobject.Deployment.GroupVersionKind())
 		for _, deployment := range deployments {
 			sources = append(sources, newSource(deployment, services))
 		}
@@ -97,10 +98,10 @@ func (o *options) fromCluster(ctx context.Context, c *cli.Client, args []string)
 }
 
 // readDeployment reads the Deployment that NAME or TYPE/NAME refers to.
-func readDeployment(ctx context.Context, c *cli.Client, arg string) (*unstructured.Unstructured, error) {
-	kind := cli.DeploymentObject.GroupVersionKind()
+func readDeployment(ctx context.Context, c *kube.Client, arg string) (*unstructured.Unstructured, error) {
+	kind := appobject.Deployment.GroupVersionKind()
 	if !strings.Contains(arg, "/") {
-		return c.Read(ctx, cli.Reference{Kind: kind, Name: arg})
+		return c.Read(ctx, kube.Reference{Kind: kind, Name: arg})
 	}
 	reference, err := c.Resolve(arg)
 	if err != nil {
@@ -131,12 +132,12 @@ func (o *options) readFiles() (*fileObjects, error) {
 				fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s; the last one counts.\n", object.Origin, oneLine)
 			}
 			switch object.GroupVersionKind() {
-			case cli.DeploymentObject.GroupVersionKind():
+			case appobject.Deployment.GroupVersionKind():
 				if misplaced != nil { // other kinds may be in any namespace: charts also have Services and roles for kube-system
 					return nil, misplaced
 				}
 				f.deployments = append(f.deployments, object.Unstructured)
-			case cli.ServiceObject.GroupVersionKind():
+			case appobject.Service.GroupVersionKind():
 				f.services = append(f.services, object.Unstructured)
 			default:
 				if object.GetKind() == desired.DeploymentKind.Kind && slices.Contains([]string{"apps", "extensions"}, object.GroupVersionKind().Group) {
@@ -157,7 +158,7 @@ func (o *options) readFiles() (*fileObjects, error) {
 }
 
 // fromFiles reads the Deployments in the files. The client may be nil.
-func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, error) {
+func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*source, error) {
 	f, err := o.readFiles()
 	if err != nil {
 		return nil, err
@@ -189,7 +190,7 @@ func (o *options) fromFiles(ctx context.Context, c *cli.Client) ([]*source, erro
 
 // autoscalers returns a function that lists the autoscalers in a Deployment's namespace, once for each namespace. Without a client it
 // finds none.
-func (o *options) autoscalers(ctx context.Context, c *cli.Client) func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
+func (o *options) autoscalers(ctx context.Context, c *kube.Client) func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
 	listed := map[string][]*unstructured.Unstructured{}
 	return func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
 		if c == nil {

@@ -14,6 +14,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
@@ -58,10 +60,10 @@ type options struct {
 	// now is replaced in tests.
 	now func() time.Time
 
-	object  cli.Object
+	object  appobject.ID
 	input   manifest.Input
 	types   []string
-	scope   cli.Scope
+	scope   kube.Scope
 	output  string
 	manager string
 	field   string
@@ -109,11 +111,11 @@ func newCommand(o *options) *cobra.Command {
 	flags.StringVarP(&o.scope.Selector, "selector", "l", "", "With --type, list the objects with these labels.")
 	cli.CompleteNothing(command, "type", "selector")
 
-	which := func() []cli.Object {
+	which := func() []appobject.ID {
 		if o.object != "" {
-			return []cli.Object{o.object}
+			return []appobject.ID{o.object}
 		}
-		return cli.Children
+		return appobject.Children
 	}
 	utilruntime.Must(command.RegisterFlagCompletionFunc("object", cli.CompleteObjects))
 	utilruntime.Must(command.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{outputHTML, outputJSON, outputTable, outputYAML}, cobra.ShellCompDirectiveNoFileComp)))
@@ -138,7 +140,7 @@ func (o *options) complete(cmd *cobra.Command, args []string) error {
 		return errors.New("--type cannot be combined with a name, --filename, --object or --output=html")
 	case len(o.types) > 0:
 		o.output = cmp.Or(o.output, outputTable)
-	case o.scope != cli.Scope{}:
+	case o.scope != kube.Scope{}:
 		return errors.New("--all-namespaces and --selector need --type")
 	case fromFiles && len(args) > 0:
 		return errors.New("give either an object's name or --filename, not both")

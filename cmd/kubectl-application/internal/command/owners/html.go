@@ -10,7 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -79,7 +79,7 @@ func (o *options) stateOf(ctx context.Context, s *subject, subjects []*subject) 
 		}
 		return found, nil
 	}
-	return state.Of(s.object, func(object cli.Object) (*unstructured.Unstructured, error) {
+	return state.Of(s.object, func(object appobject.ID) (*unstructured.Unstructured, error) {
 		for _, other := range subjects {
 			if other.object.GroupVersionKind() == object.GroupVersionKind() && other.object.GetName() == s.object.GetName() && other.object.GetNamespace() == s.object.GetNamespace() {
 				return other.object, nil

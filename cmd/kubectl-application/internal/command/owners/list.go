@@ -14,7 +14,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
@@ -22,12 +23,12 @@ import (
 
 // eachOfType visits the objects that --type selects, and keeps none of them.
 func (o *options) eachOfType(ctx context.Context, visit func(*unstructured.Unstructured) error) error {
-	return o.eachType(func(c *cli.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
+	return o.eachType(func(c *kube.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
 		return c.Each(ctx, kind, visit, options...)
 	})
 }
 
-func (o *options) eachType(list func(*cli.Client, schema.GroupVersionKind, ...client.ListOption) error) error {
+func (o *options) eachType(list func(*kube.Client, schema.GroupVersionKind, ...client.ListOption) error) error {
 	c, err := o.factory.Client()
 	if err != nil {
 		return err
@@ -51,8 +52,8 @@ func (o *options) list(ctx context.Context) error {
 	if o.output == outputTable {
 		var rows [][]table.Cell
 		// The table needs only metadata, which keeps a page of large Secrets small.
-		if err := o.eachType(func(c *cli.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
-			return cli.Pages(ctx, c, kind, func(page *metav1.PartialObjectMetadataList) error {
+		if err := o.eachType(func(c *kube.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
+			return kube.Pages(ctx, c, kind, func(page *metav1.PartialObjectMetadataList) error {
 				for i := range page.Items {
 					rows = append(rows, o.rowsOf(kind.Kind, &page.Items[i])...)
 				}
@@ -100,7 +101,7 @@ func (o *options) rowsOf(kind string, object metav1.Object) (rows [][]table.Cell
 		var fields []string
 		count := 0
 		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			if ownership.IsKey(path) || o.field != "" && !cli.Selects(o.field, path) {
+			if ownership.IsKey(path) || o.field != "" && !fieldtree.Selects(o.field, path) {
 				return
 			}
 			if count++; count <= maxListed {

@@ -11,9 +11,11 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // subject is one object to show.
@@ -28,11 +30,11 @@ type subject struct {
 func newSubject(object *unstructured.Unstructured, notes ...string) *subject {
 	s := &subject{
 		object: object,
-		tree:   fieldtree.Build(object.Object, object.GetManagedFields(), cli.SchemaOf(object.GroupVersionKind())),
+		tree:   fieldtree.Build(object.Object, object.GetManagedFields(), appobject.SchemaOf(object.GroupVersionKind())),
 		notes:  notes,
 	}
-	if object.GroupVersionKind() == cli.ApplicationObject.GroupVersionKind() {
-		if app, err := cli.AsApplication(object); err == nil {
+	if object.GroupVersionKind() == appobject.Application.GroupVersionKind() {
+		if app, err := kube.AsApplication(object); err == nil {
 			s.application = app
 		}
 	}
@@ -71,7 +73,7 @@ func (o *options) subjects(ctx context.Context, args []string) ([]*subject, erro
 	return o.ofApplication(ctx, c, args[0])
 }
 
-func (o *options) anyObject(ctx context.Context, c *cli.Client, target string) ([]*subject, error) {
+func (o *options) anyObject(ctx context.Context, c *kube.Client, target string) ([]*subject, error) {
 	if o.object != "" {
 		return nil, errors.New("--object chooses an object of an Application: leave it out with TYPE/NAME")
 	}
@@ -90,7 +92,7 @@ func (o *options) anyObject(ctx context.Context, c *cli.Client, target string) (
 }
 
 // ofApplication reads the object that was asked for, or else the children that are there.
-func (o *options) ofApplication(ctx context.Context, c *cli.Client, name string) ([]*subject, error) {
+func (o *options) ofApplication(ctx context.Context, c *kube.Client, name string) ([]*subject, error) {
 	if o.object != "" {
 		return o.oneOf(ctx, c, name)
 	}
@@ -106,18 +108,18 @@ func (o *options) ofApplication(ctx context.Context, c *cli.Client, name string)
 }
 
 // oneOf reads the object of an Application that was asked for.
-func (o *options) oneOf(ctx context.Context, c *cli.Client, name string) ([]*subject, error) {
+func (o *options) oneOf(ctx context.Context, c *kube.Client, name string) ([]*subject, error) {
 	app, application, err := c.Application(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	object, err := c.Object(ctx, application, o.object)
+	object, err := appobject.Read(ctx, c, application, o.object)
 	if err != nil {
 		return nil, withoutChild(err, o.object, app)
 	}
 	s := newSubject(object, notesAbout(application, object, o.object)...)
 	s.application = app
-	if o.object == cli.StatusObject && !s.tree.KeepField(".status") {
+	if o.object == appobject.Status && !s.tree.KeepField(".status") {
 		return nil, fmt.Errorf("%s has no status yet: the operator writes it, so see whether it runs", s.name())
 	}
 	return []*subject{s}, nil
@@ -137,14 +139,14 @@ func subjectsOf(found *state.State) []*subject {
 }
 
 // notesAbout tells what is odd about an object of an Application.
-func notesAbout(application, object *unstructured.Unstructured, which cli.Object) []string {
-	if !which.IsChild() || cli.Controls(application, object) {
+func notesAbout(application, object *unstructured.Unstructured, which appobject.ID) []string {
+	if !which.IsChild() || kube.Controls(application, object) {
 		return nil
 	}
 	return []string{fmt.Sprintf("Application %s does not control it, so the operator leaves it alone.", application.GetName())}
 }
 
-func withoutChild(err error, which cli.Object, app *v1alpha1.Application) error {
+func withoutChild(err error, which appobject.ID, app *v1alpha1.Application) error {
 	if row := which.Row(); row != nil && apierrors.IsNotFound(err) && !row.Wanted(app) {
 		return fmt.Errorf("there is no %s of Application %s, because its spec does not set %s: %w", row.Kind.Kind, app.Name, row.Field, err)
 	}
@@ -195,8 +197,8 @@ func (o *options) nothingLeft(subjects []*subject, known []string) error {
 	case o.field != "" && o.manager != "":
 		return fmt.Errorf("no manager %q owns field %s in %s: leave out one of --field and --manager to see more", o.manager, printable.Text(o.field), where)
 	case o.field != "":
-		return fmt.Errorf("there is no field %s in %s: list the paths of all fields with --output=json, and write one as in .spec.template.spec.containers[name=\"app\"].image%s", printable.Text(o.field), where, cli.DidYouMean(o.field, known))
+		return fmt.Errorf("there is no field %s in %s: list the paths of all fields with --output=json, and write one as in .spec.template.spec.containers[name=\"app\"].image%s", printable.Text(o.field), where, words.DidYouMean(o.field, known))
 	default:
-		return fmt.Errorf("no manager %q owns anything in %s: their managers are %s%s", o.manager, where, quoteAll(managers), cli.DidYouMean(o.manager, managers))
+		return fmt.Errorf("no manager %q owns anything in %s: their managers are %s%s", o.manager, where, quoteAll(managers), words.DidYouMean(o.manager, managers))
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 const (
@@ -47,7 +48,7 @@ its owner.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return fmt.Errorf("%q: render takes no name, but a file, with --filename. Of what is in the cluster, kubectl writes one: "+
-					"kubectl get %s NAME --output=yaml | kubectl application render --filename=-", args[0], cli.ApplicationResource)
+					"kubectl get %s NAME --output=yaml | kubectl application render --filename=-", args[0], kube.ApplicationResource)
 			}
 			return nil
 		},
@@ -76,7 +77,7 @@ func (o *options) run() error {
 			return err
 		}
 		for _, skipped := range read.Skipped {
-			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, cli.ApplicationResource.Group)
+			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is not an Application of %s.\n", skipped, kube.ApplicationResource.Group)
 		}
 		for i := range read.Applications {
 			app := &read.Applications[i]

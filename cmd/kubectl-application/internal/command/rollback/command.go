@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write/giveback"
@@ -114,15 +116,15 @@ func (o *options) run(ctx context.Context, name string) error {
 	return o.execute(context.WithoutCancel(ctx), c, p) // an interruption would leave the plugin as the owner of fields
 }
 
-func (o *options) plan(ctx context.Context, c *cli.Client, name string) (*plan, error) {
+func (o *options) plan(ctx context.Context, c *kube.Client, name string) (*plan, error) {
 	s, err := state.Read(ctx, c, name)
 	if err != nil {
 		return nil, err
 	}
 	name = s.App.Name
 	switch {
-	case s.Unreadable[cli.DeploymentObject] != nil:
-		return nil, s.Unreadable[cli.DeploymentObject]
+	case s.Unreadable[appobject.Deployment] != nil:
+		return nil, s.Unreadable[appobject.Deployment]
 	case s.Invalid != nil:
 		return nil, s.Invalid
 	case s.App.DeletionTimestamp != nil:
@@ -139,7 +141,7 @@ func (o *options) plan(ctx context.Context, c *cli.Client, name string) (*plan, 
 		return nil, err
 	}
 	s.ReplicaSets = state.ControlledBy(s.Deployment, list.Items)
-	child, err := s.Child(cli.DeploymentObject)
+	child, err := s.Child(appobject.Deployment)
 	if err != nil {
 		return nil, err
 	}
@@ -158,7 +160,7 @@ func (o *options) plan(ctx context.Context, c *cli.Client, name string) (*plan, 
 	return newPlan(r)
 }
 
-func (o *options) execute(ctx context.Context, c *cli.Client, p *plan) error {
+func (o *options) execute(ctx context.Context, c *kube.Client, p *plan) error {
 	before, err := p.patchSpec(ctx, c)
 	if err != nil {
 		return err

@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
@@ -105,7 +105,7 @@ func deploymentOf(template *corev1.PodTemplateSpec) (*unstructured.Unstructured,
 	}
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(template)
 	deployment := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{"template": content}}}
-	deployment.SetGroupVersionKind(cli.DeploymentObject.GroupVersionKind())
+	deployment.SetGroupVersionKind(appobject.Deployment.GroupVersionKind())
 	return deployment, err
 }
 
@@ -235,7 +235,7 @@ func (r *restoration) isRestored(path fieldpath.Path) bool {
 func (r *restoration) compareRest() error {
 	all := fieldpath.NewSet()
 	for _, deployment := range []*unstructured.Unstructured{r.live, r.old} {
-		value, err := cli.TypesOf(cli.DeploymentObject).ObjectToTyped(deployment, typed.AllowDuplicates)
+		value, err := appobject.TypesOf(appobject.Deployment).ObjectToTyped(deployment, typed.AllowDuplicates)
 		if err != nil {
 			return err
 		}

@@ -13,7 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -43,19 +44,19 @@ func stateOf(t *testing.T, spec, applied, foreign string) (*state.State, *childr
 	application := func(spec string) *unstructured.Unstructured {
 		return &unstructured.Unstructured{Object: parse(t, "{apiVersion: "+v1alpha1.SchemeGroupVersion.String()+", kind: Application, metadata: {name: web, uid: u}, spec: {"+spec+"}}")}
 	}
-	app, err := cli.AsApplication(application(applied))
+	app, err := kube.AsApplication(application(applied))
 	must(t, err)
-	intent, err := children.Wanted(app, cli.DeploymentObject)
+	intent, err := children.Wanted(app, appobject.Deployment)
 	must(t, err)
 	encoded, err := intent.Object().MarshalJSON()
 	must(t, err)
-	server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
+	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
 	must(t, server.Apply(v1alpha1.FieldManager, string(encoded)))
 	if foreign != "" {
 		must(t, server.Apply("other", "{metadata: {name: web}, spec: {template: {spec: {containers: [{name: app, "+foreign+"}]}}}}"))
 	}
-	s, err := state.Of(application(spec), func(object cli.Object) (*unstructured.Unstructured, error) {
-		if object != cli.DeploymentObject {
+	s, err := state.Of(application(spec), func(object appobject.ID) (*unstructured.Unstructured, error) {
+		if object != appobject.Deployment {
 			return nil, nil
 		}
 		return server.Live()

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write/giveback"
 )
@@ -26,7 +26,7 @@ const attempts = 10
 var lastAppliedPath = fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 
 // patchSpec writes the edited spec under an optimistic lock, and returns the Application as it was before.
-func (r *restoration) patchSpec(ctx context.Context, c *cli.Client, options ...client.PatchOption) (*unstructured.Unstructured, error) {
+func (r *restoration) patchSpec(ctx context.Context, c *kube.Client, options ...client.PatchOption) (*unstructured.Unstructured, error) {
 	planned := r.state.App
 	for attempt := 1; ; attempt++ {
 		app, before, err := c.Application(ctx, planned.Name)
@@ -94,7 +94,7 @@ func mirror(applied, before, after map[string]any, all bool) map[string]any {
 func recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.Entries {
 	owner := manifestOwner(managed)
 	if len(owner) > 0 && owner[0].IsOneTime() {
-		owner[0].Manager = managedfields.Applier(cli.KubectlManager)
+		owner[0].Manager = managedfields.Applier(kube.KubectlManager)
 	}
 	return owner
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
@@ -54,7 +55,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	}, o.show))
 }
 
-func (o *options) show(ctx context.Context, c *cli.Client, args []string) error {
+func (o *options) show(ctx context.Context, c *kube.Client, args []string) error {
 	reports, err := o.reports(ctx, c, args)
 	if reports == nil && err != nil {
 		return err
@@ -72,7 +73,7 @@ func (o *options) show(ctx context.Context, c *cli.Client, args []string) error 
 	return nil
 }
 
-func (o *options) reports(ctx context.Context, c *cli.Client, args []string) ([]*Report, error) {
+func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([]*Report, error) {
 	states, err := state.Find(ctx, c, args, o.Scope)
 	if err != nil {
 		return nil, err

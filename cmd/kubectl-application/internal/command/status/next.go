@@ -10,8 +10,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -83,12 +83,12 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 	return nil
 }
 
-func isOfService(c conflicts.Conflict) bool { return c.Object == cli.ServiceObject }
+func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Service }
 
 // wantsPaused reports whether it is the Application that pauses its Deployment: the operator would pause it again.
 func wantsPaused(s *state.State) bool {
 	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
-		return child.Object == cli.DeploymentObject && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
+		return child.Object == appobject.Deployment && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
 	})
 }
 

@@ -13,8 +13,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -77,7 +77,7 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 	r := &Report{
 		Namespace: s.App.Namespace, Name: s.App.Name, Image: s.App.Spec.Image,
 		Phase: s.App.Status.Phase, Synced: state.OfSynced(s.App), Conflicts: contested,
-		unreadable: s.Unreadable[cli.DeploymentObject] != nil, hasNewer: s.HasNewer,
+		unreadable: s.Unreadable[appobject.Deployment] != nil, hasNewer: s.HasNewer,
 	}
 	if synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced); synced != nil {
 		r.Message, r.Since = synced.Message, &synced.LastTransitionTime

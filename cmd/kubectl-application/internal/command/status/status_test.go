@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
@@ -108,11 +109,11 @@ func TestNext(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
 			})
 			content["kind"] = "Deployment"
-			intent, err := children.Wanted(s.App, cli.DeploymentObject)
+			intent, err := children.Wanted(s.App, appobject.Deployment)
 			if err != nil {
 				t.Fatal(err)
 			}
-			s.Children = []*children.Child{{Object: cli.DeploymentObject, App: s.App, Intent: intent, Live: &unstructured.Unstructured{Object: content}}}
+			s.Children = []*children.Child{{Object: appobject.Deployment, App: s.App, Intent: intent, Live: &unstructured.Unstructured{Object: content}}}
 			notSynced(v1alpha1.ReasonResourceExists, "exists")(s)
 		}
 	}
@@ -228,7 +229,7 @@ func TestPausedBySpec(t *testing.T) {
 		pausedRollout(s)
 		s.App.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"paused": true}}`)}
 		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated // so that the child need not be as applied
-		child, err := children.New(s.App, cli.DeploymentObject, applied(t, nil))
+		child, err := children.New(s.App, appobject.Deployment, applied(t, nil))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -248,7 +249,7 @@ func TestInSync(t *testing.T) {
 	// The operator is down, and has reported that all was well.
 	instead := func(live *unstructured.Unstructured) func(s *state.State) {
 		return func(s *state.State) {
-			child, err := children.New(s.App, cli.DeploymentObject, live)
+			child, err := children.New(s.App, appobject.Deployment, live)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -292,8 +293,8 @@ func TestNewerField(t *testing.T) {
 			t.Fatal(err)
 		}
 		content["spec"].(map[string]any)[field] = int64(8080)
-		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(object cli.Object) (*unstructured.Unstructured, error) {
-			return map[cli.Object]*unstructured.Unstructured{cli.DeploymentObject: live}[object], nil
+		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(object appobject.ID) (*unstructured.Unstructured, error) {
+			return map[appobject.ID]*unstructured.Unstructured{appobject.Deployment: live}[object], nil
 		})
 		if err != nil {
 			t.Fatal(err)
@@ -307,8 +308,8 @@ func TestNewerField(t *testing.T) {
 // applied returns the Deployment that the operator has applied, after somebody has changed its container.
 func applied(t *testing.T, change func(container map[string]any)) *unstructured.Unstructured {
 	t.Helper()
-	server := fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())
-	intent, err := children.Wanted(fixture.App(), cli.DeploymentObject)
+	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
+	intent, err := children.Wanted(fixture.App(), appobject.Deployment)
 	if err == nil {
 		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
 	}
@@ -336,7 +337,7 @@ func TestPrinted(t *testing.T) {
 	}
 	behind := New(shell.Target{Namespace: "shop"}, world(func(s *state.State) { s.Children = []*children.Child{{Intent: &ownership.Intent{}}} }), nil)
 	unread := New(shell.Target{Namespace: "shop"}, world(func(s *state.State) {
-		s.Deployment, s.Unreadable = nil, map[cli.Object]error{cli.DeploymentObject: errors.New("forbidden")}
+		s.Deployment, s.Unreadable = nil, map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
 	}), nil)
 	broken := New(shell.Target{Namespace: "shop"}, world(waiting("ImagePullBackOff", false)), nil)
 	broken.Pods = append(broken.Pods, Trouble{Reason: "CrashLoopBackOff", Message: "it says more", Count: 1})

@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -57,7 +57,7 @@ var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
 // competingAutoscaler warns if both an autoscaler and the spec set the replicas of the Deployment.
 func competingAutoscaler(target shell.Target, s *state.State) *Warning {
-	deployment, err := s.Child(cli.DeploymentObject)
+	deployment, err := s.Child(appobject.Deployment)
 	if err != nil || !deployment.IsManaged() || !deployment.Wants(replicasPath) {
 		return nil
 	}

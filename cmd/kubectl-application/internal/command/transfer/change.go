@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -143,9 +143,9 @@ func patchOf(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, e
 
 // field reads a path, and refuses one that nobody could own for itself.
 func field(child *children.Child, text string) (fieldpath.Path, error) {
-	path, err := cli.ParsePath(child.Object, text)
+	path, err := appobject.ParsePath(child.Object, text)
 	if err != nil {
-		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s", err, cli.DidYouMean(text, leaves(child.Intent.Fields())))
+		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s", err, words.DidYouMean(text, leaves(child.Intent.Fields())))
 	}
 	if slices.ContainsFunc(path, func(element fieldpath.PathElement) bool { return element.Index != nil }) {
 		return nil, refuse("%s: an entry of a list cannot be named by its place: use its keys, as in [name=\"app\"], or name the whole list", words.Path(path))

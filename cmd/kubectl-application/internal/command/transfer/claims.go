@@ -11,7 +11,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
@@ -74,7 +75,7 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 	}
 	var named []fieldpath.Path
 	for _, text := range selection.Fields[child.Object] {
-		if path, err := cli.ParsePath(child.Object, text); err == nil {
+		if path, err := appobject.ParsePath(child.Object, text); err == nil {
 			named = append(named, path)
 		}
 	}
@@ -151,8 +152,8 @@ func afterKeep(s *state.State, selection *children.Selection, kept *Change, earl
 }
 
 // replan plans a move again for the current version of its child, and the spec that was agreed to.
-func (c *Change) replan(ctx context.Context, client *cli.Client, t *transfer) (*Change, error) {
-	live, err := client.Object(ctx, t.application, c.Child.Object)
+func (c *Change) replan(ctx context.Context, client *kube.Client, t *transfer) (*Change, error) {
+	live, err := appobject.Read(ctx, client, t.application, c.Child.Object)
 	if err != nil {
 		return nil, err
 	}
@@ -168,7 +169,7 @@ const operatorTimeout = 10 * time.Second
 
 // awaitOperator waits until the operator has observed the current spec. Until then only the claim protects a kept value: an operator that
 // sees the claim go first would restore the value of the old spec.
-func awaitOperator(ctx context.Context, c *cli.Client, name string) error {
+func awaitOperator(ctx context.Context, c *kube.Client, name string) error {
 	var generation int64
 	//nolint:forbidigo // a watch would need a further right
 	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, operatorTimeout, true, func(context.Context) (bool, error) {
@@ -188,7 +189,7 @@ func awaitOperator(ctx context.Context, c *cli.Client, name string) error {
 }
 
 // finishKeep sends a move that follows a keep. The keep has succeeded without it, so a failure only prints the remaining step.
-func (t *transfer) finishKeep(ctx context.Context, c *cli.Client, change *Change) error {
+func (t *transfer) finishKeep(ctx context.Context, c *kube.Client, change *Change) error {
 	var err error
 	if change.move.to == operator && t.dryRun == dryRunNone {
 		err = awaitOperator(ctx, c, change.Child.App.Name)

@@ -14,6 +14,8 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -30,7 +32,7 @@ var dryRuns = []string{dryRunNone, dryRunClient, dryRunServer}
 // options are the flags that the commands have in common.
 type options struct {
 	factory *cli.Factory
-	object  cli.Object
+	object  appobject.ID
 	fields  []string
 	all     bool
 	manager string
@@ -91,14 +93,14 @@ func (o *options) checkDryRun() error {
 }
 
 // childFlag is the value of --object: a child, or the status.
-type childFlag struct{ *cli.Object }
+type childFlag struct{ *appobject.ID }
 
 // Set accepts the names of children.
 func (f childFlag) Set(value string) error {
 	if !slices.Contains(objectNames(), value) {
 		return fmt.Errorf("must be one of %s", strings.Join(objectNames(), ", "))
 	}
-	return f.Object.Set(value)
+	return f.ID.Set(value)
 }
 
 // Type is what the help calls the value.
@@ -106,7 +108,7 @@ func (childFlag) Type() string { return strings.Join(objectNames(), "|") }
 
 func objectNames() []string {
 	names := make([]string, 0, len(children.Objects)+1)
-	for _, object := range append(slices.Clone(children.Objects), cli.StatusObject) {
+	for _, object := range append(slices.Clone(children.Objects), appobject.Status) {
 		names = append(names, string(object))
 	}
 	return names
@@ -119,7 +121,7 @@ func (o *options) selected() (*children.Selection, error) {
 		return selection, nil
 	}
 	object, err := o.which()
-	selection.Fields = map[cli.Object][]string{object: o.fields}
+	selection.Fields = map[appobject.ID][]string{object: o.fields}
 	return selection, err
 }
 
@@ -148,7 +150,7 @@ The command prints its plan and asks first. Each patch fails if its object has c
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: f.CompleteNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return o.settle(cmd.Context(), args[0], func(ctx context.Context, c *cli.Client, s *state.State, selection *children.Selection) ([]*Change, error) {
+			return o.settle(cmd.Context(), args[0], func(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection) ([]*Change, error) {
 				if err := knownFields(s, selection); err != nil {
 					return nil, err
 				}
@@ -165,7 +167,7 @@ The command prints its plan and asks first. Each patch fails if its object has c
 }
 
 // settle runs a command about the selected fields.
-func (o *options) settle(ctx context.Context, name string, plan func(context.Context, *cli.Client, *state.State, *children.Selection) ([]*Change, error)) error {
+func (o *options) settle(ctx context.Context, name string, plan func(context.Context, *kube.Client, *state.State, *children.Selection) ([]*Change, error)) error {
 	if err := o.complete(); err != nil {
 		return err
 	}
@@ -173,7 +175,7 @@ func (o *options) settle(ctx context.Context, name string, plan func(context.Con
 	if err != nil {
 		return err
 	}
-	t := &transfer{options: o, selection: selection, plan: func(ctx context.Context, c *cli.Client, s *state.State) ([]*Change, error) {
+	t := &transfer{options: o, selection: selection, plan: func(ctx context.Context, c *kube.Client, s *state.State) ([]*Change, error) {
 		if err := knownManager(s, selection.Manager); err != nil {
 			return nil, err
 		}
@@ -213,7 +215,7 @@ and asks before it does it. An Event on the Application records who did it.`,
 			if err != nil {
 				return err
 			}
-			t := &transfer{options: o, selection: &children.Selection{Object: object}, plan: func(_ context.Context, _ *cli.Client, s *state.State) ([]*Change, error) {
+			t := &transfer{options: o, selection: &children.Selection{Object: object}, plan: func(_ context.Context, _ *kube.Client, s *state.State) ([]*Change, error) {
 				child, err := s.Child(object)
 				if err != nil {
 					return nil, err

@@ -7,23 +7,24 @@ import (
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // objects are those that the line is about.
-func (o *options) objects() []cli.Object {
+func (o *options) objects() []appobject.ID {
 	if o.object != "" {
-		return []cli.Object{o.object}
+		return []appobject.ID{o.object}
 	}
 	return children.Objects
 }
 
 // completeContested offers the contested fields of the Application that the line names.
-func (o *options) completeContested(ctx context.Context, c *cli.Client, args []string) ([]string, error) {
+func (o *options) completeContested(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 	if len(args) == 0 {
 		return nil, nil
 	}

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -33,7 +33,7 @@ var (
 const maxNote = 1024
 
 // leaveEvent says on the Application who did what. Values are not told: whoever may read Events may not be allowed to read them.
-func (t *transfer) leaveEvent(ctx context.Context, c *cli.Client, change *Change) error {
+func (t *transfer) leaveEvent(ctx context.Context, c *kube.Client, change *Change) error {
 	app := change.Child.App
 	at := metav1.NowMicro()
 	event := &eventsv1.Event{
@@ -93,7 +93,7 @@ func note(user string, change *Change) string {
 }
 
 // who returns the name by which the API server knows the user.
-func who(ctx context.Context, c *cli.Client) string {
+func who(ctx context.Context, c *kube.Client) string {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := c.Create(ctx, review); err != nil || review.Status.UserInfo.Username == "" {
 		return "Somebody whom the API server did not name"

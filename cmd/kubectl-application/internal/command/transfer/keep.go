@@ -11,7 +11,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -31,7 +32,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	for _, c := range ofStatus {
 		kept.Left = append(kept.Left, spec.Left{Object: c.Object, Field: c.Field})
 	}
-	change := &Change{verb: keepVerb, Child: &children.Child{Object: cli.ApplicationObject, App: s.App, Live: s.Application}, Kept: kept}
+	change := &Change{verb: keepVerb, Child: &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}, Kept: kept}
 	if change.After = change.Child; len(kept.Steps) > 0 {
 		change.Patch, err = client.MergeFromWithOptions(s.Application, client.MergeFromWithOptimisticLock{}).Data(kept.Edited)
 	}
@@ -39,7 +40,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 }
 
 // keepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
-func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+func keepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
 	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
 	if err != nil {
 		return nil, err
@@ -57,7 +58,7 @@ func keepAll(ctx context.Context, c *cli.Client, s *state.State, selection *chil
 
 // accepts returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
 // invalid.
-func accepts(ctx context.Context, c *cli.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 		answer, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
 		err := c.Patch(ctx, answer, patch, client.FieldOwner(fieldManager), client.DryRunAll)
@@ -72,7 +73,7 @@ func accepts(ctx context.Context, c *cli.Client, application *unstructured.Unstr
 }
 
 // try returns a func that lets the API server check an apply of the operator's in a dry run.
-func try(ctx context.Context, c *cli.Client) func(*unstructured.Unstructured) error {
+func try(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
 	return func(object *unstructured.Unstructured) error {
 		return c.Apply(ctx, wire.NewConfiguration(object, object), client.FieldOwner(operator.Name), client.DryRunAll)
 	}

@@ -18,6 +18,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -103,9 +105,9 @@ func TestUnsetOfShared(t *testing.T) {
 
 // applicationOnServer returns the state of an Application that kubectl has applied, with a Deployment whose image is contested, and a
 // client for it. Store does what the API server makes of a patch of the spec.
-func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error) (*state.State, *cli.Client, *fieldserver.Server) {
+func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error) (*state.State, *kube.Client, *fieldserver.Server) {
 	t.Helper()
-	server := fieldserver.New(cli.TypesOf(cli.ApplicationObject), cli.ApplicationObject.GroupVersionKind())
+	server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: ours}}"); err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +118,7 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 		}
 		return errors.Join(ctx.Err(), err)
 	}
-	c := &cli.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, object client.Object, _ ...client.GetOption) error {
 			return answer(ctx, object)
 		},

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -74,7 +74,7 @@ func (t *transfer) runMany(ctx context.Context, names []string, selector string)
 }
 
 // planMany plans the named Applications or, without names, those of the namespace that match the selector.
-func (t *transfer) planMany(ctx context.Context, c *cli.Client, names []string, selector string) (jobs []*job, err error) {
+func (t *transfer) planMany(ctx context.Context, c *kube.Client, names []string, selector string) (jobs []*job, err error) {
 	for _, name := range names {
 		j := &job{transfer: new(*t), name: name}
 		if !slices.ContainsFunc(jobs, func(other *job) bool { return other.name == name }) {
@@ -85,7 +85,7 @@ func (t *transfer) planMany(ctx context.Context, c *cli.Client, names []string, 
 	if len(names) > 0 {
 		return jobs, ctx.Err()
 	}
-	states, err := state.List(ctx, c, cli.Scope{Selector: selector})
+	states, err := state.List(ctx, c, kube.Scope{Selector: selector})
 	for _, s := range states {
 		j := &job{transfer: new(*t), name: s.App.Name}
 		j.changes, j.err = j.planFor(ctx, c, s)

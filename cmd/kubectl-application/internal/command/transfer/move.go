@@ -9,7 +9,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -23,7 +24,7 @@ type move struct {
 
 // planMove moves the fields of all entries of a manager, or those within the given paths, to an Apply entry. The status stays with its
 // writer, because an apply of the object cannot own it.
-func planMove(c *cli.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*move, error) {
+func planMove(c *kube.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*move, error) {
 	managed, rewrite, err := recordOf(c, live)
 	if err != nil {
 		return nil, err
@@ -42,7 +43,7 @@ func planMove(c *cli.Client, live *unstructured.Unstructured, from string, to ma
 		}
 		moved, claimed := fieldpath.NewSet(), fieldpath.NewSet()
 		entry.Fields.Iterate(func(path fieldpath.Path) {
-			isSelected := func(text string) bool { return cli.Selects(text, path) }
+			isSelected := func(text string) bool { return fieldtree.Selects(text, path) }
 			if path[0].Equals(statusField) && entry.Subresource != "" || len(paths) > 0 && !slices.ContainsFunc(paths, isSelected) {
 				return
 			}
@@ -58,13 +59,13 @@ func planMove(c *cli.Client, live *unstructured.Unstructured, from string, to ma
 		}
 	}
 	for _, text := range unmatched { // after a first run, the recipient has it
-		if !slices.ContainsFunc(managedfields.LeavesWithin(managed.Fields(to), nil), func(path fieldpath.Path) bool { return cli.Selects(text, path) }) {
+		if !slices.ContainsFunc(managedfields.LeavesWithin(managed.Fields(to), nil), func(path fieldpath.Path) bool { return fieldtree.Selects(text, path) }) {
 			return nil, refuse("%q does not own %s: \"kubectl application owners\" lists the fields and their managers", from, text)
 		}
 	}
 	if m.fields.Empty() {
 		if len(paths) == 0 && !slices.Contains(others, to.Name) {
-			return nil, refuse("%q owns no field%s", from, cli.DidYouMean(from, others))
+			return nil, refuse("%q owns no field%s", from, words.DidYouMean(from, others))
 		}
 		return m, nil
 	}
@@ -78,7 +79,7 @@ func planMove(c *cli.Client, live *unstructured.Unstructured, from string, to ma
 var statusField = fieldpath.FieldNameElement("status")
 
 // recordOf returns the entries that an apply meets. Without managedFields, the API server gives all fields to before-first-apply.
-func recordOf(c *cli.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
+func recordOf(c *kube.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if !errors.Is(err, ownership.ErrNoRecord) {
 		return managedfields.Recorded(live), rewrite, err
@@ -95,7 +96,7 @@ func recordOf(c *cli.Client, live *unstructured.Unstructured) (managedfields.Ent
 	return owners, rewrite, err
 }
 
-func intentOf(c *cli.Client, object *unstructured.Unstructured) (*ownership.Intent, error) {
+func intentOf(c *kube.Client, object *unstructured.Unstructured) (*ownership.Intent, error) {
 	types, err := c.Types(object.GroupVersionKind())
 	if err != nil {
 		return nil, err

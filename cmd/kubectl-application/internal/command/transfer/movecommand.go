@@ -15,6 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -105,7 +106,7 @@ func (o *mover) run(ctx context.Context, args []string) error {
 	return nil
 }
 
-func (o *mover) plan(ctx context.Context, c *cli.Client, arg string, to managedfields.Manager) (*move, error) {
+func (o *mover) plan(ctx context.Context, c *kube.Client, arg string, to managedfields.Manager) (*move, error) {
 	reference, err := c.Resolve(arg)
 	if err != nil {
 		return nil, err
@@ -118,7 +119,7 @@ func (o *mover) plan(ctx context.Context, c *cli.Client, arg string, to managedf
 }
 
 // preview shows no values, so it is safe for Secrets.
-func (o *mover) preview(c *cli.Client, m *move, manifests []manifest.Object) error {
+func (o *mover) preview(c *kube.Client, m *move, manifests []manifest.Object) error {
 	list := func(title string, fields []string) {
 		fmt.Fprintln(o.factory.Out, title)
 		for _, field := range fields {
@@ -151,7 +152,7 @@ func (o *mover) preview(c *cli.Client, m *move, manifests []manifest.Object) err
 }
 
 // send repeats a patch that lost against another write, as long as the confirmed fields stay the same.
-func (o *mover) send(ctx context.Context, c *cli.Client, m *move, to managedfields.Manager) error {
+func (o *mover) send(ctx context.Context, c *kube.Client, m *move, to managedfields.Manager) error {
 	options, done := []client.PatchOption{client.FieldOwner("kubectl-application")}, "transferred"
 	if o.dryRun == dryRunServer {
 		options, done = append(options, client.DryRunAll), "would be transferred (server dry run)"

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -132,7 +133,7 @@ func TestAskedTogether(t *testing.T) {
 	if err := d.ask(t.Context(), &state.State{App: child.App, Application: &unstructured.Unstructured{}, Children: []*children.Child{child}}); err != nil {
 		t.Fatalf("%v:\n%s", err, asked.String())
 	}
-	is(t, "to take", strings.Join(d.take.Fields[cli.DeploymentObject], " "), app+".livenessProbe.exec")
+	is(t, "to take", strings.Join(d.take.Fields[appobject.Deployment], " "), app+".livenessProbe.exec")
 	is(t, "questions", fmt.Sprint(strings.Count(asked.String(), "[k]eep")), "1")
 	is(t, "fields", fmt.Sprint(strings.Count(asked.String(), ".httpGet.")), "2")
 }

@@ -14,6 +14,8 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
@@ -58,7 +60,7 @@ type decisions struct {
 var errNoAnswer = errors.New("nothing was changed, since not all questions were answered; without questions: kubectl application take, or keep")
 
 // plan asks once. When objects have changed, it is called again.
-func (d *decisions) plan(ctx context.Context, c *cli.Client, s *state.State) ([]*Change, error) {
+func (d *decisions) plan(ctx context.Context, c *kube.Client, s *state.State) ([]*Change, error) {
 	if d.keep == nil {
 		if err := d.ask(ctx, s); err != nil {
 			return nil, err
@@ -77,7 +79,7 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 	if err != nil {
 		return err
 	}
-	d.keep, d.take = &children.Selection{Fields: map[cli.Object][]string{}}, &children.Selection{Fields: map[cli.Object][]string{}}
+	d.keep, d.take = &children.Selection{Fields: map[appobject.ID][]string{}}, &children.Selection{Fields: map[appobject.ID][]string{}}
 	always, questions := "", together(contested)
 	for i, asked := range questions {
 		answer := always

@@ -15,6 +15,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -38,7 +40,7 @@ type transfer struct {
 	// selection limits the fields, and so the objects that must be readable.
 	selection *children.Selection
 	// plan returns the changes, in the order in which they are sent.
-	plan func(context.Context, *cli.Client, *state.State) ([]*Change, error)
+	plan func(context.Context, *kube.Client, *state.State) ([]*Change, error)
 
 	// application and children are the objects of the last plan.
 	application *unstructured.Unstructured
@@ -97,7 +99,7 @@ func (t *transfer) run(ctx context.Context, name string) error {
 }
 
 // sendAll sends the confirmed changes in their order.
-func (t *transfer) sendAll(ctx context.Context, c *cli.Client, changes []*Change) error {
+func (t *transfer) sendAll(ctx context.Context, c *kube.Client, changes []*Change) error {
 	var done []string
 	for _, change := range changes {
 		var err error
@@ -129,7 +131,7 @@ func whetherSettled(changes []*Change) error {
 }
 
 // do sends a confirmed change. If the object has changed since, it plans again, and goes on if the effect is the same.
-func (t *transfer) do(ctx context.Context, c *cli.Client, agreed *Change) error {
+func (t *transfer) do(ctx context.Context, c *kube.Client, agreed *Change) error {
 	change := agreed
 	for range attempts {
 		if len(change.Patch) == 0 || ctx.Err() != nil {
@@ -175,7 +177,7 @@ func (t *transfer) do(ctx context.Context, c *cli.Client, agreed *Change) error 
 }
 
 // read plans the changes for the objects as they are now.
-func (t *transfer) read(ctx context.Context, c *cli.Client, name string) ([]*Change, error) {
+func (t *transfer) read(ctx context.Context, c *kube.Client, name string) ([]*Change, error) {
 	s, err := state.Read(ctx, c, name)
 	if err != nil {
 		return nil, err
@@ -183,7 +185,7 @@ func (t *transfer) read(ctx context.Context, c *cli.Client, name string) ([]*Cha
 	return t.planFor(ctx, c, s)
 }
 
-func (t *transfer) planFor(ctx context.Context, c *cli.Client, s *state.State) ([]*Change, error) {
+func (t *transfer) planFor(ctx context.Context, c *kube.Client, s *state.State) ([]*Change, error) {
 	t.application, t.children = s.Application, s.Children
 	for object, err := range s.Unreadable {
 		if t.selection.Includes(object) {
@@ -200,11 +202,11 @@ func (t *transfer) planFor(ctx context.Context, c *cli.Client, s *state.State) (
 }
 
 // which returns the object that the flags mean.
-func (o *options) which() (cli.Object, error) {
+func (o *options) which() (appobject.ID, error) {
 	if o.object != "" {
 		return o.object, nil
 	}
-	var fitting []cli.Object
+	var fitting []appobject.ID
 	var reason error
 	for _, object := range children.Objects {
 		if object.Row().IsOptional() && len(fitting) > 0 {
@@ -227,9 +229,9 @@ func (o *options) which() (cli.Object, error) {
 	return "", errors.New("both a Deployment and a Service have such a field: choose one with --object")
 }
 
-func (o *options) fits(object cli.Object) error {
+func (o *options) fits(object appobject.ID) error {
 	for _, path := range o.fields {
-		if _, err := cli.ParsePath(object, path); err != nil {
+		if _, err := appobject.ParsePath(object, path); err != nil {
 			return err
 		}
 	}
@@ -248,7 +250,7 @@ func (t *transfer) confirm(ctx context.Context) error {
 }
 
 // send sends the patch.
-func (t *transfer) send(ctx context.Context, c *cli.Client, change *Change) error {
+func (t *transfer) send(ctx context.Context, c *kube.Client, change *Change) error {
 	live := change.Child.Live
 	answer := &unstructured.Unstructured{}
 	answer.SetGroupVersionKind(change.Child.Object.GroupVersionKind())
@@ -299,7 +301,7 @@ func verify(change *Change, answer *unstructured.Unstructured) error {
 }
 
 // conclude follows a successful patch.
-func (t *transfer) conclude(ctx context.Context, c *cli.Client, change *Change) {
+func (t *transfer) conclude(ctx context.Context, c *kube.Client, change *Change) {
 	if t.dryRun != dryRunNone {
 		return
 	}
@@ -310,7 +312,7 @@ func (t *transfer) conclude(ctx context.Context, c *cli.Client, change *Change) 
 }
 
 // giveBack leaves the plugin without a field of the Application.
-func (t *transfer) giveBack(ctx context.Context, c *cli.Client, change *Change) {
+func (t *transfer) giveBack(ctx context.Context, c *kube.Client, change *Change) {
 	if change.Kept == nil || t.dryRun != dryRunNone {
 		return
 	}

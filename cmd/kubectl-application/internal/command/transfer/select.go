@@ -8,8 +8,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -51,7 +51,7 @@ func knownManager(s *state.State, name string) error {
 	if len(names) == 0 {
 		names = []string{"none"}
 	}
-	return refuse("no manager %q owns anything of the objects of Application %s: the other managers there are %s%s", name, s.App.Name, strings.Join(names, ", "), cli.DidYouMean(name, known))
+	return refuse("no manager %q owns anything of the objects of Application %s: the other managers there are %s%s", name, s.App.Name, strings.Join(names, ", "), words.DidYouMean(name, known))
 }
 
 // knownFields refuses fields that are neither there nor wanted.
@@ -73,7 +73,7 @@ func knownFields(s *state.State, selection *children.Selection) error {
 				return err
 			}
 			if child.LiveAt(path) == nil && child.WantedAt(path) == nil {
-				return refuse("%s has no field %s, and the Application wants none%s", child.Reference(), words.Path(path), cli.DidYouMean(path.String(), leaves(known(child))))
+				return refuse("%s has no field %s, and the Application wants none%s", child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(known(child))))
 			}
 		}
 	}
@@ -102,9 +102,9 @@ func leaves(fields *fieldpath.Set) []string {
 
 // isNamed reports whether a field of the Application's own status is one of those named, or in it.
 func isNamed(selection *children.Selection, c *conflicts.Conflict) bool {
-	status := cli.StatusObject
+	status := appobject.Status
 	return len(selection.Fields[status]) == 0 || slices.ContainsFunc(selection.Fields[status], func(text string) bool {
-		path, err := cli.ParsePath(status, text)
+		path, err := appobject.ParsePath(status, text)
 		return err == nil && children.Within(c.Path, path)
 	})
 }

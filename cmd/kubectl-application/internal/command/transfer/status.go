@@ -7,20 +7,20 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // contestedStatus returns the selected fields of the Application's own status that are contested.
 func contestedStatus(s *state.State, selection *children.Selection) ([]conflicts.Conflict, error) {
-	if !selection.Includes(cli.StatusObject) {
+	if !selection.Includes(appobject.Status) {
 		return nil, nil
 	}
 	contested, err := conflicts.Of(s)
 	return slices.DeleteFunc(contested, func(c conflicts.Conflict) bool {
-		return c.Object != cli.StatusObject || !isNamed(selection, &c) ||
+		return c.Object != appobject.Status || !isNamed(selection, &c) ||
 			selection.Manager != "" && selection.Manager != c.Owners[0].Manager
 	}), err
 }
@@ -41,5 +41,5 @@ func takeStatus(s *state.State, selection *children.Selection) (*Change, error) 
 		from := rewrite.Drop(fieldpath.NewSet(c.Path), func(m managedfields.Manager) bool { return m == c.Owners[0].Identity() })
 		changes = append(changes, FieldChange{Path: c.Path, From: from, Live: c.Live})
 	}
-	return end(takeVerb, &children.Child{Object: cli.StatusObject, App: s.App, Live: s.Application}, rewrite, changes)
+	return end(takeVerb, &children.Child{Object: appobject.Status, App: s.App, Live: s.Application}, rewrite, changes)
 }

@@ -9,7 +9,6 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -219,7 +218,7 @@ func (t *taking) unwanted(text string) error {
 		return nil
 	}
 	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), wantFirst(t.child, path),
-		cli.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
+		words.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
 }
 
 // wantFirst says how the operator comes to want a field.

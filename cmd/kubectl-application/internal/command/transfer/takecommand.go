@@ -8,6 +8,7 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -80,13 +81,13 @@ func (o *takeOptions) run(ctx context.Context, names []string) error {
 	if err != nil {
 		return err
 	}
-	t := &transfer{options: &o.options, selection: selection, plan: func(ctx context.Context, c *cli.Client, s *state.State) ([]*Change, error) {
+	t := &transfer{options: &o.options, selection: selection, plan: func(ctx context.Context, c *kube.Client, s *state.State) ([]*Change, error) {
 		return o.plan(ctx, c, s, selection)
 	}}
 	return t.runMany(ctx, names, o.selector)
 }
 
-func (o *takeOptions) plan(_ context.Context, _ *cli.Client, s *state.State, selection *children.Selection) ([]*Change, error) {
+func (o *takeOptions) plan(_ context.Context, _ *kube.Client, s *state.State, selection *children.Selection) ([]*Change, error) {
 	switch {
 	case o.shared:
 		return takeShared(s, selection)

@@ -11,7 +11,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
@@ -44,7 +44,7 @@ func TestPlanTakeover(t *testing.T) {
 			}
 			live := deployment("args: [hotfix], env: [{name: EMPTY}, {name: FOREIGN}]")
 			live.SetManagedFields([]metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManager, key+`"f:image":{}`), entry(tc.manager, tc.owned)})
-			child, err := children.New(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: v1alpha1.ApplicationSpec{Image: "a"}}, cli.DeploymentObject, live)
+			child, err := children.New(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: v1alpha1.ApplicationSpec{Image: "a"}}, appobject.Deployment, live)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -17,7 +17,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -35,7 +36,7 @@ const (
 
 // of selects fields of the Deployment.
 func of(fields ...string) *children.Selection {
-	return &children.Selection{Fields: map[cli.Object][]string{cli.DeploymentObject: fields}}
+	return &children.Selection{Fields: map[appobject.ID][]string{appobject.Deployment: fields}}
 }
 
 // world is an Application's Deployment on a server.
@@ -47,7 +48,7 @@ type world struct {
 // newWorld returns a Deployment that the operator has applied.
 func newWorld(t *testing.T) *world {
 	t.Helper()
-	w := &world{t: t, server: fieldserver.New(cli.TypesOf(cli.DeploymentObject), cli.DeploymentObject.GroupVersionKind())}
+	w := &world{t: t, server: fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())}
 	w.reconcile(ourSpec)
 	return w
 }
@@ -55,7 +56,7 @@ func newWorld(t *testing.T) *world {
 // reconcile applies as the operator does, and returns the contested fields.
 func (w *world) reconcile(spec string) []ownership.Conflict {
 	w.t.Helper()
-	intent, err := children.Wanted(w.application(spec), cli.DeploymentObject)
+	intent, err := children.Wanted(w.application(spec), appobject.Deployment)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -118,7 +119,7 @@ func (w *world) child(spec string) *children.Child {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	child, err := children.New(w.application(spec), cli.DeploymentObject, live)
+	child, err := children.New(w.application(spec), appobject.Deployment, live)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -141,7 +142,7 @@ func (w *world) do(change *Change, err error) *Change {
 func (w *world) state(path string) string {
 	w.t.Helper()
 	child := w.child(ourSpec)
-	parsed, err := cli.ParsePath(child.Object, path)
+	parsed, err := appobject.ParsePath(child.Object, path)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -162,7 +163,7 @@ func (w *world) application(spec string) *v1alpha1.Application {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	app, err := cli.AsApplication(object)
+	app, err := kube.AsApplication(object)
 	if err != nil {
 		w.t.Fatal(err)
 	}

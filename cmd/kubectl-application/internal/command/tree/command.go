@@ -10,6 +10,7 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -34,11 +35,11 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Short:   "Show an Application with all its objects as a tree",
 		Long:    long,
 		Example: example,
-	}, func(ctx context.Context, c *cli.Client, args []string) error { return show(ctx, q, c, args) })
+	}, func(ctx context.Context, c *kube.Client, args []string) error { return show(ctx, q, c, args) })
 }
 
 // show prints a tree, or those of all Applications in the scope. What could be read is shown, whatever went wrong with the rest.
-func show(ctx context.Context, q *cli.Question, c *cli.Client, args []string) error {
+func show(ctx context.Context, q *cli.Question, c *kube.Client, args []string) error {
 	all, err := state.Find(ctx, c, args, q.Scope)
 	if err != nil {
 		return err

@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -77,7 +78,7 @@ func count(contested []conflicts.Conflict, kind string) string {
 func deploymentRow(found *state.State, contested []conflicts.Conflict) []Row {
 	deployment := found.Deployment
 	if deployment == nil {
-		return absentRow(found, contested, cli.DeploymentObject, true)
+		return absentRow(found, contested, appobject.Deployment, true)
 	}
 	return []Row{{
 		Name:      "Deployment/" + deployment.Name,
@@ -93,7 +94,7 @@ func deploymentRow(found *state.State, contested []conflicts.Conflict) []Row {
 func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 	service := found.Service
 	if service == nil {
-		return absentRow(found, contested, cli.ServiceObject, found.App.Spec.Expose != "")
+		return absentRow(found, contested, appobject.Service, found.App.Spec.Expose != "")
 	}
 	row := Row{
 		Name:      "Service/" + service.Name,
@@ -115,7 +116,7 @@ func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 
 // observedRows returns the rows of the children that describe themselves.
 func observedRows(found *state.State, contested []conflicts.Conflict) (rows []Row) {
-	for _, object := range cli.Children {
+	for _, object := range appobject.Children {
 		child, err := found.Child(object)
 		if object.Row().Observe == nil {
 			continue
@@ -148,7 +149,7 @@ func serviceStatus(service *corev1.Service) string {
 }
 
 // absentRow tells why there is nothing to be seen of a child, if there should be something.
-func absentRow(found *state.State, contested []conflicts.Conflict, object cli.Object, wanted bool) []Row {
+func absentRow(found *state.State, contested []conflicts.Conflict, object appobject.ID, wanted bool) []Row {
 	kind := object.GroupVersionKind().Kind
 	r := Row{Name: kind + "/" + object.Name(found.App), Contested: count(contested, kind)}
 	switch {

@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/test/support/golden"
 )
@@ -47,9 +48,9 @@ func TestTree(t *testing.T) {
 			if err := yaml.UnmarshalStrict(encoded, &w); err != nil {
 				t.Fatal(err)
 			}
-			found := &state.State{App: w.Application, Deployment: w.Deployment, Service: w.Service, ReplicaSets: w.ReplicaSets, Pods: w.Pods, Unreadable: map[cli.Object]error{}}
+			found := &state.State{App: w.Application, Deployment: w.Deployment, Service: w.Service, ReplicaSets: w.ReplicaSets, Pods: w.Pods, Unreadable: map[appobject.ID]error{}}
 			for _, kind := range w.Unknown {
-				found.Unreadable[cli.Object(strings.ToLower(kind))] = errors.New("forbidden")
+				found.Unreadable[appobject.ID(strings.ToLower(kind))] = errors.New("forbidden")
 			}
 			var out bytes.Buffer
 			if err := write(&out, cli.Terminal{}, now, Of(found, w.Conflicts)); err != nil {

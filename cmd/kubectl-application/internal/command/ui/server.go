@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -24,9 +25,9 @@ import (
 
 // server answers the user's browser.
 type server struct {
-	client  *cli.Client
+	client  *kube.Client
 	target  func(namespace string) shell.Target
-	scope   cli.Scope
+	scope   kube.Scope
 	redact  bool
 	cluster string
 	// token is a part of each address: who does not know it gets nothing.
@@ -73,7 +74,7 @@ func hostOf(r *http.Request) string {
 type reader func(context.Context) (page.Page, error)
 
 // answer sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
-func (s *server) answer(w http.ResponseWriter, r *http.Request, c *cli.Client, kinds []schema.GroupVersionKind, read reader) {
+func (s *server) answer(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds []schema.GroupVersionKind, read reader) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
 		return
@@ -107,7 +108,7 @@ func codeOf(p page.Page, err error) int {
 }
 
 // follow sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
-func (s *server) follow(w http.ResponseWriter, r *http.Request, c *cli.Client, kinds []schema.GroupVersionKind, read reader) {
+func (s *server) follow(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds []schema.GroupVersionKind, read reader) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	var last page.Page
 	var sent []byte
@@ -160,7 +161,7 @@ func (s *server) list(ctx context.Context) (page.Page, error) {
 	return p, err
 }
 
-func (s *server) application(ctx context.Context, c *cli.Client, name string) (page.Page, error) {
+func (s *server) application(ctx context.Context, c *kube.Client, name string) (page.Page, error) {
 	found, err := state.Read(ctx, c, name)
 	if err != nil {
 		return page.Page{}, err

@@ -19,7 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -31,10 +32,10 @@ func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}, Spec: v1alpha1.ApplicationSpec{Image: "nginx:1.29"}}
 	refused := errors.New("connection refused")
 	mapper := meta.NewDefaultRESTMapper(nil)
-	for _, object := range cli.Objects {
+	for _, object := range appobject.All {
 		mapper.Add(object.GroupVersionKind(), meta.RESTScopeNamespace)
 	}
-	cluster := fake.NewClientBuilder().WithScheme(cli.Scheme()).WithObjects(app).WithInterceptorFuncs(interceptor.Funcs{
+	cluster := fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(app).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
 			if down.Load() {
 				return refused
@@ -49,7 +50,7 @@ func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 		},
 	}).WithRESTMapper(mapper).Build()
 	return &server{
-		client: &cli.Client{WithWatch: cluster, Namespace: "shop"}, token: token, now: time.Now,
+		client: &kube.Client{WithWatch: cluster, Namespace: "shop"}, token: token, now: time.Now,
 		target: func(namespace string) shell.Target { return shell.Target{Namespace: namespace} },
 	}, cluster
 }

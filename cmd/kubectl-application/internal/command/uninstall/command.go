@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -67,7 +68,7 @@ func run(ctx context.Context, f *cli.Factory, check bool) error {
 		return err
 	}
 	c = c.In(f.ChosenNamespace()) // without the flag, all: the definition is the cluster's
-	all, err := state.List(ctx, c, cli.Scope{})
+	all, err := state.List(ctx, c, kube.Scope{})
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 		err = undefined(ctx, c)
 	}
@@ -94,10 +95,10 @@ func run(ctx context.Context, f *cli.Factory, check bool) error {
 }
 
 // undefined makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
-func undefined(ctx context.Context, c *cli.Client) error {
+func undefined(ctx context.Context, c *kube.Client) error {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": cli.ApplicationResource.String()}); err != nil {
+	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": kube.ApplicationResource.String()}); err != nil {
 		return fmt.Errorf("looking for the definition of Applications: %w", err)
 	}
 	if len(definitions.Items) > 0 {

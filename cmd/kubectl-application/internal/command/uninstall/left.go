@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
@@ -23,7 +23,7 @@ const collector = "garbage collector"
 
 // left returns the children of Applications that are gone. The garbage collector deletes them, but only while it can look up
 // whether their owner exists: without the definition it leaves them.
-func left(ctx context.Context, c *cli.Client, there []*state.State) ([]loss, error) {
+func left(ctx context.Context, c *kube.Client, there []*state.State) ([]loss, error) {
 	owners := map[types.UID]bool{}
 	for _, s := range there {
 		owners[s.App.UID] = true
@@ -35,7 +35,7 @@ func left(ctx context.Context, c *cli.Client, there []*state.State) ([]loss, err
 			list.Items = append(list.Items, slices.DeleteFunc(page.Items, func(child metav1.PartialObjectMetadata) bool { return len(child.OwnerReferences) == 0 })...)
 			return nil
 		}
-		if err := cli.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
+		if err := kube.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
 			continue
 		} else if err != nil {
 			return nil, err

@@ -10,6 +10,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
@@ -32,7 +33,7 @@ func (l loss) exists() bool { return !slices.Contains(l.waits, collector) }
 func lossOf(s *state.State) loss {
 	l := loss{namespace: s.App.Namespace, name: s.App.Name, waits: s.App.Finalizers}
 	for _, child := range s.Children {
-		if child.Live != nil && cli.Controls(s.Application, child.Live) {
+		if child.Live != nil && kube.Controls(s.Application, child.Live) {
 			l.children = append(l.children, child.Reference())
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
@@ -29,8 +30,8 @@ func application(t *testing.T, name string, owner types.UID, change func(*v1alph
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := state.Of(&unstructured.Unstructured{Object: content}, func(object cli.Object) (*unstructured.Unstructured, error) {
-		if object != cli.DeploymentObject {
+	s, err := state.Of(&unstructured.Unstructured{Object: content}, func(object appobject.ID) (*unstructured.Unstructured, error) {
+		if object != appobject.Deployment {
 			return nil, nil
 		}
 		deployment := &unstructured.Unstructured{}

@@ -14,6 +14,8 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // defaultTimeout exceeds the default progress deadline of a Deployment, so that a stuck rollout is reported as such.
@@ -88,13 +90,13 @@ func (o *options) run(ctx context.Context, names []string) error {
 }
 
 // addFile reads only names and images, so that fields of a newer operator are no error.
-func (w *waiter) addFile(c *cli.Client, file string) error {
+func (w *waiter) addFile(c *kube.Client, file string) error {
 	objects, err := w.input.Objects(file, w.factory.In)
 	if err != nil {
 		return err
 	}
 	for _, object := range objects {
-		if object.GroupVersionKind().GroupKind() != cli.ApplicationObject.GroupVersionKind().GroupKind() {
+		if object.GroupVersionKind().GroupKind() != appobject.Application.GroupVersionKind().GroupKind() {
 			continue
 		}
 		if err := object.Place(w.factory.ChosenNamespace()); err != nil {
@@ -113,7 +115,7 @@ func (w *waiter) addFile(c *cli.Client, file string) error {
 }
 
 // add replaces an earlier target of the same name, because the last of several manifests is the one in effect after kubectl apply.
-func (w *waiter) add(c *cli.Client, name, image string) {
+func (w *waiter) add(c *kube.Client, name, image string) {
 	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool { return t.name == name && t.client.Namespace == c.Namespace })
 	w.targets = append(w.targets, &target{client: c, name: name, release: release{image: image, allowYielded: w.allowYielded, allowUnreachable: w.allowUnreachable}})
 }

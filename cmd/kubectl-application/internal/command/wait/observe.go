@@ -16,6 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -48,7 +49,7 @@ func observe(s *state.State) observation {
 			owners = append(owners, managedfields.Manager{Name: reported.Manager, Operation: reported.Operation, Subresource: reported.Subresource})
 		}
 	}
-	for _, c := range conflicts[cli.DeploymentObject.GroupVersionKind().Kind] {
+	for _, c := range conflicts[appobject.Deployment.GroupVersionKind().Kind] {
 		if c.Field == image {
 			owners = append(owners, c.Owner())
 		}

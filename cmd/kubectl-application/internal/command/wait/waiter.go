@@ -16,6 +16,8 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -27,12 +29,12 @@ const (
 )
 
 var watchedKinds = []schema.GroupVersionKind{
-	cli.ApplicationObject.GroupVersionKind(), cli.DeploymentObject.GroupVersionKind(), corev1.SchemeGroupVersion.WithKind("Pod"),
+	appobject.Application.GroupVersionKind(), appobject.Deployment.GroupVersionKind(), corev1.SchemeGroupVersion.WithKind("Pod"),
 }
 
 // target is an Application that has not rolled out yet.
 type target struct {
-	client  *cli.Client
+	client  *kube.Client
 	name    string
 	release release
 	// progress is the last progress message.
@@ -70,7 +72,7 @@ func (w *waiter) wait(ctx context.Context) error {
 
 // watch signals changes in the namespaces of the targets.
 func (w *waiter) watch(ctx context.Context) <-chan struct{} {
-	changed, clients := make(chan struct{}, 1), map[string]*cli.Client{}
+	changed, clients := make(chan struct{}, 1), map[string]*kube.Client{}
 	for _, t := range w.targets {
 		clients[t.client.Namespace] = t.client
 	}

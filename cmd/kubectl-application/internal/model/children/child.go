@@ -23,15 +23,16 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/record"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // Objects are the children that an Application can have, in the order in which the operator applies them.
-var Objects = cli.Children
+var Objects = appobject.Children
 
 // Child is one child of an Application: as the spec wants it, and as it is.
 type Child struct {
-	Object cli.Object
+	Object appobject.ID
 	App    *v1alpha1.Application
 	// Intent is what the operator applies, or nil if the spec wants no such child.
 	Intent *ownership.Intent
@@ -46,7 +47,7 @@ type Child struct {
 }
 
 // Read reads all children of an Application, those that are neither wanted nor there left out.
-func Read(ctx context.Context, c *cli.Client, app *v1alpha1.Application, application *unstructured.Unstructured) ([]*Child, error) {
+func Read(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured) ([]*Child, error) {
 	var all []*Child
 	for _, object := range Objects {
 		child, err := ReadOne(ctx, c, app, application, object)
@@ -61,8 +62,8 @@ func Read(ctx context.Context, c *cli.Client, app *v1alpha1.Application, applica
 }
 
 // ReadOne reads one child, which may be neither wanted nor there.
-func ReadOne(ctx context.Context, c *cli.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object cli.Object) (*Child, error) {
-	live, err := c.Object(ctx, application, object)
+func ReadOne(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID) (*Child, error) {
+	live, err := appobject.Read(ctx, c, application, object)
 	if err != nil && !apierrors.IsNotFound(err) && !IsDispensable(err, app, object) {
 		return nil, err
 	}
@@ -71,13 +72,13 @@ func ReadOne(ctx context.Context, c *cli.Client, app *v1alpha1.Application, appl
 
 // IsDispensable reports whether a child need not be known that could not be read: the spec wants none, and the user has no right to
 // look whether there is one.
-func IsDispensable(err error, app *v1alpha1.Application, object cli.Object) bool {
+func IsDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
 	intent, invalid := Wanted(app, object)
 	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 
 // New returns the child of an Application. Live is nil if there is no object of its name.
-func New(app *v1alpha1.Application, object cli.Object, live *unstructured.Unstructured) (*Child, error) {
+func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
 	intent, err := Wanted(app, object)
 	if err == nil && intent != nil {
 		intent, err = intent.YieldDefaults(asObject(live))
@@ -92,14 +93,14 @@ func New(app *v1alpha1.Application, object cli.Object, live *unstructured.Unstru
 }
 
 // Wanted returns what the operator applies for an Application, or nil if it wants no such child.
-func Wanted(app *v1alpha1.Application, object cli.Object) (*ownership.Intent, error) {
+func Wanted(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
 	if !slices.Contains(Objects, object) {
 		return nil, fmt.Errorf("%s is not a child of an Application", object)
 	}
 	if row := object.Row(); row.IsOptional() && !row.Wanted(app) {
 		return nil, nil
 	}
-	wanted, err := desired.Intents(cli.TypesOf(object), app)
+	wanted, err := desired.Intents(appobject.TypesOf(object), app)
 	if invalid := (*partial.InvalidError)(nil); errors.As(err, &invalid) {
 		return nil, fmt.Errorf("the spec of Application %s is invalid, and the operator applies nothing of it: %w", app.Name, err)
 	}
@@ -108,7 +109,7 @@ func Wanted(app *v1alpha1.Application, object cli.Object) (*ownership.Intent, er
 
 // Plan plans how the operator would get the child to what is wanted, under the Application's conflict policy.
 func (c *Child) Plan() (*plan.Plan, error) {
-	planned, err := plan.For(cli.TypesOf(c.Object), c.Intent, asObject(c.Migrated().Live), c.App.Spec.ConflictPolicy)
+	planned, err := plan.For(appobject.TypesOf(c.Object), c.Intent, asObject(c.Migrated().Live), c.App.Spec.ConflictPolicy)
 	if err != nil || c.Live == nil || len(planned.Steps) == 0 {
 		return planned, err // without an apply, none meets anything
 	}
@@ -145,8 +146,8 @@ func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 // During returns the child with the interim state that the operator applies during the rollout of a Deployment.
 func (c *Child) During(deployment *appsv1.Deployment) *Child {
 	during := *c
-	if c.Object == cli.ServiceObject {
-		if interim, err := reach.Bridge(cli.TypesOf(c.Object), c.Intent, asObject(c.Live), deployment, nil); err == nil {
+	if c.Object == appobject.Service {
+		if interim, err := reach.Bridge(appobject.TypesOf(c.Object), c.Intent, asObject(c.Live), deployment, nil); err == nil {
 			during.Intent = interim
 		}
 	}
@@ -172,7 +173,7 @@ func (c *Child) Source(path fieldpath.Path) (desired.Source, bool) {
 // Reference names the child for kubectl and for people: deployment/web.
 func (c *Child) Reference() string {
 	if !c.Object.IsChild() {
-		return cli.ApplicationResource.String() + "/" + c.App.Name
+		return kube.ApplicationResource.String() + "/" + c.App.Name
 	}
 	return string(c.Object) + "/" + c.Object.Name(c.App)
 }
@@ -187,7 +188,7 @@ func (c *Child) Hindrance() string {
 
 // Verdict returns what the Application may do with an object of the child's name.
 func (c *Child) Verdict(live *unstructured.Unstructured) adoption.Verdict {
-	if c.Object != cli.DeploymentObject {
+	if c.Object != appobject.Deployment {
 		return adoption.Of(live, c.App)
 	}
 	deployment := &appsv1.Deployment{}
@@ -206,7 +207,7 @@ func asObject(live *unstructured.Unstructured) ownership.Object {
 
 // After returns the child as the spec of an edited Application wants it.
 func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
-	app, err := cli.AsApplication(edited)
+	app, err := kube.AsApplication(edited)
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 func TestHindrance(t *testing.T) {
@@ -54,7 +54,7 @@ func TestHindrance(t *testing.T) {
 		if tc.going {
 			live.SetDeletionTimestamp(&metav1.Time{Time: time.Unix(1, 0)})
 		}
-		child, err := New(app, cli.DeploymentObject, live)
+		child, err := New(app, appobject.Deployment, live)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -62,11 +62,11 @@ func TestHindrance(t *testing.T) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	absent, err := New(app, cli.ServiceObject, nil)
+	absent, err := New(app, appobject.Service, nil)
 	if err != nil || absent.Hindrance() != "" || absent.Intent != nil {
 		t.Errorf("what is neither there nor wanted: %+v, %v", absent, err)
 	}
-	if _, err := Wanted(app, cli.StatusObject); err == nil {
+	if _, err := Wanted(app, appobject.Status); err == nil {
 		t.Error("the status is taken for a child")
 	}
 }

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/ssa"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // IsManaged reports whether the child exists, the spec asks for it, and the operator may apply to it.
@@ -18,7 +18,7 @@ func (c *Child) IsManaged() bool { return c.Intent != nil && c.Live != nil && c.
 
 // Target returns the intent without the fields that conflict, and without those that would be yielded along with them.
 func (c *Child) Target() (*ownership.Intent, error) {
-	plan, err := (&ssa.Applier{Types: cli.TypesOf(c.Object), FieldManager: record.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
+	plan, err := (&ssa.Applier{Types: appobject.TypesOf(c.Object), FieldManager: record.Operator.Name}).Plan(c.Intent, c.Live, ssa.Yield)
 	if err != nil {
 		return nil, err
 	}

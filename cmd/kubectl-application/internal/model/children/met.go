@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // met returns the conflicts that no live object shows: the API server refuses an apply because of what others own beside the wanted
@@ -46,7 +46,7 @@ func (c *Child) reported() (met []ownership.Conflict) {
 	managed := managedfields.Recorded(c.Live)
 	for i := range c.App.Status.Conflicts {
 		reported := &c.App.Status.Conflicts[i]
-		path, err := cli.ParsePath(c.Object, reported.Field)
+		path, err := appobject.ParsePath(c.Object, reported.Field)
 		if err != nil || reported.Kind != c.Object.GroupVersionKind().Kind || c.Wants(path) {
 			continue // whether a wanted field is contested, its live value tells
 		}

@@ -6,15 +6,15 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // Selection chooses among the contested fields of an Application. The zero value means all.
 type Selection struct {
 	// Object is the one that they are of.
-	Object cli.Object
+	Object appobject.ID
 	// Fields are the paths of fields, by object. What is in them, and what excludes them, is meant as well.
-	Fields map[cli.Object][]string
+	Fields map[appobject.ID][]string
 	// Manager is the name of their owner.
 	Manager string
 	// Former: nothing of the spec shall be the manager's any more, contested or not.
@@ -22,7 +22,7 @@ type Selection struct {
 }
 
 // Includes reports whether anything of an object may be selected.
-func (s *Selection) Includes(object cli.Object) bool {
+func (s *Selection) Includes(object appobject.ID) bool {
 	return (s.Object == "" || s.Object == object) && (s.Fields == nil || len(s.Fields[object]) > 0)
 }
 
@@ -37,7 +37,7 @@ func (s *Selection) Contested(child *Child) ([]ownership.FieldConflict, error) {
 	}
 	var named []fieldpath.Path
 	for _, text := range s.Fields[child.Object] {
-		if field, err := cli.ParsePath(child.Object, text); err == nil {
+		if field, err := appobject.ParsePath(child.Object, text); err == nil {
 			named = append(named, field)
 		}
 	}

@@ -13,14 +13,14 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
 	"mycompany.io/application-operator/test/support/golden"
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
-var types = cli.TypesOf(cli.DeploymentObject)
+var types = appobject.TypesOf(appobject.Deployment)
 
 // TestManifests: of each Application that is made of a manifest, the operator makes what the manifest says, to the last value.
 func TestManifests(t *testing.T) {
@@ -48,9 +48,9 @@ func TestManifests(t *testing.T) {
 				t.Error("the Service is lost")
 			}
 			for _, expected := range []struct {
-				object   cli.Object
+				object   appobject.ID
 				manifest *unstructured.Unstructured
-			}{{cli.DeploymentObject, deployment}, {cli.ServiceObject, service}} {
+			}{{appobject.Deployment, deployment}, {appobject.Service, service}} {
 				intent, err := children.Wanted(app, expected.object)
 				if err != nil {
 					t.Fatal(err)
@@ -139,7 +139,7 @@ func TestWithoutEffect(t *testing.T) {
 		if rest != want {
 			t.Errorf("%s: got %s, want %s", kind, rest, want)
 		}
-		if _, err := children.Wanted(result.App, cli.ServiceObject); err != nil {
+		if _, err := children.Wanted(result.App, appobject.Service); err != nil {
 			t.Errorf("%s: %v", kind, err)
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/test/support/corpus"
 )
@@ -105,12 +105,12 @@ func FuzzManifest(f *testing.F) {
 		if kjson.UnmarshalCaseSensitivePreserveInts(encoded, &specs) != nil {
 			return
 		}
-		object := func(kind cli.Object, spec any) *unstructured.Unstructured {
+		object := func(kind appobject.ID, spec any) *unstructured.Unstructured {
 			o := &unstructured.Unstructured{Object: map[string]any{"metadata": map[string]any{"name": "web"}, "spec": spec}}
 			o.SetGroupVersionKind(kind.GroupVersionKind())
 			return o
 		}
-		result, err := FromChildren(types, object(cli.DeploymentObject, specs[0]), object(cli.ServiceObject, specs[1]))
+		result, err := FromChildren(types, object(appobject.Deployment, specs[0]), object(appobject.Service, specs[1]))
 		if err != nil {
 			return
 		}

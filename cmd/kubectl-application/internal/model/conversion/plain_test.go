@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/test/support/golden"
 )
@@ -29,7 +29,7 @@ func TestPlain(t *testing.T) {
 			}
 			var plain []*unstructured.Unstructured
 			printed := ""
-			for _, object := range []cli.Object{cli.DeploymentObject, cli.ServiceObject} {
+			for _, object := range []appobject.ID{appobject.Deployment, appobject.Service} {
 				intent, err := children.Wanted(app, object)
 				if err != nil {
 					t.Fatal(err)

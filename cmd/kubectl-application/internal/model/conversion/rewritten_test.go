@@ -9,7 +9,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/golden"
@@ -24,10 +24,10 @@ func TestRewritten(t *testing.T) {
 	const reloaded = `{spec: {template: {metadata: {annotations: {reloader.stakater.com/last-reloaded-from: %s}},
 		spec: {containers: [{name: server, image: 'shop:1', env: [{name: STAKATER_DB_SECRET, value: %s}, {name: MODE, value: live}, {name: LEVEL, value: debug}, {name: DEBUG, value: '1'}]}]}}}}`
 	for _, tc := range []struct {
-		object        cli.Object
+		object        appobject.ID
 		writes, later []write
 	}{{
-		object: cli.DeploymentObject,
+		object: appobject.Deployment,
 		writes: []write{
 			{"rancher", `{metadata: {name: web, annotations: {field.cattle.io/publicEndpoints: '[1]'}}, spec: {selector: {matchLabels: {app: web}}, template: {
 				metadata: {labels: {app: web}, annotations: {cattle.io/timestamp: monday, prometheus.io/scrape: 'true'}},
@@ -45,7 +45,7 @@ func TestRewritten(t *testing.T) {
 			{"kubectl-rollout", `{spec: {template: {metadata: {annotations: {kubectl.kubernetes.io/restartedAt: friday}}}}}`},
 		},
 	}, {
-		object: cli.ServiceObject,
+		object: appobject.Service,
 		writes: []write{
 			{"helm", `{metadata: {name: web}, spec: {type: LoadBalancer, selector: {app: web}, ports: [{name: http, port: 80, protocol: TCP, targetPort: 8080}]}}`},
 			{"terraform-provider-helm_v2.13.0_x5", `{metadata: {annotations: {release: '1'}}}`},
@@ -58,11 +58,11 @@ func TestRewritten(t *testing.T) {
 		},
 	}} {
 		t.Run(string(tc.object), func(t *testing.T) {
-			server := fieldserver.New(cli.TypesOf(tc.object), tc.object.GroupVersionKind())
+			server := fieldserver.New(appobject.TypesOf(tc.object), tc.object.GroupVersionKind())
 			undergo(t, server, tc.writes)
 			before := live(t, server)
 			deployment, service := before, (*unstructured.Unstructured)(nil)
-			if tc.object == cli.ServiceObject {
+			if tc.object == appobject.Service {
 				deployment, _ = parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
 					template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, ports: [{containerPort: 8080}]}]}}}}`)
 				service = before
@@ -123,7 +123,7 @@ func live(t *testing.T, server *fieldserver.Server) *unstructured.Unstructured {
 }
 
 // apply does what the operator does for a child, which fails if a field is contested.
-func apply(t *testing.T, server *fieldserver.Server, app *v1alpha1.Application, object cli.Object) {
+func apply(t *testing.T, server *fieldserver.Server, app *v1alpha1.Application, object appobject.ID) {
 	t.Helper()
 	intent, err := children.Wanted(app, object)
 	if err == nil {

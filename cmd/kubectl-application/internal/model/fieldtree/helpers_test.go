@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 )
 
@@ -27,7 +27,7 @@ func parse(t testing.TB, manifest string) *unstructured.Unstructured {
 // kindOf returns the schema of the object's kind, which must have one.
 func kindOf(t testing.TB, object *unstructured.Unstructured) *typed.TypedValue {
 	t.Helper()
-	kind := cli.SchemaOf(object.GroupVersionKind())
+	kind := appobject.SchemaOf(object.GroupVersionKind())
 	if kind == nil {
 		t.Fatalf("no schema of %s", object.GroupVersionKind())
 	}

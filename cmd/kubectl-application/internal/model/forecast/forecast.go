@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // Forecast is the prediction for one object.
@@ -34,9 +34,9 @@ type Forecast struct {
 }
 
 // Of returns the forecast for a manifest, or nil if the apply would create its object.
-func Of(ctx context.Context, c *cli.Client, manifest *unstructured.Unstructured, manager string) (*Forecast, error) {
+func Of(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured, manager string) (*Forecast, error) {
 	c = c.Around(manifest)
-	live, err := c.Read(ctx, cli.Reference{Kind: manifest.GroupVersionKind(), Name: manifest.GetName()})
+	live, err := c.Read(ctx, kube.Reference{Kind: manifest.GroupVersionKind(), Name: manifest.GetName()})
 	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return nil, nil
 	} else if err != nil {

@@ -10,14 +10,14 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // Reference names an Application for kubectl. The full name of the resource always means ours: other kinds called
 // Application may exist beside it.
 func Reference(name string) string {
-	return cli.ApplicationResource.String() + "/" + name
+	return kube.ApplicationResource.String() + "/" + name
 }
 
 // Edit is a change of an Application's spec.

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -38,7 +38,7 @@ type Kept struct {
 
 // Left is a contested field.
 type Left struct {
-	Object cli.Object
+	Object appobject.ID
 	Field  string
 }
 
@@ -163,7 +163,7 @@ func (k *Kept) unsetShared(child *children.Child, selection *children.Selection,
 		return nil
 	}
 	for _, text := range selection.Fields[child.Object] {
-		path, err := cli.ParsePath(child.Object, text)
+		path, err := appobject.ParsePath(child.Object, text)
 		if err != nil {
 			return err
 		}

@@ -5,7 +5,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 var (
@@ -47,7 +47,7 @@ func (c *contest) otherNumber(item fieldpath.PathElement) []Step {
 	}
 	app := c.child.App
 	switch isExposed := app.Spec.Expose != ""; {
-	case c.child.Object == cli.ServiceObject:
+	case c.child.Object == appobject.Service:
 		return []Step{{Path: servicePortField, After: number}}
 	case isExposed && app.PortName() == "":
 		return nil // the Service leads to the number, and would lead elsewhere

@@ -8,25 +8,25 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
 // TestOtherNumber: a port that somebody has changed in one child is kept there, and the other child still has its own.
 func TestOtherNumber(t *testing.T) {
 	for name, c := range map[string]struct {
-		object cli.Object
+		object appobject.ID
 		spec   string
 		want   map[string]any
 	}{
-		"of the Service":                    {cli.ServiceObject, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
-		"of the Service, again":             {cli.ServiceObject, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
-		"of the container":                  {cli.DeploymentObject, "{port: 8080}", map[string]any{".spec.port": int64(9090)}},
-		"of the container behind a Service": {cli.DeploymentObject, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.port": int64(9090), ".spec.servicePort": int64(8080)}},
+		"of the Service":                    {appobject.Service, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
+		"of the Service, again":             {appobject.Service, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
+		"of the container":                  {appobject.Deployment, "{port: 8080}", map[string]any{".spec.port": int64(9090)}},
+		"of the container behind a Service": {appobject.Deployment, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.port": int64(9090), ".spec.servicePort": int64(8080)}},
 		"of the container behind a Service with a number of its own": {
-			cli.DeploymentObject, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.port": int64(9090)},
+			appobject.Deployment, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.port": int64(9090)},
 		},
-		"of the container behind a Service that leads to the number": {cli.DeploymentObject, `{port: 8080, portName: "", expose: ClusterIP}`, map[string]any{}},
+		"of the container behind a Service that leads to the number": {appobject.Deployment, `{port: 8080, portName: "", expose: ClusterIP}`, map[string]any{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			app := &v1alpha1.Application{}
@@ -34,7 +34,7 @@ func TestOtherNumber(t *testing.T) {
 				t.Fatal(err)
 			}
 			key := "containerPort"
-			if c.object == cli.ServiceObject {
+			if c.object == appobject.Service {
 				key = "port"
 			}
 			got := map[string]any{}

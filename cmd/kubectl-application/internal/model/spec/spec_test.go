@@ -10,7 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/test/support/fixture"
 )
@@ -47,13 +48,13 @@ spec:
 `
 
 // source returns the field of the spec that a field of a child comes from.
-func source(t *testing.T, object cli.Object, path string) desired.Source {
+func source(t *testing.T, object appobject.ID, path string) desired.Source {
 	t.Helper()
-	parsed, err := cli.ParsePath(object, path)
+	parsed, err := appobject.ParsePath(object, path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	app, err := cli.AsApplication(application(t))
+	app, err := kube.AsApplication(application(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +71,7 @@ func TestEdits(t *testing.T) {
 		proxy     = `.spec.template.spec.containers[name="proxy"]`
 	)
 	for _, c := range []struct {
-		object cli.Object
+		object appobject.ID
 		path   string
 		value  any
 		// stays: the spec cannot do without it.
@@ -89,15 +90,15 @@ func TestEdits(t *testing.T) {
 		{path: proxy + ".image", value: "envoy:2"},
 		{path: proxy + `.ports[containerPort=9,protocol="TCP"].hostPort`, value: int64(7)},
 		{path: container + `.env[name="C"].value`, value: "d"},
-		{object: cli.ServiceObject, path: ".spec.sessionAffinity", value: "None"},
-		{object: cli.ServiceObject, path: ".spec.type", value: "NodePort", stays: true},
-		{object: cli.ServiceObject, path: ".spec.type", value: "ExternalName", impossible: true},
-		{object: cli.ServiceObject, path: `.spec.ports[port=8080,protocol="TCP"].name`, value: "web", impossible: true},
+		{object: appobject.Service, path: ".spec.sessionAffinity", value: "None"},
+		{object: appobject.Service, path: ".spec.type", value: "NodePort", stays: true},
+		{object: appobject.Service, path: ".spec.type", value: "ExternalName", impossible: true},
+		{object: appobject.Service, path: `.spec.ports[port=8080,protocol="TCP"].name`, value: "web", impossible: true},
 		{path: `.spec.template.spec.containers[name="other"].image`, value: "x", impossible: true},
 	} {
 		t.Run(c.path, func(t *testing.T) {
 			if c.object == "" {
-				c.object = cli.DeploymentObject
+				c.object = appobject.Deployment
 			}
 			before, field := application(t), source(t, c.object, c.path)
 			set, err := set(before, field, c.value)
@@ -131,7 +132,7 @@ func TestEdits(t *testing.T) {
 
 // TestNothingEmptyIsLeft: an empty map in a partial object would be a value of its own.
 func TestNothingEmptyIsLeft(t *testing.T) {
-	dropped, err := drop(application(t), source(t, cli.ServiceObject, ".spec.sessionAffinity"))
+	dropped, err := drop(application(t), source(t, appobject.Service, ".spec.sessionAffinity"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -141,9 +142,9 @@ func TestNothingEmptyIsLeft(t *testing.T) {
 }
 
 // wanted returns what the operator wants of a field of a child.
-func wanted(t *testing.T, application *unstructured.Unstructured, object cli.Object, path string) any {
+func wanted(t *testing.T, application *unstructured.Unstructured, object appobject.ID, path string) any {
 	t.Helper()
-	app, err := cli.AsApplication(application)
+	app, err := kube.AsApplication(application)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -151,7 +152,7 @@ func wanted(t *testing.T, application *unstructured.Unstructured, object cli.Obj
 	if err != nil {
 		t.Fatal(err)
 	}
-	parsed, err := cli.ParsePath(object, path)
+	parsed, err := appobject.ParsePath(object, path)
 	if err != nil {
 		t.Fatal(err)
 	}

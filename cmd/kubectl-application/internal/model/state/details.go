@@ -13,12 +13,13 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // ReadDetails reads everything that the view of a single Application shows. It keeps the parts that can be read, and reports an error only
 // for pods and Events.
-func (s *State) ReadDetails(ctx context.Context, c *cli.Client) error {
+func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	err := errors.Join(s.ReadPods(ctx, c), s.ReadEvents(ctx, c))
 	s.readAutoscaler(ctx, c)
 	s.readPodEvents(ctx, c)
@@ -28,10 +29,10 @@ func (s *State) ReadDetails(ctx context.Context, c *cli.Client) error {
 
 // readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only managedFields reveal one,
 // after it has scaled.
-func (s *State) readAutoscaler(ctx context.Context, c *cli.Client) {
-	_ = c.Each(ctx, cli.AutoscalerKind, func(autoscaler *unstructured.Unstructured) error {
+func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
+	_ = c.Each(ctx, kube.AutoscalerKind, func(autoscaler *unstructured.Unstructured) error {
 		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
-		if target["kind"] == cli.DeploymentObject.GroupVersionKind().Kind && target["name"] == s.App.Name && !metav1.IsControlledBy(autoscaler, s.App) {
+		if target["kind"] == appobject.Deployment.GroupVersionKind().Kind && target["name"] == s.App.Name && !metav1.IsControlledBy(autoscaler, s.App) {
 			s.Autoscaler = autoscaler.GetName()
 		}
 		return nil
@@ -39,7 +40,7 @@ func (s *State) readAutoscaler(ctx context.Context, c *cli.Client) {
 }
 
 // readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for example.
-func (s *State) readPodEvents(ctx context.Context, c *cli.Client) {
+func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
 	for i := range s.Pods {
 		pod := &s.Pods[i]
 		if word, _ := OfPod(pod); word != "ContainerCreating" && word != "PodInitializing" {
@@ -70,7 +71,7 @@ type Endpoints struct {
 func (e *Endpoints) String() string { return fmt.Sprintf("%d/%d endpoints ready", e.Ready, e.Total) }
 
 // ReadEndpoints counts the endpoints of the Applications' Services in one request. The counts stay nil if EndpointSlices cannot be listed.
-func ReadEndpoints(ctx context.Context, c *cli.Client, all ...*State) {
+func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 	byService := map[client.ObjectKey]*State{}
 	for _, s := range all {
 		if s.Service != nil {
@@ -90,7 +91,7 @@ func ReadEndpoints(ctx context.Context, c *cli.Client, all ...*State) {
 		})...)
 		return nil
 	}
-	if cli.Pages(ctx, c, discoveryv1.SchemeGroupVersion.WithKind("EndpointSliceList"), keep, options...) != nil {
+	if kube.Pages(ctx, c, discoveryv1.SchemeGroupVersion.WithKind("EndpointSliceList"), keep, options...) != nil {
 		return
 	}
 	for _, s := range byService {

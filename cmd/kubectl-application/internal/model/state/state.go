@@ -21,7 +21,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
@@ -40,7 +41,7 @@ type State struct {
 	// HasNewer: the spec has fields that this plugin does not know, so only the operator can tell whether they are applied.
 	HasNewer bool
 	// Unreadable says of which objects it is not known whether they are there, and why.
-	Unreadable map[cli.Object]error
+	Unreadable map[appobject.ID]error
 	// ReplicaSets and Pods are those of the Deployment, once they are read.
 	ReplicaSets []appsv1.ReplicaSet
 	Pods        []corev1.Pod
@@ -55,7 +56,7 @@ type State struct {
 }
 
 // Find reads the Application that the arguments name, or all in the scope if they name none.
-func Find(ctx context.Context, c *cli.Client, args []string, scope cli.Scope) ([]*State, error) {
+func Find(ctx context.Context, c *kube.Client, args []string, scope kube.Scope) ([]*State, error) {
 	if len(args) == 0 {
 		return List(ctx, c, scope)
 	}
@@ -67,13 +68,13 @@ func Find(ctx context.Context, c *cli.Client, args []string, scope cli.Scope) ([
 }
 
 // Read reads an Application with its children.
-func Read(ctx context.Context, c *cli.Client, name string) (*State, error) {
+func Read(ctx context.Context, c *kube.Client, name string) (*State, error) {
 	_, application, err := c.Application(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	return Of(application, func(object cli.Object) (*unstructured.Unstructured, error) {
-		live, err := c.Object(ctx, application, object)
+	return Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
+		live, err := appobject.Read(ctx, c, application, object)
 		if apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse) { // as from a proxy
 			return nil, nil
 		}
@@ -83,18 +84,18 @@ func Read(ctx context.Context, c *cli.Client, name string) (*State, error) {
 
 // List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for each kind. They are
 // sorted by namespace and name.
-func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error) {
+func List(ctx context.Context, c *kube.Client, scope kube.Scope) ([]*State, error) {
 	if scope.AllNamespaces {
 		c = c.In("")
 	}
-	applications, err := listObjects(ctx, c, cli.ApplicationObject, func(client.ObjectKey) bool { return true }, scope.Labels())
+	applications, err := listObjects(ctx, c, appobject.Application, func(client.ObjectKey) bool { return true }, scope.Labels())
 	if err != nil || len(applications) == 0 {
 		return nil, err
 	}
-	live, failed := map[cli.Object]map[client.ObjectKey]*unstructured.Unstructured{}, map[cli.Object]error{}
+	live, failed := map[appobject.ID]map[client.ObjectKey]*unstructured.Unstructured{}, map[appobject.ID]error{}
 	apps, named := map[client.ObjectKey]*v1alpha1.Application{}, sets.Set[client.ObjectKey]{}
 	for key, application := range applications {
-		if apps[key], err = cli.AsApplication(application); err != nil {
+		if apps[key], err = kube.AsApplication(application); err != nil {
 			return nil, err
 		}
 		for _, object := range children.Objects {
@@ -104,7 +105,7 @@ func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error)
 	all := make([]*State, 0, len(applications))
 	for key, application := range applications {
 		app := apps[key]
-		s, err := Of(application, func(object cli.Object) (*unstructured.Unstructured, error) {
+		s, err := Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
 			if !object.Row().InUse(app) {
 				return nil, nil
 			}
@@ -128,7 +129,7 @@ func List(ctx context.Context, c *cli.Client, scope cli.Scope) ([]*State, error)
 
 // listObjects returns the objects of a kind that keep selects.
 func listObjects(
-	ctx context.Context, c *cli.Client, object cli.Object, keep func(client.ObjectKey) bool, options ...client.ListOption,
+	ctx context.Context, c *kube.Client, object appobject.ID, keep func(client.ObjectKey) bool, options ...client.ListOption,
 ) (map[client.ObjectKey]*unstructured.Unstructured, error) {
 	found := map[client.ObjectKey]*unstructured.Unstructured{}
 	err := c.Each(ctx, object.GroupVersionKind(), func(item *unstructured.Unstructured) error {
@@ -141,14 +142,14 @@ func listObjects(
 }
 
 // Of puts the state of an Application together. Live returns a child, or nil if there is none.
-func Of(application *unstructured.Unstructured, live func(cli.Object) (*unstructured.Unstructured, error)) (*State, error) {
-	app, err := cli.AsApplication(application)
+func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstructured.Unstructured, error)) (*State, error) {
+	app, err := kube.AsApplication(application)
 	if err != nil {
 		return nil, err
 	}
 	content := map[string]any{"spec": application.Object["spec"]}
 	newer := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(content, &v1alpha1.Application{}, true)
-	s := &State{App: app, Application: application, HasNewer: newer != nil, Unreadable: map[cli.Object]error{}}
+	s := &State{App: app, Application: application, HasNewer: newer != nil, Unreadable: map[appobject.ID]error{}}
 	for _, object := range children.Objects {
 		there, err := live(object)
 		if err != nil && !children.IsDispensable(err, app, object) {
@@ -174,7 +175,7 @@ func Of(application *unstructured.Unstructured, live func(cli.Object) (*unstruct
 }
 
 // Child returns the child that is this object. It may be neither wanted nor there.
-func (s *State) Child(object cli.Object) (*children.Child, error) {
+func (s *State) Child(object appobject.ID) (*children.Child, error) {
 	for _, child := range s.Children {
 		if child.Object == object {
 			return child, nil
@@ -216,7 +217,7 @@ func Err(all ...*State) error {
 }
 
 // ReadPods reads the ReplicaSets and Pods of the Deployment. What could be read is kept, whatever went wrong with the rest.
-func (s *State) ReadPods(ctx context.Context, c *cli.Client) error {
+func (s *State) ReadPods(ctx context.Context, c *kube.Client) error {
 	if s.Deployment == nil {
 		return nil
 	}
@@ -228,14 +229,14 @@ func (s *State) ReadPods(ctx context.Context, c *cli.Client) error {
 }
 
 // ReadAllPods is ReadPods for many Applications in the client's namespace, or in all, by one request for each kind.
-func ReadAllPods(ctx context.Context, c *cli.Client, all []*State) error {
+func ReadAllPods(ctx context.Context, c *kube.Client, all []*State) error {
 	if !slices.ContainsFunc(all, func(s *State) bool { return s.Deployment != nil }) {
 		return nil
 	}
 	return readPods(ctx, c, all)
 }
 
-func readPods(ctx context.Context, c *cli.Client, all []*State, options ...client.ListOption) error {
+func readPods(ctx context.Context, c *kube.Client, all []*State, options ...client.ListOption) error {
 	isSelected := len(options) > 0
 	options = append(options, client.InNamespace(c.Namespace))
 	owners := sets.Set[types.UID]{}
@@ -249,7 +250,7 @@ func readPods(ctx context.Context, c *cli.Client, all []*State, options ...clien
 		return owner != nil && owners.Has(owner.UID)
 	}
 	replicaSets, pods := &appsv1.ReplicaSetList{}, &corev1.PodList{}
-	err := cli.Pages(ctx, c, appsv1.SchemeGroupVersion.WithKind("ReplicaSetList"), func(page *appsv1.ReplicaSetList) error {
+	err := kube.Pages(ctx, c, appsv1.SchemeGroupVersion.WithKind("ReplicaSetList"), func(page *appsv1.ReplicaSetList) error {
 		for i := range page.Items {
 			if isOwned(&page.Items[i]) {
 				replicaSets.Items = append(replicaSets.Items, page.Items[i])
@@ -258,7 +259,7 @@ func readPods(ctx context.Context, c *cli.Client, all []*State, options ...clien
 		}
 		return nil
 	}, options...)
-	podsErr := cli.Pages(ctx, c, corev1.SchemeGroupVersion.WithKind("PodList"), func(page *corev1.PodList) error {
+	podsErr := kube.Pages(ctx, c, corev1.SchemeGroupVersion.WithKind("PodList"), func(page *corev1.PodList) error {
 		pods.Items = append(pods.Items, slices.DeleteFunc(page.Items, func(pod corev1.Pod) bool { return !isSelected && !isOwned(&pod) })...)
 		return nil
 	}, options...)
@@ -301,7 +302,7 @@ func ControlledBy[T any, P interface {
 }
 
 // ReadEvents reads the Events of the Application and its children, in one request for each of their names.
-func (s *State) ReadEvents(ctx context.Context, c *cli.Client) (err error) {
+func (s *State) ReadEvents(ctx context.Context, c *kube.Client) (err error) {
 	names, ours := []string{s.App.Name}, []types.UID{s.App.UID}
 	for _, child := range s.Children {
 		if child.Live != nil {

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // TestReadAllPods: however many Applications there are, a request for each kind is enough.
@@ -23,7 +23,7 @@ func TestReadAllPods(t *testing.T) {
 		return metav1.ObjectMeta{Name: name, Namespace: "shop", UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{UID: owner, Controller: new(true)}}}
 	}
 	requests := 0
-	cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(cli.Scheme()).WithObjects(
+	cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(
 		&appsv1.ReplicaSet{ObjectMeta: owned("a-1", "a")}, &appsv1.ReplicaSet{ObjectMeta: owned("b-1", "b")},
 		&corev1.Pod{ObjectMeta: owned("a-1-a", "a-1")}, &corev1.Pod{ObjectMeta: owned("b-1-a", "b-1")},
 	).Build(), interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
@@ -31,7 +31,7 @@ func TestReadAllPods(t *testing.T) {
 		return c.List(ctx, list, options...)
 	}})
 	all := []*State{{}, {Deployment: &appsv1.Deployment{ObjectMeta: owned("a", "app")}}, {Deployment: &appsv1.Deployment{ObjectMeta: owned("b", "app")}}}
-	if err := ReadAllPods(t.Context(), &cli.Client{WithWatch: cluster, Namespace: "shop"}, all); err != nil {
+	if err := ReadAllPods(t.Context(), &kube.Client{WithWatch: cluster, Namespace: "shop"}, all); err != nil {
 		t.Fatal(err)
 	}
 	if requests != 2 || len(all[0].Pods) != 0 || len(all[1].Pods) != 1 || len(all[2].Pods) != 1 || all[2].Pods[0].Name != "b-1-a" {
@@ -48,7 +48,7 @@ func TestReadPods(t *testing.T) {
 			OwnerReferences: []metav1.OwnerReference{{UID: owner, Controller: new(true)}},
 		}
 	}
-	cluster := fake.NewClientBuilder().WithScheme(cli.Scheme()).WithObjects(
+	cluster := fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(
 		&appsv1.ReplicaSet{ObjectMeta: meta("web-1", "web")}, &appsv1.ReplicaSet{ObjectMeta: meta("other-1", "other")},
 		&corev1.Pod{ObjectMeta: meta("web-1-a", "web-1")}, &corev1.Pod{ObjectMeta: meta("other-1-a", "other-1")}, &corev1.Pod{ObjectMeta: meta("job-a", "job")},
 	).Build()
@@ -71,7 +71,7 @@ func TestReadPods(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &State{Deployment: &appsv1.Deployment{ObjectMeta: meta("web", "app"), Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}}}
-			if err := s.ReadPods(t.Context(), &cli.Client{WithWatch: c.cluster, Namespace: "shop"}); !errors.Is(err, c.err) {
+			if err := s.ReadPods(t.Context(), &kube.Client{WithWatch: c.cluster, Namespace: "shop"}); !errors.Is(err, c.err) {
 				t.Fatal(err)
 			}
 			var got []string

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -43,7 +43,7 @@ func TestTroubleBesideConflicts(t *testing.T) {
 			t.Fatal(err)
 		}
 		// Of children that cannot be read, the status tells what is contested.
-		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(cli.Object) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
+		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(appobject.ID) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
 		if err != nil {
 			t.Fatal(err)
 		}

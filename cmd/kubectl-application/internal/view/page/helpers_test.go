@@ -14,10 +14,10 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -36,7 +36,7 @@ func fields(t testing.TB) *fieldtree.Tree {
 	if err := yaml.Unmarshal(encoded, &object.Object); err != nil {
 		t.Fatal(err)
 	}
-	return fieldtree.Build(object.Object, object.GetManagedFields(), cli.SchemaOf(object.GroupVersionKind()))
+	return fieldtree.Build(object.Object, object.GetManagedFields(), appobject.SchemaOf(object.GroupVersionKind()))
 }
 
 func example(t testing.TB) page.Page {

@@ -17,7 +17,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // FieldManager is the field manager of the plugin's patches.
@@ -33,16 +33,16 @@ var author = managedfields.Manager{Name: FieldManager, Operation: metav1.Managed
 type Recipients func(former managedfields.Entries, path fieldpath.Path) managedfields.Entries
 
 // Fields gives each field that the plugin owns to its owners in the Application before the change, or else to the recipients.
-func Fields(ctx context.Context, c *cli.Client, before *unstructured.Unstructured, recipients Recipients) error {
+func Fields(ctx context.Context, c *kube.Client, before *unstructured.Unstructured, recipients Recipients) error {
 	return Rewrite(ctx, c, before, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
 		return givenBack(before, live, recipients)
 	})
 }
 
 // Rewrite reads an object again and patches its managedFields under an optimistic lock. A nil rewrite sends no patch.
-func Rewrite(ctx context.Context, c *cli.Client, object *unstructured.Unstructured, plan func(live *unstructured.Unstructured) (*ownership.Rewrite, error)) error {
+func Rewrite(ctx context.Context, c *kube.Client, object *unstructured.Unstructured, plan func(live *unstructured.Unstructured) (*ownership.Rewrite, error)) error {
 	for attempt := 1; ; attempt++ {
-		live, err := c.Read(ctx, cli.Reference{Kind: object.GroupVersionKind(), Name: object.GetName()})
+		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.GetName()})
 		if err != nil {
 			return err
 		}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
@@ -24,7 +24,7 @@ func TestGivenBack(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			server := fieldserver.New(cli.TypesOf(cli.ApplicationObject), cli.ApplicationObject.GroupVersionKind())
+			server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
 			must := func(err error) {
 				t.Helper()
 				if err != nil {

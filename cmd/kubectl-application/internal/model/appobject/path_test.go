@@ -1,4 +1,4 @@
-package cli
+package appobject
 
 import (
 	"testing"
@@ -37,7 +37,7 @@ func appPath(rest ...any) fieldpath.Path {
 
 func TestParsePath(t *testing.T) {
 	for _, sample := range samplePaths {
-		got, err := ParsePath(DeploymentObject, sample.text)
+		got, err := ParsePath(Deployment, sample.text)
 		if err != nil {
 			t.Error(err)
 			continue
@@ -53,7 +53,7 @@ func TestParsePath(t *testing.T) {
 
 // People may write keys in any order.
 func TestParsePathSortsKeys(t *testing.T) {
-	got, err := ParsePath(DeploymentObject, inApp+`.ports[protocol="UDP",containerPort=53]`)
+	got, err := ParsePath(Deployment, inApp+`.ports[protocol="UDP",containerPort=53]`)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestParsePathWithoutQuotes(t *testing.T) {
 		".spec.template.spec.containers[name=app].image":     inApp + ".image",
 		".metadata.finalizers[=example.com/a]":               `.metadata.finalizers[="example.com/a"]`,
 	} {
-		got, err := ParsePath(DeploymentObject, text)
+		got, err := ParsePath(Deployment, text)
 		if err != nil {
 			t.Error(err)
 			continue
@@ -89,7 +89,7 @@ func TestParsePathErrors(t *testing.T) {
 		inApp + ".ports[containerPort=NaN]", inApp + ".ports[containerPort=Inf]", inApp + ".ports[", inApp + ".ports[=", inApp + ".ports[containerPort=5x]",
 		".spec.template.spec.containers[-1].image",
 	} {
-		if got, err := ParsePath(DeploymentObject, text); err == nil {
+		if got, err := ParsePath(Deployment, text); err == nil {
 			t.Errorf("%q was read as %v", text, got)
 		}
 	}
@@ -120,7 +120,7 @@ spec:
 	if err := object.UnmarshalJSON(content); err != nil {
 		t.Fatal(err)
 	}
-	typed, err := TypesOf(DeploymentObject).ObjectToTyped(object)
+	typed, err := TypesOf(Deployment).ObjectToTyped(object)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,7 +131,7 @@ spec:
 	seen := 0
 	fields.Iterate(func(path fieldpath.Path) {
 		seen++
-		got, err := ParsePath(DeploymentObject, path.String())
+		got, err := ParsePath(Deployment, path.String())
 		if err != nil {
 			t.Error(err)
 		} else if !got.Equals(path) {
@@ -150,11 +150,11 @@ func FuzzParsePath(f *testing.F) {
 	}
 	f.Add(inApp + `.ports[containerPort=1e3,protocol=null].name`)
 	f.Fuzz(func(t *testing.T, text string) {
-		path, err := ParsePath(DeploymentObject, text)
+		path, err := ParsePath(Deployment, text)
 		if err != nil {
 			return
 		}
-		again, err := ParsePath(DeploymentObject, path.String())
+		again, err := ParsePath(Deployment, path.String())
 		if err != nil {
 			t.Fatalf("%q was read as %v, which cannot be read: %v", text, path, err)
 		}

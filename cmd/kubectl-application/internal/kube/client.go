@@ -1,20 +1,23 @@
-package cli
+package kube
 
 import (
 	"context"
 	"fmt"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/client-go/discovery"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
 // KubectlManager is the field manager of "kubectl apply --server-side".
@@ -51,7 +54,7 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 	if err != nil {
 		if apierrors.IsNotFound(err) && !isAbsentKind(err) {
 			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)) // who may not list gets no suggestion
-			err = suggested(err, DidYouMean(name, known))
+			err = suggested(err, words.DidYouMean(name, known))
 		}
 		return nil, nil, err
 	}
@@ -68,25 +71,6 @@ func AsApplication(object *unstructured.Unstructured) (*v1alpha1.Application, er
 	return app, nil
 }
 
-// Object reads one object of an Application. For ApplicationObject and StatusObject that is the Application as it was
-// given, so that all parts of an answer stem from one read. An optional child that is not in use, or whose kind the cluster lacks, is not
-// found.
-func (c *Client) Object(ctx context.Context, application *unstructured.Unstructured, which Object) (*unstructured.Unstructured, error) {
-	if !which.IsChild() {
-		return application, nil
-	}
-	app, err := AsApplication(application)
-	if err != nil {
-		return nil, err
-	}
-	if which.Row().InUse(app) {
-		if live, err := c.read(ctx, which.GroupVersionKind(), which.Name(app)); !meta.IsNoMatchError(err) {
-			return live, err
-		}
-	}
-	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(which)}, which.Name(app))
-}
-
 // Controls reports whether the Application controls the object. One of a child's name that it does not control is
 // somebody else's.
 func Controls(application, object *unstructured.Unstructured) bool {
@@ -100,4 +84,20 @@ func (c *Client) read(ctx context.Context, gvk schema.GroupVersionKind, name str
 		return nil, err
 	}
 	return object, nil
+}
+
+// NewClient returns a client without a cache. The flags choose the cluster and the user in the commands that its errors suggest.
+func NewClient(plain client.WithWatch, namespace string, flags []string, discover func() (discovery.CachedDiscoveryInterface, error)) *Client {
+	c := &Client{Namespace: namespace, flags: flags, discovery: discover, types: map[schema.GroupVersion]apimanagedfields.TypeConverter{}}
+	c.WithWatch = c.explaining(plain)
+	return c
+}
+
+// Scheme knows the kinds of Kubernetes and ours.
+func Scheme() *runtime.Scheme {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
+	utilruntime.Must(v1alpha1.AddToScheme(scheme))
+	utilruntime.Must(desired.AddToScheme(scheme))
+	return scheme
 }

@@ -1,4 +1,4 @@
-package cli
+package kube
 
 import (
 	"context"
@@ -92,3 +92,6 @@ func (c *Client) ambiguity(resource, name string) string {
 func (c *Client) Read(ctx context.Context, ref Reference) (*unstructured.Unstructured, error) {
 	return c.read(ctx, ref.Kind, ref.Name)
 }
+
+// ApplicationResource is the resource of Applications by its full name.
+var ApplicationResource = schema.GroupResource{Group: v1alpha1.GroupName, Resource: v1alpha1.Resource}

@@ -1,4 +1,4 @@
-package cli
+package appobject
 
 import (
 	"slices"
@@ -13,10 +13,11 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/schemas"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
 // TypesOf returns the schemas of the object's kind: those of the operator for Applications and their children, else those of Kubernetes.
-func TypesOf(object Object) apimanagedfields.TypeConverter {
+func TypesOf(object ID) apimanagedfields.TypeConverter {
 	return typesOf(object.GroupVersionKind())
 }
 
@@ -40,6 +41,6 @@ func typesOf(gvk schema.GroupVersionKind) apimanagedfields.TypeConverter {
 
 // Schemas are asked for again and again. To build those of all kinds takes longer than most commands.
 var (
-	ourTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(Scheme()) })
-	allTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(Scheme()) })
+	ourTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(kube.Scheme()) })
+	allTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(kube.Scheme()) })
 )

@@ -1,4 +1,4 @@
-package cli
+package kube
 
 import (
 	"cmp"
@@ -14,7 +14,6 @@ import (
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/client-go/openapi"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
 // pageSize bounds the memory of a list.
@@ -115,13 +114,29 @@ func (o oneVersion) Paths() (map[string]openapi.GroupVersion, error) {
 	return paths, err
 }
 
-// Selects reports whether a path from the command line names a field, or something around it. The first dot and the quotes are optional.
-func Selects(text string, field fieldpath.Path) bool {
-	plain := func(path string) string { return strings.ReplaceAll(strings.TrimPrefix(path, "."), `"`, "") }
-	for n := range field {
-		if plain(field[:n+1].String()) == plain(text) {
-			return true
+// AutoscalerKind is the kind of the objects by which Kubernetes scales.
+var AutoscalerKind = schema.GroupVersionKind{Group: "autoscaling", Version: "v1", Kind: "HorizontalPodAutoscaler"}
+
+// All returns the objects of a kind in the client's namespace.
+func (c *Client) All(ctx context.Context, kind schema.GroupVersionKind) (all []*unstructured.Unstructured, err error) {
+	err = c.Each(ctx, kind, func(object *unstructured.Unstructured) error { all = append(all, object); return nil }, client.InNamespace(c.Namespace))
+	return all, err
+}
+
+// Names returns the names of the objects of a kind in the client's namespace.
+func (c *Client) Names(ctx context.Context, gvk schema.GroupVersionKind) (names []string, err error) {
+	err = Pages(ctx, c, gvk, func(page *metav1.PartialObjectMetadataList) error {
+		for i := range page.Items {
+			names = append(names, page.Items[i].Name)
 		}
-	}
-	return false
+		return nil
+	}, client.InNamespace(c.Namespace))
+	return names, err
+}
+
+// Scope says which Applications are meant where none is named.
+type Scope struct {
+	AllNamespaces bool
+	// Selector is one of labels, as kubectl reads it. Empty means all.
+	Selector string
 }

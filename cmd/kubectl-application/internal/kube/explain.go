@@ -1,4 +1,4 @@
-package cli
+package kube
 
 import (
 	"context"
@@ -97,7 +97,7 @@ func (c *Client) explain(err error, resource schema.GroupResource, namespace str
 		return explained(err, "%s %q not found%s: list what there is with \"%s\"%s",
 			resource, missing.Name, inNamespace(namespace), command(namespace, "get", resource.String()), advice)
 	}
-	return explainConfig(err)
+	return ExplainConfig(err)
 }
 
 // missingRight matches how the API server words that a role is missing. Quotas, policies and webhooks forbid as well, and say why.
@@ -105,15 +105,15 @@ var missingRight = regexp.MustCompile(`User ".*" cannot (\S+) resource "(\S+)" i
 
 // explainedError says in its own words what the API server's error means.
 type explainedError struct {
-	words string
-	err   error
+	message string
+	err     error
 }
 
 func explained(err error, format string, args ...any) error {
-	return &explainedError{words: fmt.Sprintf(format, args...), err: err}
+	return &explainedError{message: fmt.Sprintf(format, args...), err: err}
 }
 
-func (e *explainedError) Error() string { return e.words }
+func (e *explainedError) Error() string { return e.message }
 
 func (e *explainedError) Unwrap() error { return e.err }
 
@@ -123,8 +123,8 @@ func isAbsentKind(err error) bool {
 	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 }
 
-// explainConfig is about errors that have to do with no request in particular.
-func explainConfig(err error) error {
+// ExplainConfig is about errors that have to do with no request in particular.
+func ExplainConfig(err error) error {
 	if clientcmd.IsEmptyConfig(err) {
 		return fmt.Errorf("no cluster is configured: name a kubeconfig with --kubeconfig or KUBECONFIG: %w", err)
 	}
@@ -152,4 +152,12 @@ func inNamespace(namespace string) string {
 		return ""
 	}
 	return fmt.Sprintf(" in namespace %q", namespace)
+}
+
+// suggested adds a suggestion to an error, if there is one.
+func suggested(err error, suggestion string) error {
+	if suggestion == "" {
+		return err
+	}
+	return &explainedError{message: err.Error() + suggestion, err: err}
 }

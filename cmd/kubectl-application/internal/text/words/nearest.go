@@ -1,4 +1,4 @@
-package cli
+package words
 
 import (
 	"fmt"
@@ -19,12 +19,4 @@ func DidYouMean(word string, known []string) string {
 		return fmt.Sprintf("; did you mean %s?", printable.Text(nearest))
 	}
 	return ""
-}
-
-// suggested adds a suggestion to an error, if there is one.
-func suggested(err error, suggestion string) error {
-	if suggestion == "" {
-		return err
-	}
-	return &explainedError{words: err.Error() + suggestion, err: err}
 }

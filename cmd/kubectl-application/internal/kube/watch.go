@@ -1,0 +1,86 @@
+package kube
+
+import (
+	"context"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+const (
+	// settling is how long changes are gathered before they are shown.
+	settling = 300 * time.Millisecond
+	// longestRest is how long nothing is read after a read that took long, unless that took even longer.
+	longestRest = time.Minute
+	// reconnecting is the pause before a watch that has ended is begun again.
+	reconnecting = time.Second
+	// longestPause is how long that pause becomes while the user may not watch. What is shown is read anew as often.
+	longestPause = 15 * time.Second
+)
+
+// AfterChanges calls do soon after changes of these kinds in the client's namespace, until the context ends. That the API server has
+// gone, or has come back, is a change as well. What do reads may be a whole cluster, where something always changes: it rests ten times
+// as long as do took. If do took long because nobody answered, a minute is enough. A single slow call tells nothing about the cluster's
+// size: an API server that starts lets its clients wait.
+func (c *Client) AfterChanges(ctx context.Context, kinds []schema.GroupVersionKind, do func()) {
+	changed := make(chan struct{}, 1)
+	for _, kind := range kinds {
+		go c.signal(ctx, kind, changed)
+	}
+	var before time.Duration // how long do took the last time
+	for rested := time.Now(); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-changed:
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(max(settling, time.Until(rested))):
+		}
+		select {
+		case <-changed: // and shown by now
+		default:
+		}
+		began := time.Now()
+		do()
+		took := time.Since(began)
+		rested = time.Now().Add(max(took, min(10*min(took, before), longestRest)))
+		before = took
+	}
+}
+
+// signal tells of each change of an object of the kind. If the user may not watch, it tells every now and then that there may be one.
+func (c *Client) signal(ctx context.Context, kind schema.GroupVersionKind, changed chan<- struct{}) {
+	tell := func() {
+		select {
+		case changed <- struct{}{}:
+		default: // it is known already
+		}
+	}
+	for pause := reconnecting; ctx.Err() == nil; {
+		list := &metav1.PartialObjectMetadataList{}
+		list.SetGroupVersionKind(kind)
+		watch, err := c.Watch(ctx, list, client.InNamespace(c.Namespace))
+		switch {
+		case apierrors.IsForbidden(err):
+			pause = min(2*pause, longestPause)
+			tell() // there may be something new
+		case err == nil:
+			pause = reconnecting
+			tell()
+			for range watch.ResultChan() {
+				tell()
+			}
+			tell()
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(pause):
+		}
+	}
+}

@@ -1,0 +1,31 @@
+package appobject
+
+import (
+	"context"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+// Read reads one object of an Application. For Application and Status that is the Application as it was
+// given, so that all parts of an answer stem from one read. An optional child that is not in use, or whose kind the cluster lacks, is not
+// found.
+func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, which ID) (*unstructured.Unstructured, error) {
+	if !which.IsChild() {
+		return application, nil
+	}
+	app, err := kube.AsApplication(application)
+	if err != nil {
+		return nil, err
+	}
+	if which.Row().InUse(app) {
+		if live, err := c.Read(ctx, kube.Reference{Kind: which.GroupVersionKind(), Name: which.Name(app)}); !meta.IsNoMatchError(err) {
+			return live, err
+		}
+	}
+	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(which)}, which.Name(app))
+}
