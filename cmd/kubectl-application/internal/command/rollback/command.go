@@ -9,16 +9,16 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	appsv1 "k8s.io/api/apps/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rollbackview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write/giveback"
 )
 
@@ -33,7 +33,6 @@ var dryRuns = []string{dryRunNone, dryRunClient, dryRunServer}
 
 type options struct {
 	factory    *cli.Factory
-	target     shell.Target
 	toRevision int64
 	yes        bool
 	dryRun     string
@@ -88,94 +87,75 @@ func (o *options) run(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	o.target = o.factory.Target(c.Namespace)
-	p, err := o.plan(ctx, c, name)
+	s, err := state.Read(ctx, c, name)
 	if err != nil {
 		return err
 	}
-	conflicts, err := p.conflicts(true)
+	view := rollbackview.Printer{Out: o.factory.Out, ErrOut: o.factory.ErrOut, Target: o.factory.Target(c.Namespace), Redact: o.redact}
+	p, err := rollback.NewPlan(ctx, c, s, o.toRevision, view.Target)
 	if err != nil {
 		return err
 	}
-	o.preview(p, conflicts)
+	conflicts, err := p.Conflicts(true)
+	if err != nil {
+		return err
+	}
+	view.Preview(p, conflicts)
 	switch {
 	case len(p.Steps) == 0:
-		o.printNext(p, conflicts)
+		view.Next(p, conflicts)
 		return nil
 	case o.dryRun == dryRunClient:
 		fmt.Fprintln(o.factory.Out, "Nothing was changed (client dry run).")
 		return nil
 	case o.dryRun == dryRunServer:
-		if _, err = p.patchSpec(ctx, c, client.DryRunAll); err == nil {
+		if _, err = patchSpec(ctx, c, p, client.DryRunAll); err == nil {
 			fmt.Fprintln(o.factory.Out, "The API server would accept the rollback. Nothing was changed (server dry run).")
 		}
 		return err
 	case !o.yes && !o.factory.Agrees(ctx):
 		return errors.New("cancelled, nothing was changed; --yes skips the question")
 	}
-	return o.execute(context.WithoutCancel(ctx), c, p) // an interruption would leave the plugin as the owner of fields
+	return o.execute(context.WithoutCancel(ctx), c, p, view) // an interruption would leave the plugin as the owner of fields
 }
 
-func (o *options) plan(ctx context.Context, c *kube.Client, name string) (*plan, error) {
-	s, err := state.Read(ctx, c, name)
-	if err != nil {
-		return nil, err
-	}
-	name = s.App.Name
-	switch {
-	case s.Unreadable[appobject.Deployment] != nil:
-		return nil, s.Unreadable[appobject.Deployment]
-	case s.Invalid != nil:
-		return nil, s.Invalid
-	case s.App.DeletionTimestamp != nil:
-		return nil, fmt.Errorf("cannot roll back Application %s: it is being deleted", name)
-	case s.Deployment == nil || !metav1.IsControlledBy(s.Deployment, s.App):
-		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s", name, o.target.Kubectl("application", "status", name))
-	}
-	selector, err := metav1.LabelSelectorAsSelector(s.Deployment.Spec.Selector)
-	if err != nil {
-		return nil, err
-	}
-	list := &appsv1.ReplicaSetList{}
-	if err := c.List(ctx, list, client.InNamespace(c.Namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
-		return nil, err
-	}
-	s.ReplicaSets = state.ControlledBy(s.Deployment, list.Items)
-	child, err := s.Child(appobject.Deployment)
-	if err != nil {
-		return nil, err
-	}
-	replicaSet := choose(s.ReplicaSets, currentRevision(s, child), o.toRevision)
-	if replicaSet == nil {
-		missing := "earlier revision"
-		if o.toRevision > 0 {
-			missing = fmt.Sprintf("revision %d", o.toRevision)
-		}
-		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no %s. List the revisions:\n  %s", name, missing, o.history(name))
-	}
-	r, err := restore(s, child, replicaSet)
-	if err != nil {
-		return nil, err
-	}
-	return newPlan(r)
-}
-
-func (o *options) execute(ctx context.Context, c *kube.Client, p *plan) error {
-	before, err := p.patchSpec(ctx, c)
+func (o *options) execute(ctx context.Context, c *kube.Client, p *rollback.Plan, view rollbackview.Printer) error {
+	before, err := patchSpec(ctx, c, p)
 	if err != nil {
 		return err
 	}
-	if err := giveback.Fields(ctx, c, before, recipient); err != nil {
-		o.warn("fields of the spec may still belong to %q, so the next server-side apply may conflict: %v", giveback.FieldManager, err)
+	if err := giveback.Fields(ctx, c, before, rollback.Recipient); err != nil {
+		fmt.Fprintf(o.factory.ErrOut, "Warning: fields of the spec may still belong to %q, so the next server-side apply may conflict: %v\n", giveback.FieldManager, err)
 	}
 	var dropErr error
-	if len(p.oneTime) > 0 {
-		if dropErr = giveback.Rewrite(ctx, c, p.child.Live, p.dropOneTimeClaims); dropErr != nil {
-			o.warn("cannot drop the one-time claims on Deployment %s: %v", before.GetName(), dropErr)
+	if len(p.OneTime) > 0 {
+		if dropErr = giveback.Rewrite(ctx, c, p.Deployment(), p.DropOneTimeClaims); dropErr != nil {
+			fmt.Fprintf(o.factory.ErrOut, "Warning: cannot drop the one-time claims on Deployment %s: %v\n", before.GetName(), dropErr)
 		}
 	}
 	fmt.Fprintln(o.factory.Out, "The spec was rolled back. The next apply of your file undoes this, so correct the file first.")
-	conflicts, err := p.conflicts(dropErr == nil)
-	o.printNext(p, conflicts)
+	conflicts, err := p.Conflicts(dropErr == nil)
+	view.Next(p, conflicts)
 	return err
+}
+
+// attempts bounds the retries of a patch that races with status updates.
+const attempts = 10
+
+// patchSpec writes the edited spec under an optimistic lock, and returns the Application as it was before.
+func patchSpec(ctx context.Context, c *kube.Client, p *rollback.Plan, options ...client.PatchOption) (*unstructured.Unstructured, error) {
+	for attempt := 1; ; attempt++ {
+		_, before, err := c.Application(ctx, p.State.App.Name)
+		if err != nil {
+			return nil, err
+		}
+		after, err := p.Edit(before)
+		if err != nil {
+			return nil, err
+		}
+		patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+		if err = c.Patch(ctx, after, patch, append(options, client.FieldOwner(giveback.FieldManager))...); !apierrors.IsConflict(err) || attempt == attempts {
+			return before, err
+		}
+	}
 }

@@ -35,8 +35,8 @@ func choose(replicaSets []appsv1.ReplicaSet, current *appsv1.ReplicaSet, number 
 // revision is itself an earlier one.
 func currentRevision(s *state.State, child *children.Child) *appsv1.ReplicaSet {
 	matchesSpec := func(rs appsv1.ReplicaSet) bool {
-		r, err := restore(s, child, &rs)
-		return err == nil && len(r.Steps) == 0 && !r.skipsDesired
+		p, err := restore(s, child, &rs)
+		return err == nil && len(p.Steps) == 0 && !p.skipsDesired
 	}
 	if !isApplied(s.App) && !slices.ContainsFunc(s.ReplicaSets, matchesSpec) {
 		return nil

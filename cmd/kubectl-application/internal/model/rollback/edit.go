@@ -1,59 +1,43 @@
 package rollback
 
 import (
-	"context"
 	"fmt"
 	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/json"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/write/giveback"
 )
-
-// attempts bounds the retries of a patch that races with status updates.
-const attempts = 10
 
 var lastAppliedPath = fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 
-// patchSpec writes the edited spec under an optimistic lock, and returns the Application as it was before.
-func (r *restoration) patchSpec(ctx context.Context, c *kube.Client, options ...client.PatchOption) (*unstructured.Unstructured, error) {
-	planned := r.state.App
-	for attempt := 1; ; attempt++ {
-		app, before, err := c.Application(ctx, planned.Name)
-		if err != nil {
-			return nil, err
-		}
-		if app.UID != planned.UID || app.Generation != planned.Generation {
-			return nil, fmt.Errorf("the spec of Application %s changed after the preview, so it was not rolled back: repeat the command", app.Name)
-		}
-		after := before.DeepCopy()
-		after.Object["spec"] = r.Edited.Object["spec"]
-		if err := r.recordAsApplied(before, after); err != nil {
-			return nil, fmt.Errorf("updating annotation %s of Application %s: %w", corev1.LastAppliedConfigAnnotation, app.Name, err)
-		}
-		patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
-		if err = c.Patch(ctx, after, patch, append(options, client.FieldOwner(giveback.FieldManager))...); !apierrors.IsConflict(err) || attempt == attempts {
-			return before, err
-		}
+// Edit returns a copy of the live Application with the restored spec. It fails if the spec has changed since the plan was made.
+func (p *Plan) Edit(live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	if planned := p.State.App; live.GetUID() != planned.UID || live.GetGeneration() != planned.Generation {
+		return nil, fmt.Errorf("the spec of Application %s changed after the preview, so it was not rolled back: repeat the command", live.GetName())
 	}
+	edited := live.DeepCopy()
+	edited.Object["spec"] = runtime.DeepCopyJSONValue(p.edited.Object["spec"])
+	if err := p.recordAsApplied(live, edited); err != nil {
+		return nil, fmt.Errorf("updating annotation %s of Application %s: %w", corev1.LastAppliedConfigAnnotation, live.GetName(), err)
+	}
+	return edited, nil
 }
 
 // recordAsApplied adds the rollback to the last-applied-configuration annotation, because client-side apply removes only fields that are
 // listed there. It creates a missing annotation, unless the next apply of either kind undoes the rollback without one.
-func (r *restoration) recordAsApplied(before, after *unstructured.Unstructured) error {
+func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
 	text := before.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
 	applied := map[string]any{"apiVersion": before.GetAPIVersion(), "kind": before.GetKind(), "metadata": map[string]any{"name": before.GetName()}}
-	mayAddFields := slices.ContainsFunc(r.Steps, func(s spec.Step) bool { return s.Before == nil || len(fieldsOf(s.After)) > 0 })
+	mayAddFields := slices.ContainsFunc(p.Steps, func(s spec.Step) bool { return s.Before == nil || len(fieldsOf(s.After)) > 0 })
 	owner := manifestOwner(managedfields.Recorded(before))
 	if text != "" {
 		if err := json.Unmarshal([]byte(text), &applied); err != nil {
@@ -89,9 +73,9 @@ func mirror(applied, before, after map[string]any, all bool) map[string]any {
 	return applied
 }
 
-// recipient returns the one manager that receives the fields that a rollback adds, so that its next apply removes them. A second owner
+// Recipient returns the one manager that receives the fields that a rollback adds, so that its next apply removes them. A second owner
 // would keep them. Client-side apply prunes regardless of owners, so for kubectl the fields go to its server-side manager.
-func recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.Entries {
+func Recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.Entries {
 	owner := manifestOwner(managed)
 	if len(owner) > 0 && owner[0].IsOneTime() {
 		owner[0].Manager = managedfields.Applier(kube.KubectlManager)
@@ -103,7 +87,7 @@ func recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.En
 // then managers with more fields.
 func manifestOwner(managed managedfields.Entries) managedfields.Entries {
 	candidates := managed.Filter(func(e managedfields.Entry) bool {
-		return e.Name != giveback.FieldManager && e.Subresource == "" && managedfields.Holds(e.Fields, specPath)
+		return e.Name != kube.PluginManager && e.Subresource == "" && managedfields.Holds(e.Fields, specPath)
 	})
 	if len(candidates) == 0 {
 		return nil

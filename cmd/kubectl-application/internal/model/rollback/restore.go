@@ -36,38 +36,11 @@ var (
 	claimsPath  = fieldpath.MakePathOrDie("resources", "claims")
 )
 
-// difference is a field of the Deployment that a rollback leaves as it is. Before is its live value, and After the revision's.
-type difference struct {
-	spec.Step
-	reason string
-}
-
-// restoration is the edit of an Application that restores one revision. A parameter named field is a path within the main container.
-type restoration struct {
-	spec.Edit
-	replicaSet  *appsv1.ReplicaSet
-	differences []difference
-	// skipsDesired is set if the revision differs from the spec in a skipped field.
-	skipsDesired bool
-	// keepsHotfix is set if the spec gets a live value that only other managers own.
-	keepsHotfix bool
-
-	state *state.State
-	child *children.Child
-	// main is the path of the main container in a Deployment.
-	main fieldpath.Path
-	// desired, live and old are the Deployment according to the spec, the cluster and the revision.
-	desired, live, old *unstructured.Unstructured
-	// owned has the operator's fields of the live Deployment, and others the entries of the other managers.
-	owned  *fieldpath.Set
-	others managedfields.Entries
-}
-
-// restore plans the rollback to a ReplicaSet. It sends no request.
-func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSet) (*restoration, error) {
+// restore plans the edit of the spec that restores a ReplicaSet. In this file, a parameter named field is a path within the main container.
+func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSet) (*Plan, error) {
 	name, managed := s.App.ContainerName(), managedfields.Recorded(child.Live)
-	r := &restoration{
-		Edit: spec.Edit{Edited: s.Application.DeepCopy()}, replicaSet: replicaSet, state: s, child: child, desired: child.Intent.Object(),
+	p := &Plan{
+		State: s, ReplicaSet: replicaSet, edited: s.Application.DeepCopy(), child: child, desired: child.Intent.Object(),
 		main:   append(fieldpath.MakePathOrDie("spec", "template", "spec", "containers"), named(name)),
 		owned:  managed.Filter(func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }).AllFields(),
 		others: managed.Filter(func(e managedfields.Entry) bool { return e.Name != v1alpha1.FieldManager }),
@@ -77,21 +50,21 @@ func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSe
 		if len(containers) != 1 {
 			return nil, fmt.Errorf("revision %d of Deployment %s has no container %s: choose another with --to-revision", revision.Number(replicaSet), s.App.Name, name)
 		}
-		r.differences = append(r.differences, difference{Step: spec.Step{Path: append(r.main.Copy(), fieldpath.FieldNameElement("name")), Before: name, After: containers[0].Name}})
+		p.Differences = append(p.Differences, Difference{Step: spec.Step{Path: append(p.main.Copy(), fieldpath.FieldNameElement("name")), Before: name, After: containers[0].Name}})
 		containers[0].Name = name
 	}
 	var liveErr, oldErr error
-	r.live, liveErr = deploymentOf(s.Deployment.Spec.Template.DeepCopy())
-	r.old, oldErr = deploymentOf(template)
+	p.live, liveErr = deploymentOf(s.Deployment.Spec.Template.DeepCopy())
+	p.old, oldErr = deploymentOf(template)
 	if err := errors.Join(liveErr, oldErr); err != nil {
 		return nil, err
 	}
-	r.Steps = r.sortVariables()
+	p.Steps = p.sortVariables()
 	for _, field := range restoredFields {
-		r.restore(fieldpath.MakePathOrDie(field))
+		p.restore(fieldpath.MakePathOrDie(field))
 	}
-	r.sortVariables() // added variables are listed already
-	return r, r.compareRest()
+	p.sortVariables() // added variables are listed already
+	return p, p.compareRest()
 }
 
 // deploymentOf returns a Deployment with only this pod template. Of a repeated variable it keeps the last entry, as the kubelet does.
@@ -109,39 +82,39 @@ func deploymentOf(template *corev1.PodTemplateSpec) (*unstructured.Unstructured,
 	return deployment, err
 }
 
-func (r *restoration) valueIn(deployment *unstructured.Unstructured, field fieldpath.Path) any {
-	return ownership.ValueAt(deployment.Object, slices.Concat(r.main, field))
+func (p *Plan) valueIn(deployment *unstructured.Unstructured, field fieldpath.Path) any {
+	return ownership.ValueAt(deployment.Object, slices.Concat(p.main, field))
 }
 
 // restore restores a field as a whole, or part by part if its parts are independent.
-func (r *restoration) restore(field fieldpath.Path) {
-	desired, live, old := r.valueIn(r.desired, field), r.valueIn(r.live, field), r.valueIn(r.old, field)
+func (p *Plan) restore(field fieldpath.Path) {
+	desired, live, old := p.valueIn(p.desired, field), p.valueIn(p.live, field), p.valueIn(p.old, field)
 	if isDivisible(field, desired, live, old) {
 		seen := map[string]bool{}
 		for _, part := range slices.Concat(partsOf(old), partsOf(desired), partsOf(live)) {
 			if !seen[part.String()] {
 				seen[part.String()] = true
-				r.restore(append(field.Copy(), part))
+				p.restore(append(field.Copy(), part))
 			}
 		}
 		return
 	}
-	path := slices.Concat(r.main, field)
-	isUnmanaged := desired == nil && !managedfields.Holds(r.owned, path)
-	switch owners := r.foreignOwners(path); {
+	path := slices.Concat(p.main, field)
+	isUnmanaged := desired == nil && !managedfields.Holds(p.owned, path)
+	switch owners := p.foreignOwners(path); {
 	case same(field, desired, old) && same(field, live, old):
 	case len(owners) > 0 && desired != nil && same(field, live, old): // a hotfix that has blocked the release
-		r.keepsHotfix = true
-		r.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
+		p.KeepsHotfix = true
+		p.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
 	case len(owners) > 0:
-		r.skipsDesired = r.skipsDesired || desired != nil && !same(field, desired, old)
-		r.differences = append(r.differences, difference{spec.Step{Path: path, Before: live, After: old}, "skipped: owned by " + words.Managers(owners)})
-	case same(field, live, old) && (isUnmanaged || isApplied(r.state.App)):
+		p.skipsDesired = p.skipsDesired || desired != nil && !same(field, desired, old)
+		p.Differences = append(p.Differences, Difference{spec.Step{Path: path, Before: live, After: old}, "skipped: owned by " + words.Managers(owners)})
+	case same(field, live, old) && (isUnmanaged || isApplied(p.State.App)):
 		// Admission set this value, and will set it again.
 	case !same(field, desired, old):
-		r.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
+		p.set(field, desired, withoutDefaults(lastName(field), runtime.DeepCopyJSONValue(old)))
 	case isUnmanaged:
-		r.differences = append(r.differences, difference{spec.Step{Path: path, Before: live, After: old}, "not set by the spec"})
+		p.Differences = append(p.Differences, Difference{spec.Step{Path: path, Before: live, After: old}, "not set by the spec"})
 	}
 }
 
@@ -159,9 +132,9 @@ func isDivisible(field fieldpath.Path, desired, live, old any) bool {
 }
 
 // foreignOwners returns the managers that own a part of a Deployment's field without the operator.
-func (r *restoration) foreignOwners(path fieldpath.Path) (owners []managedfields.Manager) {
-	for _, entry := range r.others {
-		if slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, path), func(leaf fieldpath.Path) bool { return !managedfields.Holds(r.owned, leaf) }) {
+func (p *Plan) foreignOwners(path fieldpath.Path) (owners []managedfields.Manager) {
+	for _, entry := range p.others {
+		if slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, path), func(leaf fieldpath.Path) bool { return !managedfields.Holds(p.owned, leaf) }) {
 			owners = append(owners, entry.Manager)
 		}
 	}
@@ -169,35 +142,35 @@ func (r *restoration) foreignOwners(path fieldpath.Path) (owners []managedfields
 }
 
 // places returns the paths of a field in the Application: as a short field, and in spec.deployment.
-func (r *restoration) places(field fieldpath.Path) (short, partial fieldpath.Path) {
-	return slices.Concat(specPath, field), slices.Concat(partialPath, r.main, field)
+func (p *Plan) places(field fieldpath.Path) (short, partial fieldpath.Path) {
+	return slices.Concat(specPath, field), slices.Concat(partialPath, p.main, field)
 }
 
 // set writes a field to one of its places and removes it from the other, because a spec that sets a field twice is invalid.
-func (r *restoration) set(field fieldpath.Path, before, after any) {
-	place, other := r.places(field)
-	if r.belongsInPartial(field) {
+func (p *Plan) set(field fieldpath.Path, before, after any) {
+	place, other := p.places(field)
+	if p.belongsInPartial(field) {
 		place, other = other, place
 	}
-	if ownership.ValueAt(r.Edited.Object, other) != nil {
-		put(r.Edited.Object, other, nil)
+	if ownership.ValueAt(p.edited.Object, other) != nil {
+		put(p.edited.Object, other, nil)
 	}
-	put(r.Edited.Object, place, after)
-	r.Steps = append(r.Steps, spec.Step{Path: place, Before: before, After: after})
+	put(p.edited.Object, place, after)
+	p.Steps = append(p.Steps, spec.Step{Path: place, Before: before, After: after})
 }
 
 // belongsInPartial reports whether spec.deployment has a field or, for a new field, its nearest parent.
-func (r *restoration) belongsInPartial(field fieldpath.Path) bool {
+func (p *Plan) belongsInPartial(field fieldpath.Path) bool {
 	if field.Equals(claimsPath) {
 		return true // the CRD rejects spec.resources.claims
 	}
 	for n := len(field); n > 0; n-- {
-		short, partial := r.places(field[:n])
-		inShort, inPartial := ownership.ValueAt(r.state.Application.Object, short), ownership.ValueAt(r.state.Application.Object, partial)
+		short, partial := p.places(field[:n])
+		inShort, inPartial := ownership.ValueAt(p.State.Application.Object, short), ownership.ValueAt(p.State.Application.Object, partial)
 		if inShort != nil && field[:n].Equals(envPath) {
 			// spec.env precedes the variables of spec.deployment, so a variable that followed one of those has to join them.
-			order := namesOf(r.valueIn(r.old, envPath))
-			earlier := order[:max(0, slices.Index(order, nameOf(r.valueIn(r.old, field))))]
+			order := namesOf(p.valueIn(p.old, envPath))
+			earlier := order[:max(0, slices.Index(order, nameOf(p.valueIn(p.old, field))))]
 			return slices.ContainsFunc(namesOf(inPartial), func(name string) bool { return slices.Contains(earlier, name) })
 		}
 		if inShort != nil || inPartial != nil {
@@ -208,15 +181,15 @@ func (r *restoration) belongsInPartial(field fieldpath.Path) bool {
 }
 
 // sortVariables puts the variables into the revision's order, on which $(NAME) references depend.
-func (r *restoration) sortVariables() (steps []spec.Step) {
+func (p *Plan) sortVariables() (steps []spec.Step) {
 	rank := map[string]int{}
-	for n, name := range namesOf(r.valueIn(r.old, envPath)) {
+	for n, name := range namesOf(p.valueIn(p.old, envPath)) {
 		rank[name] = n + 1
 	}
 	byRank := func(a, b any) int { return cmp.Compare(rank[nameOf(a)], rank[nameOf(b)]) }
-	short, partial := r.places(envPath)
+	short, partial := p.places(envPath)
 	for _, path := range []fieldpath.Path{short, partial} {
-		env, _ := ownership.ValueAt(r.Edited.Object, path).([]any)
+		env, _ := ownership.ValueAt(p.edited.Object, path).([]any)
 		if inRevision := slices.DeleteFunc(slices.Clone(env), func(v any) bool { return rank[nameOf(v)] == 0 }); !slices.IsSortedFunc(inRevision, byRank) {
 			before := namesOf(env)
 			slices.SortStableFunc(env, byRank)
@@ -227,14 +200,14 @@ func (r *restoration) sortVariables() (steps []spec.Step) {
 }
 
 // isRestored reports whether a field of the Deployment lies in one of restoredFields.
-func (r *restoration) isRestored(path fieldpath.Path) bool {
-	return len(path) > len(r.main) && managedfields.IsWithin(path, r.main) && slices.Contains(restoredFields, lastName(path[:len(r.main)+1]))
+func (p *Plan) isRestored(path fieldpath.Path) bool {
+	return len(path) > len(p.main) && managedfields.IsWithin(path, p.main) && slices.Contains(restoredFields, lastName(path[:len(p.main)+1]))
 }
 
 // compareRest lists the differences between the pod templates outside restoredFields. A list item that one side lacks is one difference.
-func (r *restoration) compareRest() error {
+func (p *Plan) compareRest() error {
 	all := fieldpath.NewSet()
-	for _, deployment := range []*unstructured.Unstructured{r.live, r.old} {
+	for _, deployment := range []*unstructured.Unstructured{p.live, p.old} {
 		value, err := appobject.TypesOf(appobject.Deployment).ObjectToTyped(deployment, typed.AllowDuplicates)
 		if err != nil {
 			return err
@@ -247,11 +220,11 @@ func (r *restoration) compareRest() error {
 	}
 	leaves, listed := all.Leaves(), fieldpath.NewSet()
 	for path := range all.All() { // a list item precedes its fields
-		live, old := ownership.ValueAt(r.live.Object, path), ownership.ValueAt(r.old.Object, path)
+		live, old := ownership.ValueAt(p.live.Object, path), ownership.ValueAt(p.old.Object, path)
 		isWhole := leaves.Has(path) || path[len(path)-1].Key != nil && (live == nil || old == nil)
-		if isWhole && !r.isRestored(path) && !reflect.DeepEqual(live, old) && !hasParentIn(listed, path) {
+		if isWhole && !p.isRestored(path) && !reflect.DeepEqual(live, old) && !hasParentIn(listed, path) {
 			listed.Insert(path.Copy())
-			r.differences = append(r.differences, difference{Step: spec.Step{Path: path.Copy(), Before: live, After: old}})
+			p.Differences = append(p.Differences, Difference{Step: spec.Step{Path: path.Copy(), Before: live, After: old}})
 		}
 	}
 	return nil

@@ -117,15 +117,14 @@ func TestRestore(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s, child := stateOf(t, "image: new, "+c.spec, "image: new, "+c.spec, c.foreign)
 			rs := replicaSetOf(t, s, 1, "{name: app, image: old, "+c.container+"}"+c.sidecar)
-			r, err := restore(s, child, &rs)
+			p, err := restore(s, child, &rs)
 			must(t, err)
-			_, err = newPlan(r)
-			must(t, err)
-			if diff := gocmp.Diff(parse(t, "{image: old, "+cmp.Or(c.want, c.spec)+"}"), r.Edited.Object["spec"]); diff != "" {
+			must(t, p.findClaims())
+			if diff := gocmp.Diff(parse(t, "{image: old, "+cmp.Or(c.want, c.spec)+"}"), p.edited.Object["spec"]); diff != "" {
 				t.Errorf("spec differs (-want +got):\n%s", diff)
 			}
-			if !slices.EqualFunc(r.differences, c.differences, func(d difference, suffix string) bool { return strings.HasSuffix(d.Path.String(), suffix) }) {
-				t.Errorf("differences are %v, want %v", r.differences, c.differences)
+			if !slices.EqualFunc(p.Differences, c.differences, func(d Difference, suffix string) bool { return strings.HasSuffix(d.Path.String(), suffix) }) {
+				t.Errorf("differences are %v, want %v", p.Differences, c.differences)
 			}
 		})
 	}

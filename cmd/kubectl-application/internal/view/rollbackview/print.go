@@ -1,90 +1,97 @@
-package rollback
+// Package rollbackview prints the preview of a rollback and its next step.
+package rollbackview
 
 import (
 	"fmt"
+	"io"
 	"slices"
 
-	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-func (o *options) preview(p *plan, conflicts []ownership.FieldConflict) {
-	out, app, number := o.factory.Out, p.state.App, revision.Number(p.replicaSet)
+// Printer prints rollback plans.
+type Printer struct {
+	Out, ErrOut io.Writer
+	// Target selects the cluster and the namespace in suggested commands.
+	Target shell.Target
+	// Redact hides the values of environment variables.
+	Redact bool
+}
+
+// Preview prints the changes and the fields that are not restored, and warns of anything that would block or undo the rollback.
+func (v Printer) Preview(p *rollback.Plan, conflicts []rollback.Conflict) {
+	out, app, number := v.Out, p.State.App, p.Revision()
 	if len(p.Steps) == 0 {
 		fmt.Fprintf(out, "The spec of Application %s needs no change for revision %d.\n", app.Name, number)
 	} else {
 		fmt.Fprintf(out, "Rollback of Application %s to revision %d (ReplicaSet %s, %d available):\n",
-			app.Name, number, printable.Text(p.replicaSet.Name), p.replicaSet.Status.AvailableReplicas)
+			app.Name, number, printable.Text(p.ReplicaSet.Name), p.ReplicaSet.Status.AvailableReplicas)
 	}
 	for _, step := range p.Steps {
-		fmt.Fprintf(out, "  %s: %s -> %s\n", words.Path(step.Path), o.value(step, step.Before), o.value(step, step.After))
+		fmt.Fprintf(out, "  %s: %s -> %s\n", words.Path(step.Path), v.value(step, step.Before), v.value(step, step.After))
 	}
-	if len(p.oneTime) > 0 {
-		fmt.Fprintf(out, "The one-time claims of %s on these fields of the Deployment are dropped.\n", words.Managers(p.oneTime))
+	if len(p.OneTime) > 0 {
+		fmt.Fprintf(out, "The one-time claims of %s on these fields of the Deployment are dropped.\n", words.Managers(p.OneTime))
 	}
-	if len(p.differences) > 0 {
+	if len(p.Differences) > 0 {
 		fmt.Fprintln(out, "These fields of the Deployment are not restored:")
 	}
-	for _, d := range p.differences {
-		line := fmt.Sprintf("  %s: %s (revision %d: %s)", words.Path(d.Path), o.value(d.Step, d.Before), number, o.value(d.Step, d.After))
-		if d.reason != "" {
-			line += ", " + d.reason
+	for _, d := range p.Differences {
+		line := fmt.Sprintf("  %s: %s (revision %d: %s)", words.Path(d.Path), v.value(d.Step, d.Before), number, v.value(d.Step, d.After))
+		if d.Reason != "" {
+			line += ", " + d.Reason
 		}
 		fmt.Fprintln(out, line)
 	}
 	for _, field := range conflicts {
-		o.warn("revision %d cannot roll out completely while %s owns %s of the Deployment", number, words.Owners(field), printable.Text(field.Field))
+		v.warn("revision %d cannot roll out completely while %s owns %s of the Deployment", number, words.Owners(field.FieldConflict), printable.Text(field.Field))
 	}
 	if tool := tracker.GitOps(app); tool != nil && len(p.Steps) > 0 {
-		o.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
+		v.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
 	}
 	if slices.Contains(tracker.Of(app), tracker.Helm) && len(p.Steps) > 0 {
-		o.warn("Helm tracks Application %s, and an upgrade by Helm 3 sends only the fields that the chart changes: prefer helm rollback", app.Name)
+		v.warn("Helm tracks Application %s, and an upgrade by Helm 3 sends only the fields that the chart changes: prefer helm rollback", app.Name)
 	}
-	if app.Spec.Paused || p.state.Deployment.Spec.Paused {
-		o.warn("no pods are replaced while Application %s or its Deployment is paused", app.Name)
+	if app.Spec.Paused || p.State.Deployment.Spec.Paused {
+		v.warn("no pods are replaced while Application %s or its Deployment is paused", app.Name)
 	}
 }
 
-func (o *options) value(step spec.Step, value any) string {
-	return redact.Text(o.redact, step.Path, value, "none")
+func (v Printer) value(step spec.Step, value any) string {
+	return redact.Text(v.Redact, step.Path, value, "none")
 }
 
-// printNext prints the one command that continues the rollback.
-func (o *options) printNext(p *plan, conflicts []ownership.FieldConflict) {
-	name := p.state.App.Name
-	step, command := "wait for the rollout", o.target.Kubectl("application", "wait", name)
+// Next prints the one command that continues the rollback.
+func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
+	name := p.State.App.Name
+	step, command := "wait for the rollout", v.Target.Kubectl("application", "wait", name)
 	if len(p.Steps) == 0 {
-		step, command = "to choose another revision for --to-revision, list them", o.history(name)
+		step, command = "to choose another revision for --to-revision, list them", rollback.HistoryCommand(v.Target, name)
 	}
-	take, desired, repeat := []string{"application", "take", name, "--object=deployment"}, p.after.Intent.Object(), ""
+	take, repeat := []string{"application", "take", name, "--object=deployment"}, ""
 	for _, field := range conflicts {
-		path := field.Conflicts[0].Path
-		if !p.differsFromRevision(p.live, path) { // the revision does not say which value is right
-			step, command = "resolve the conflicts", o.target.Kubectl("application", "resolve", name)
+		if !field.LiveDiffers { // the revision does not say which value is right
+			step, command = "resolve the conflicts", v.Target.Kubectl("application", "resolve", name)
 			break
 		}
-		if p.differsFromRevision(desired, path) {
-			repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", revision.Number(p.replicaSet))
+		if field.SpecDiffers {
+			repeat = fmt.Sprintf(", then repeat the rollback with --to-revision=%d", p.Revision())
 		}
 		take = append(take, "--field="+field.Field)
-		step, command = "take the conflicting fields"+repeat, o.target.Kubectl(take...)
+		step, command = "take the conflicting fields"+repeat, v.Target.Kubectl(take...)
 	}
-	fmt.Fprintf(o.factory.Out, "Next, %s:\n  %s\n", step, command)
-	if p.keepsHotfix {
-		fmt.Fprintf(o.factory.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n", o.target.Kubectl("application", "take", name, "--shared"))
+	fmt.Fprintf(v.Out, "Next, %s:\n  %s\n", step, command)
+	if p.KeepsHotfix {
+		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n", v.Target.Kubectl("application", "take", name, "--shared"))
 	}
 }
 
-func (o *options) history(name string) string {
-	return o.target.Kubectl("rollout", "history", "deployment/"+name)
-}
-
-func (o *options) warn(format string, args ...any) {
-	fmt.Fprintf(o.factory.ErrOut, "Warning: "+format+"\n", args...)
+func (v Printer) warn(format string, args ...any) {
+	fmt.Fprintf(v.ErrOut, "Warning: "+format+"\n", args...)
 }

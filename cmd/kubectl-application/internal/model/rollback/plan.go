@@ -1,0 +1,119 @@
+// Package rollback plans how to copy an earlier revision of the main container into the spec of an Application.
+package rollback
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Plan is the edit of an Application that restores one revision, with its effect on the ownership of the Deployment's fields.
+type Plan struct {
+	State *state.State
+	// ReplicaSet has the revision to restore.
+	ReplicaSet *appsv1.ReplicaSet
+	// Steps are the changes of the spec. There are none if it matches the revision.
+	Steps       []spec.Step
+	Differences []Difference
+	// OneTime are the kubectl commands that share a changed field. Their claims must be dropped, because they would block the rollback.
+	OneTime []managedfields.Manager
+	// KeepsHotfix is set if the spec gets a live value that only other managers own.
+	KeepsHotfix bool
+
+	// edited is the Application after the steps.
+	edited *unstructured.Unstructured
+	// skipsDesired is set if the revision differs from the spec in a skipped field.
+	skipsDesired bool
+	// child and after are the Deployment under the current and the edited spec.
+	child, after *children.Child
+	// main is the path of the main container in a Deployment.
+	main fieldpath.Path
+	// desired, live and old are the Deployment according to the spec, the cluster and the revision.
+	desired, live, old *unstructured.Unstructured
+	// owned has the operator's fields of the live Deployment, and changed the fields that the rollback changes or removes.
+	owned, changed *fieldpath.Set
+	// others are the entries of the Deployment's other managers.
+	others managedfields.Entries
+}
+
+// Difference is a field of the Deployment that a rollback leaves as it is. Before is its live value, and After the revision's.
+type Difference struct {
+	spec.Step
+	// Reason is empty for a field that no rollback restores.
+	Reason string
+}
+
+// NewPlan reads the Deployment's ReplicaSets into the state, and plans the rollback to a revision. 0 chooses the newest earlier revision
+// with available pods, or else the previous one. The target is for the commands that errors suggest.
+func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, target shell.Target) (*Plan, error) {
+	name := s.App.Name
+	switch {
+	case s.Unreadable[appobject.Deployment] != nil:
+		return nil, s.Unreadable[appobject.Deployment]
+	case s.Invalid != nil:
+		return nil, s.Invalid
+	case s.App.DeletionTimestamp != nil:
+		return nil, fmt.Errorf("cannot roll back Application %s: it is being deleted", name)
+	case s.Deployment == nil || !metav1.IsControlledBy(s.Deployment, s.App):
+		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s", name, target.Kubectl("application", "status", name))
+	}
+	if err := readReplicaSets(ctx, c, s); err != nil {
+		return nil, err
+	}
+	child, err := s.Child(appobject.Deployment)
+	if err != nil {
+		return nil, err
+	}
+	replicaSet := choose(s.ReplicaSets, currentRevision(s, child), number)
+	if replicaSet == nil {
+		missing := "earlier revision"
+		if number > 0 {
+			missing = fmt.Sprintf("revision %d", number)
+		}
+		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no %s. List the revisions:\n  %s", name, missing, HistoryCommand(target, name))
+	}
+	p, err := restore(s, child, replicaSet)
+	if err != nil {
+		return nil, err
+	}
+	return p, p.findClaims()
+}
+
+// readReplicaSets reads no pods, so that a rollback needs no right to list them.
+func readReplicaSets(ctx context.Context, c *kube.Client, s *state.State) error {
+	selector, err := metav1.LabelSelectorAsSelector(s.Deployment.Spec.Selector)
+	if err != nil {
+		return err
+	}
+	list := &appsv1.ReplicaSetList{}
+	if err := c.List(ctx, list, client.InNamespace(c.Namespace), client.MatchingLabelsSelector{Selector: selector}); err != nil {
+		return err
+	}
+	s.ReplicaSets = state.ControlledBy(s.Deployment, list.Items)
+	return nil
+}
+
+// Revision returns the number of the revision to restore.
+func (p *Plan) Revision() int64 { return revision.Number(p.ReplicaSet) }
+
+// Deployment returns the live Deployment on which the plan is based.
+func (p *Plan) Deployment() *unstructured.Unstructured { return p.child.Live }
+
+// HistoryCommand returns the command that lists the revisions of an Application.
+func HistoryCommand(target shell.Target, name string) string {
+	return target.Kubectl("rollout", "history", "deployment/"+name)
+}
