@@ -1,3 +1,4 @@
+// Package conflicts implements "kubectl application conflicts".
 package conflicts
 
 import (
@@ -12,7 +13,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
 // options are the flags of the command.
@@ -23,11 +26,9 @@ type options struct {
 	manager string
 }
 
-var formats = []string{string(Wide), string(Table), string(JSON), string(YAML)}
-
 // NewCommand returns "kubectl application conflicts".
 func NewCommand(f *cli.Factory) *cobra.Command {
-	o := &options{Question: cli.Question{Factory: f, Formats: formats, Format: string(Wide)}}
+	o := &options{Question: cli.Question{Factory: f, Formats: conflictview.Formats, Format: conflictview.Wide}}
 	cmd := o.Ask(&cobra.Command{
 		Use:   "conflicts [NAME | --filename=FILE --field-manager=MANAGER]",
 		Short: "Show or predict field conflicts, and the commands that end them",
@@ -77,12 +78,15 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 	}
 	namespaces, n := o.AllNamespaces, 0
 	for _, one := range found {
+		if o.Redact {
+			conflicts.Redact(one.Conflicts)
+		}
 		n += len(one.Conflicts)
 		namespaces = namespaces || len(one.Conflicts) > 0 && !slices.Contains([]string{"", c.Namespace}, one.Conflicts[0].Namespace)
 	}
-	p := &printer{out: o.Factory.Out, format: Format(o.Format), namespaces: namespaces, terminal: o.Factory.Terminal(), now: time.Now()}
+	p := &conflictview.Printer{Out: o.Factory.Out, Format: o.Format, Namespaces: namespaces, Terminal: o.Factory.Terminal(), Now: time.Now()}
 	// A partial result is shown before its error.
-	if err := errors.Join(p.print(found), err); err != nil {
+	if err := errors.Join(p.Print(found), err); err != nil {
 		return err
 	}
 	switch {
@@ -98,7 +102,7 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 	return nil
 }
 
-func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []Contested, err error) {
+func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []conflicts.Contested, err error) {
 	if o.manager != "" {
 		return o.ofFiles(ctx, c)
 	}
@@ -109,17 +113,8 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 	err = state.Err(states...)
 	for _, s := range states {
 		o.warn(s)
-		one, settleErr := o.ofApplication(s)
+		one, settleErr := conflicts.Settle(o.Factory.Target(s.App.Namespace), s)
 		found, err = append(found, one), errors.Join(err, settleErr)
-	}
-	return found, err
-}
-
-// ofApplication returns the conflicts of one Application.
-func (o *options) ofApplication(s *state.State) (Contested, error) {
-	found, err := Settle(o.Factory.Target(s.App.Namespace), s)
-	if o.Redact {
-		Redact(found.Conflicts)
 	}
 	return found, err
 }

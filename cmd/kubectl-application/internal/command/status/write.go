@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
@@ -63,7 +63,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	}
 	if len(r.Conflicts) > 0 {
 		fmt.Fprintln(out)
-		if err := table.Write(out, terminal, conflicts.Rows(r.Conflicts, now, conflicts.FromObject)...); err != nil {
+		if err := table.Write(out, terminal, conflictview.Rows(r.Conflicts, now, conflictview.FromObject)...); err != nil {
 			return err
 		}
 	}

@@ -8,10 +8,10 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 

@@ -13,11 +13,12 @@ import (
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
@@ -129,7 +130,7 @@ func (d *decisions) answer(ctx context.Context, asked []conflicts.Conflict, whic
 	}
 	out, terminal := d.factory.Dialogue()
 	fmt.Fprintf(out, "\n%s\n", which)
-	if err := table.Write(out, terminal, conflicts.Rows(asked, time.Now(), conflicts.FromObject)...); err != nil {
+	if err := table.Write(out, terminal, conflictview.Rows(asked, time.Now(), conflictview.FromObject)...); err != nil {
 		return "", err
 	}
 	for _, owner := range asked[0].Owners {

@@ -9,8 +9,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 

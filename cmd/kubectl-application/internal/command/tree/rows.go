@@ -16,8 +16,8 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"

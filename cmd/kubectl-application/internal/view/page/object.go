@@ -1,8 +1,9 @@
 package page
 
 import (
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
 // filter is one choice of what to show. The first one is everything.
@@ -54,7 +55,7 @@ func (l line) Labelled() bool { return l.Nobody || len(l.Owners) > 0 }
 
 // Wanted is the value that the Application wants there.
 func (l line) Wanted() string {
-	wanted, _ := l.Contested.Values()
+	wanted, _ := conflictview.Values(l.Contested)
 	return wanted
 }
 

@@ -6,8 +6,9 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
 // view is what the template shows.
@@ -66,9 +67,9 @@ func (v view) Rows(of conflicts.Contested) []row {
 	var rows []row
 	for i := range of.Conflicts {
 		c := &of.Conflicts[i]
-		wanted, live := c.Values()
+		wanted, live := conflictview.Values(c)
 		for _, owner := range c.Owners {
-			r := row{Field: c.Field, Object: c.Reference(), Wanted: wanted, Live: live, Owner: owner.String(), Anchor: v.anchors[fieldOf(c)]}
+			r := row{Field: c.Field, Object: c.Reference(), Wanted: wanted, Live: live, Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)]}
 			if owner.Since != nil {
 				r.Since = v.Clock(owner.Since.Time)
 			}

@@ -1,4 +1,4 @@
-package conflicts
+package conflictview
 
 import (
 	"os"
@@ -9,12 +9,13 @@ import (
 	"testing"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // attributed is a Deployment in which the value of a key of a map is contested.
-func attributed(key, ours, theirs, manager string) scenario {
+func attributed(key, ours, theirs, manager string) conflictstest.Scenario {
 	config := func(value string) string {
 		encoded, _ := encode.YAML(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
 			map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{key: value}}},
@@ -22,9 +23,9 @@ func attributed(key, ours, theirs, manager string) scenario {
 		return string(encoded)
 	}
 	indented := "    " + strings.ReplaceAll(config(ours), "\n", "\n    ")
-	return scenario{
-		spec:   "\nspec:\n  image: nginx:1.29\n  deployment:\n" + indented,
-		others: func(t *testing.T, s *fieldserver.Server) { forced(t, s, manager, config(theirs)) },
+	return conflictstest.Scenario{
+		Spec:   "\nspec:\n  image: nginx:1.29\n  deployment:\n" + indented,
+		Others: func(t *testing.T, s *fieldserver.Server) { conflictstest.Forced(t, s, manager, config(theirs)) },
 	}
 }
 
@@ -84,7 +85,7 @@ func paste(t *testing.T, block string) [][]string {
 
 func TestP1NothingOfAKeyIsRun(t *testing.T) {
 	for _, key := range []string{"k\n>ran\n#", "k\nkubectl delete ns prod", "k\r>ran", "\u2028>ran", "'\n>ran\n'", "$(>ran)`>ran`", "k\u202e", "\x1b[2J"} {
-		found := find(t, "", attributed(key, "ours", "theirs\n>ran", "rival\n>ran"))
+		found := conflictstest.Find(t, "", attributed(key, "ours", "theirs\n>ran", "rival\n>ran"))
 		if len(found.Conflicts) != 1 {
 			t.Fatalf("%q: found %d conflicts", key, len(found.Conflicts))
 		}
@@ -108,9 +109,9 @@ func TestP1NothingOfAKeyIsRun(t *testing.T) {
 
 func TestP2NothingRawInConflicts(t *testing.T) {
 	const odd = "\x1b]0;x\a\u009b2J\u202e\r\n\t\u200b"
-	found := find(t, "", attributed("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
+	found := conflictstest.Find(t, "", attributed("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
 	found.Conflicts[0].Owners[0].Subresource = odd
-	for _, format := range []Format{Wide, Table, JSON, YAML} {
+	for _, format := range []string{Wide, Table, JSON, YAML} {
 		printed := render(t, found, format)
 		if shown := encode.Lines(printed); shown != printed || !strings.Contains(printed, `\u202e`) {
 			t.Errorf("%s: not everything can be seen:\n%s", format, shown)
@@ -133,8 +134,8 @@ func FuzzPrinted(f *testing.F) {
 		if key == "" || ours == theirs || manager == "" || len(key)+len(ours)+len(theirs)+len(manager) > 120 {
 			return
 		}
-		found := find(t, "", attributed(key, ours, theirs, manager))
-		for _, format := range []Format{Wide, Table, JSON, YAML} {
+		found := conflictstest.Find(t, "", attributed(key, ours, theirs, manager))
+		for _, format := range []string{Wide, Table, JSON, YAML} {
 			printed := render(t, found, format)
 			if shown := encode.Lines(printed); shown != printed {
 				t.Errorf("%s: not everything can be seen:\n%s", format, shown)

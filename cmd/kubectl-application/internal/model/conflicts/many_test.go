@@ -1,4 +1,4 @@
-package conflicts
+package conflicts_test
 
 import (
 	"errors"
@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
@@ -23,17 +24,17 @@ func TestKeepMany(t *testing.T) {
 		}
 		return "env: [" + strings.Join(all, ", ") + "]"
 	}
-	s := scenario{spec: "spec: {image: a, " + variables("ours") + "}", others: func(t *testing.T, server *fieldserver.Server) {
-		forced(t, server, "helm", app+variables("theirs")+end)
+	s := conflictstest.Scenario{Spec: "spec: {image: a, " + variables("ours") + "}", Others: func(t *testing.T, server *fieldserver.Server) {
+		conflictstest.Forced(t, server, "helm", "spec: {template: {spec: {containers: [{name: app, "+variables("theirs")+"}]}}}")
 	}}
-	child := childOf(t, "", s)
+	child := conflictstest.Child(t, "", s)
 	for refused, tc := range map[string]struct{ asked, left int }{
 		"nothing":        {asked: 1},
 		"value:theirs20": {asked: 12}, // the variable leaves the spec
 		"web":            {asked: 100, left: n},
 	} {
 		asked := 0
-		kept, err := spec.Keep(application(t, s.spec), []*children.Child{child}, &children.Selection{}, spec.How{Accepts: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{}, spec.How{Accepts: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 			asked++
 			if strings.Contains(fmt.Sprint(edited.Object), refused) {
 				return nil, errors.New("refused")

@@ -11,6 +11,9 @@ func Redact(all []Conflict) {
 
 // Redact hides the values of a conflict about a field that may be secret. Commands hold none.
 func (c *Conflict) Redact() {
+	if c.Redacted {
+		return
+	}
 	if !redact.Hides(c.Path) && !redact.Hides(c.against) {
 		// It may be a whole that holds such fields.
 		c.Wanted, c.Live = redact.Value(c.Path, c.Wanted), redact.Value(c.Path, c.Live)

@@ -151,3 +151,6 @@ func timeOf(managed managedfields.Entries, c ownership.Conflict) *metav1.Time {
 	}
 	return nil
 }
+
+// Reference names the object for people: deployment/web.
+func (c *Conflict) Reference() string { return strings.ToLower(c.Kind) + "/" + c.Name }

@@ -1,8 +1,10 @@
-package conflicts
+package conflictview
 
 import (
 	"strings"
 	"testing"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 )
 
 // TestP6: two long lists with a common beginning are cut around what differs.
@@ -11,8 +13,8 @@ func TestP6(t *testing.T) {
 	for i := range same {
 		same[i] = "--the-same"
 	}
-	c := Conflict{Kind: "Deployment", Wanted: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
-	wanted, live := c.Values()
+	c := conflicts.Conflict{Kind: "Deployment", Wanted: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
+	wanted, live := Values(&c)
 	if !strings.Contains(wanted, "--quiet") || !strings.Contains(live, "--loud") {
 		t.Errorf("wanted %s, live %s", wanted, live)
 	}

@@ -1,0 +1,63 @@
+package conflicts
+
+import (
+	"fmt"
+	"slices"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Contested has the conflicts of one Application or object, and the commands that end them, each with a title.
+type Contested struct {
+	Conflicts []Conflict
+	Commands  [][2]string
+
+	forces bool
+}
+
+// Notes say what the conflicts hold up, and what their owners will do.
+func (c Contested) Notes() []string {
+	if len(c.Conflicts) > 0 && c.Conflicts[0].Application == "" {
+		return c.forecastNotes()
+	}
+	counts, firm := map[string]int{}, map[string]bool{}
+	for i := range c.Conflicts {
+		reference := c.Conflicts[i].Reference()
+		counts[reference]++
+		firm[reference] = firm[reference] || c.Conflicts[i].isFirm
+	}
+	var notes []string
+	for i := range c.Conflicts {
+		conflict := &c.Conflicts[i]
+		if n := counts[conflict.Reference()]; n > 0 {
+			notes = append(notes, conflict.effect(n, firm[conflict.Reference()]))
+			counts[conflict.Reference()] = 0
+		}
+		if conflict.Excludes != "" {
+			notes = append(notes, fmt.Sprintf("%s excludes the desired %s", conflict.Field, conflict.Excludes))
+		}
+		if conflict.isRefused() {
+			notes = append(notes, conflict.Field+" excludes another desired field: \"kubectl application status\" says which")
+		}
+		for _, owner := range conflict.Owners {
+			if advice := owner.Advice(); advice != "" && !slices.Contains(notes, advice) {
+				notes = append(notes, advice)
+			}
+		}
+	}
+	return notes
+}
+
+// effect says what the n conflicts of an object block. IsFirm is set if no policy yields one of them.
+func (c *Conflict) effect(n int, isFirm bool) string {
+	switch {
+	case c.Kind == v1alpha1.Kind:
+		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(n, "field"))
+	case isFirm:
+		return fmt.Sprintf("%s: updates are blocked by %s (not even conflictPolicy Yield gives up a whole container)", c.Reference(), words.Count(n, "conflict"))
+	case c.Policy == v1alpha1.ConflictYield:
+		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(n, "field"))
+	}
+	return fmt.Sprintf("%s: updates are blocked by %s (conflictPolicy Abort)", c.Reference(), words.Count(n, "conflict"))
+}

@@ -1,0 +1,125 @@
+// Package conflictview prints conflicts and their remedies as a table, JSON or YAML.
+package conflictview
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"time"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+)
+
+// The formats. Wide is the table with, for each conflict, the commands that end it.
+const (
+	Wide  = "wide"
+	Table = "table"
+	JSON  = "json"
+	YAML  = "yaml"
+)
+
+// Formats are the values of --output.
+var Formats = []string{Wide, Table, JSON, YAML}
+
+// list is the document that JSON and YAML show. Items is never null.
+//
+//apisurface:json conflicts
+type list struct {
+	Items []conflicts.Conflict `json:"items"`
+}
+
+// Printer prints conflicts.
+type Printer struct {
+	Out    io.Writer
+	Format string
+	// Namespaces adds a column for the namespace.
+	Namespaces bool
+	Terminal   cli.Terminal
+	Now        time.Time
+}
+
+// Print prints one table or document for all the given Applications or objects.
+func (p *Printer) Print(found []conflicts.Contested) error {
+	var all []conflicts.Conflict
+	for _, one := range found {
+		all = append(all, one.Conflicts...)
+	}
+	switch {
+	case p.Format == JSON, p.Format == YAML:
+		return encode.Write(p.Out, p.Format, list{Items: append([]conflicts.Conflict{}, all...)})
+	case len(all) == 0:
+		return nil
+	}
+	if err := p.table(all); err != nil || p.Format == Table {
+		return err
+	}
+	for _, one := range found {
+		text := remedies(one)
+		if p.Namespaces && text != "" && one.Conflicts[0].Application != "" {
+			text = fmt.Sprintf("\nApplication %s in namespace %s:%s", one.Conflicts[0].Application, one.Conflicts[0].Namespace, text)
+		}
+		if _, err := io.WriteString(p.Out, text); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *Printer) table(all []conflicts.Conflict) error {
+	from := FromApplication
+	if p.Namespaces {
+		from = FromNamespace
+	}
+	rows := Rows(all, p.Now, from)
+	for i := 0; i < len(rows) && all[0].Application == ""; i++ {
+		application := int(FromApplication - from)
+		rows[i] = slices.Delete(rows[i], application, application+1)
+	}
+	return table.Write(p.Out, p.Terminal, rows...)
+}
+
+// Column is the first column of a table. The columns before it would have the same value in every row.
+type Column int
+
+// The first columns of a table.
+const (
+	FromNamespace Column = iota
+	FromApplication
+	FromObject
+)
+
+// Rows returns a header, and a row for each owner of each conflicting field.
+func Rows(all []conflicts.Conflict, now time.Time, from Column) [][]table.Cell {
+	rows := [][]table.Cell{table.Row("NAMESPACE", "APPLICATION", "OBJECT", "FIELD", "WANTED", "LIVE", "OWNER", "SINCE")[from:]}
+	for i := range all {
+		c := &all[i]
+		wanted, live := Values(c)
+		for _, owner := range c.Owners {
+			row := table.Row(c.Namespace, c.Application, c.Reference(), c.Field, wanted, live, Owner(owner), age(owner, now))
+			row[3].Tail = true
+			row[4].Colour, row[5].Colour = cli.Green, cli.Red
+			rows = append(rows, row[from:])
+		}
+	}
+	return rows
+}
+
+// remedies describes the effect of the conflicts of one Application, and the commands that end them.
+func remedies(c conflicts.Contested) string {
+	var b strings.Builder
+	for _, note := range c.Notes() {
+		b.WriteString("\n" + printable.Text(note))
+	}
+	for _, command := range c.Commands {
+		fmt.Fprintf(&b, "\n\n  %s:\n    %s", printable.Text(command[0]), command[1])
+	}
+	if b.Len() > 0 {
+		b.WriteString("\n")
+	}
+	return b.String()
+}

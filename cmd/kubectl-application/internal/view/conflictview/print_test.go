@@ -1,0 +1,138 @@
+package conflictview
+
+import (
+	"bytes"
+	"encoding/json"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts/conflictstest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/golden"
+)
+
+func TestPrinted(t *testing.T) {
+	for name, scenario := range conflictstest.Scenarios {
+		t.Run(name, func(t *testing.T) {
+			found := conflictstest.Find(t, name, scenario)
+			formats := []string{Wide, JSON}
+			if name == "many" { // YAML is the same data as JSON, and the table the first part of what is wide
+				formats = append(formats, Table, YAML)
+			}
+			for _, format := range formats {
+				golden.Check(t, name+"."+format, render(t, found, format))
+			}
+			conflicts.Redact(found.Conflicts)
+			if name == "env" || name == "partial" {
+				golden.Check(t, name+".redacted.wide", render(t, found, Wide))
+				golden.Check(t, name+".redacted.json", render(t, found, JSON))
+			}
+		})
+	}
+}
+
+// TestNamespaces: of two Applications of one name it is told which one a note is about.
+func TestNamespaces(t *testing.T) {
+	here, there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"]), conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
+	there.Conflicts[0].Namespace = "den"
+	var b bytes.Buffer
+	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Moment}
+	if err := p.Print([]conflicts.Contested{here, there}); err != nil {
+		t.Fatal(err)
+	}
+	for _, namespace := range []string{"shop", "den"} {
+		if want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: updates are blocked by 1 conflict"; !strings.Contains(b.String(), want) {
+			t.Errorf("it says %s", b.String())
+		}
+	}
+}
+
+// TestRedactHidesEverything searches for the values in everything that may be printed.
+func TestRedactHidesEverything(t *testing.T) {
+	for _, name := range []string{"env", "partial", "source-for-value"} {
+		t.Run(name, func(t *testing.T) { hidesEverything(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
+	}
+}
+
+func hidesEverything(t *testing.T, found conflicts.Contested) {
+	t.Helper()
+	conflicts.Redact(found.Conflicts)
+	for _, format := range []string{Wide, Table, JSON, YAML} {
+		printed := render(t, found, format)
+		if strings.Contains(printed, "secret") || strings.Contains(printed, "ours") || !strings.Contains(printed, "***") {
+			t.Errorf("%s shows:\n%s", format, printed)
+		}
+	}
+}
+
+func TestStatus(t *testing.T) {
+	object := conflictstest.Application(t, conflictstest.Spec+`
+status:
+  phase: Failed
+  message: all is well
+  conflicts:
+  - {kind: Application, name: web, field: .status.phase, manager: liar, operation: Update, subresource: status, apiVersion: application.mycompany.io/v1alpha1}
+  - {kind: Application, name: web, field: .status.message, manager: liar, operation: Update, subresource: status, apiVersion: application.mycompany.io/v1alpha1}
+  - {kind: Deployment, name: web, field: .spec.replicas, manager: liar, operation: Update, apiVersion: apps/v1}
+`)
+	object.SetManagedFields([]metav1.ManagedFieldsEntry{
+		{Manager: "kubectl", Operation: "Apply", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)},
+		{Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1",
+			FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`), Time: &metav1.Time{Time: fieldserver.Moment}},
+	})
+	found := conflictstest.Settle(t, object)
+	golden.Check(t, "status.wide", render(t, found, Wide))
+	golden.Check(t, "status.json", render(t, found, JSON))
+}
+
+// FuzzFind: whatever stands in managedFields, the answer is an answer or an error.
+func FuzzFind(f *testing.F) {
+	for _, fields := range []string{
+		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}}}`,
+		`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":1}":{"f:image":{}},"v:3":{},"i:7":{}}}}}}`, `{`, `null`, ``,
+	} {
+		f.Add("helm", "Apply", "", "apps/v1", fields)
+		f.Add("kubectl\x1b[31m", "Update", "scale", "extensions/v1beta1", fields)
+	}
+	var once sync.Once
+	var scaled *children.Child
+	f.Fuzz(func(t *testing.T, manager, operation, subresource, version, fields string) {
+		once.Do(func() { scaled = conflictstest.Child(t, "scaled", conflictstest.Scenarios["scaled"]) })
+		if !json.Valid([]byte(fields)) {
+			return // an object has come as JSON
+		}
+		child := scaled.WithRecord(scaled.Live.GetManagedFields())
+		child.Live.SetManagedFields(append(child.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
+			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
+			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+		}))
+		found, err := conflicts.Settle(shell.Target{Namespace: child.App.Namespace},
+			&state.State{App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child}})
+		if err != nil {
+			return
+		}
+		for _, format := range []string{Wide, Table, JSON, YAML} {
+			if printed := render(t, found, format); strings.Contains(printed, "\x1b") {
+				t.Errorf("a manager's name reaches the terminal: %q", printed)
+			}
+		}
+	})
+}
+
+func render(t *testing.T, found conflicts.Contested, format string) string {
+	t.Helper()
+	var b bytes.Buffer
+	p := &Printer{Out: &b, Format: format, Namespaces: format == Table, Now: fieldserver.Moment.Add(3 * time.Minute)}
+	if err := p.Print([]conflicts.Contested{found}); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}

@@ -1,0 +1,97 @@
+package conflictview
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+)
+
+// Values renders the desired and the live value. Two long values start shortly before their first difference.
+func Values(c *conflicts.Conflict) (wanted, live string) {
+	wanted, live = desired(c), shown(c.Live)
+	a, b := []rune(wanted), []rune(live)
+	same := 0
+	for same < len(a) && same < len(b) && a[same] == b[same] {
+		same++
+	}
+	from := 0
+	if same > maxValue/2 && max(len(a), len(b)) > maxValue {
+		from = same - maxValue/4
+	}
+	return cut(wanted, from), cut(live, from)
+}
+
+// desired renders the desired value. The plugin cannot compute the desired status.
+func desired(c *conflicts.Conflict) string {
+	if c.Leftover {
+		return "<removed>"
+	}
+	if c.Kind == v1alpha1.Kind && c.Application != "" {
+		return "<the operator's>"
+	}
+	if c.Wanted == nil && c.Live == nil {
+		return "<unknown>"
+	}
+	return shown(c.Wanted)
+}
+
+// maxValue is how much of a value a table shows.
+const maxValue = 40
+
+// shown renders a value for people: text as it is, all else as JSON.
+func shown(value any) string {
+	if text, isText := value.(string); isText {
+		return orQuoted(text)
+	}
+	return words.Value(value, "<none>")
+}
+
+// cut returns at most maxValue characters of a text, starting at from.
+func cut(text string, from int) string {
+	runes := []rune(text)
+	lead := ""
+	if from > 0 {
+		runes, lead = runes[min(from, len(runes)):], "…"
+	}
+	if room := maxValue - len([]rune(lead)); len(runes) > room {
+		runes = append(runes[:room-1], '…')
+	}
+	return lead + string(runes)
+}
+
+// Owner names an owner and how it writes: kubectl (Update, scale).
+func Owner(o conflicts.Owner) string {
+	if o.Identity() == managedfields.ScaledToZero {
+		return "<nobody> (scaled to zero)"
+	}
+	how := string(o.Operation)
+	if o.Subresource != "" {
+		how += ", " + o.Subresource
+	}
+	if how == "" {
+		return "<unknown>"
+	}
+	return orQuoted(o.Manager) + " (" + how + ")"
+}
+
+func age(o conflicts.Owner, now time.Time) string {
+	if o.Since == nil {
+		return "<unknown>"
+	}
+	return table.Age(now, o.Since.Time)
+}
+
+// orQuoted quotes text that is empty or has unprintable characters or outer spaces.
+func orQuoted(text string) string {
+	if text == "" || strings.TrimSpace(text) != text || !encode.IsText(text) {
+		return fmt.Sprintf("%q", text)
+	}
+	return text
+}
