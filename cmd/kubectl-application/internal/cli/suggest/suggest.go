@@ -12,6 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // Fields completes paths of fields of the objects that the first argument names: an Application's children, or those that
@@ -58,14 +59,13 @@ func read(ctx context.Context, c *kube.Client, arg string, which []appobject.ID)
 		object, err := c.Read(ctx, reference)
 		return []*unstructured.Unstructured{object}, err
 	}
-	_, application, err := c.Application(ctx, arg)
+	s, err := state.Read(ctx, c, arg)
 	if err != nil {
 		return nil, err
 	}
 	var objects []*unstructured.Unstructured
 	for _, one := range which {
-		// A child that is not there has nothing to offer.
-		if object, err := appobject.Read(ctx, c, application, one); err == nil {
+		if object := s.Live(one); object != nil {
 			objects = append(objects, object)
 		}
 	}

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -115,4 +117,21 @@ func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 func carriesTraffic(slice *discoveryv1.EndpointSlice, service *corev1.Service) bool {
 	families := service.Spec.IPFamilies
 	return (len(slice.Ports) > 0 || len(service.Spec.Ports) == 0) && (len(families) == 0 || string(slice.AddressType) == string(families[0]))
+}
+
+// ReadEvents reads the Events of the Application and its children, in one request for each of their names.
+func (s *State) ReadEvents(ctx context.Context, c *kube.Client) (err error) {
+	names, ours := []string{s.App.Name}, []types.UID{s.App.UID}
+	for _, child := range s.Children {
+		if child.Live != nil {
+			names, ours = append(names, child.Live.GetName()), append(ours, child.Live.GetUID())
+		}
+	}
+	s.Events = nil
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		found := &corev1.EventList{}
+		err = cmp.Or(err, c.List(ctx, found, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": name}))
+		s.Events = append(s.Events, slices.DeleteFunc(found.Items, func(event corev1.Event) bool { return !slices.Contains(ours, event.InvolvedObject.UID) })...)
+	}
+	return err
 }

@@ -1,0 +1,120 @@
+package state
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+)
+
+// Find reads the named Applications, each once and sorted by name. Without names, it lists the scope. It stops at the first Application
+// that cannot be read.
+func Find(ctx context.Context, c *kube.Client, names []string, scope kube.Scope) ([]*State, error) {
+	if len(names) == 0 {
+		return List(ctx, c, scope)
+	}
+	var all []*State
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		s, err := Read(ctx, c, name)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, s)
+	}
+	slices.SortFunc(all, byName)
+	// "web" and "application/web" name the same Application.
+	return slices.CompactFunc(all, func(a, b *State) bool { return byName(a, b) == 0 }), nil
+}
+
+func byName(a, b *State) int {
+	return cmp.Or(cmp.Compare(a.App.Namespace, b.App.Namespace), cmp.Compare(a.App.Name, b.App.Name))
+}
+
+// Read reads an Application with its children.
+func Read(ctx context.Context, c *kube.Client, name string) (*State, error) {
+	_, application, err := c.Application(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	return Load(ctx, c, application)
+}
+
+// Load reads the children of an Application, which need not exist in the cluster, in the client's namespace. A child that cannot be read
+// and an invalid spec are not errors: see State.Err and State.Invalid.
+func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) (*State, error) {
+	return Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
+		live, err := appobject.Read(ctx, c, application, object)
+		if apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse) { // as from a proxy
+			return nil, nil
+		}
+		return live, err
+	})
+}
+
+// List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for each kind. They are
+// sorted by namespace and name.
+func List(ctx context.Context, c *kube.Client, scope kube.Scope) ([]*State, error) {
+	if scope.AllNamespaces {
+		c = c.In("")
+	}
+	applications, err := listObjects(ctx, c, appobject.Application, func(client.ObjectKey) bool { return true }, scope.Labels())
+	if err != nil || len(applications) == 0 {
+		return nil, err
+	}
+	live, failed := map[appobject.ID]map[client.ObjectKey]*unstructured.Unstructured{}, map[appobject.ID]error{}
+	apps, named := map[client.ObjectKey]*v1alpha1.Application{}, sets.Set[client.ObjectKey]{}
+	for key, application := range applications {
+		if apps[key], err = kube.AsApplication(application); err != nil {
+			return nil, err
+		}
+		for _, object := range children.Objects {
+			named.Insert(client.ObjectKey{Namespace: key.Namespace, Name: object.Name(apps[key])})
+		}
+	}
+	all := make([]*State, 0, len(applications))
+	for key, application := range applications {
+		app := apps[key]
+		s, err := Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
+			if !object.Row().InUse(app) {
+				return nil, nil
+			}
+			if _, listed := live[object]; !listed {
+				if live[object], failed[object] = listObjects(ctx, c, object, named.Has); meta.IsNoMatchError(failed[object]) {
+					failed[object] = nil
+				}
+			}
+			return live[object][client.ObjectKey{Namespace: key.Namespace, Name: object.Name(app)}], failed[object]
+		})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, s)
+	}
+	slices.SortFunc(all, byName)
+	return all, nil
+}
+
+// listObjects returns the objects of a kind that keep selects.
+func listObjects(
+	ctx context.Context, c *kube.Client, object appobject.ID, keep func(client.ObjectKey) bool, options ...client.ListOption,
+) (map[client.ObjectKey]*unstructured.Unstructured, error) {
+	found := map[client.ObjectKey]*unstructured.Unstructured{}
+	err := c.Each(ctx, object.GroupVersionKind(), func(item *unstructured.Unstructured) error {
+		if key := client.ObjectKeyFromObject(item); keep(key) {
+			found[key] = item
+		}
+		return nil
+	}, append(options, client.InNamespace(c.Namespace))...)
+	return found, err
+}
