@@ -196,6 +196,18 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: is no room below this one
+        room-together:
+          list-mode: lax
+          files: ["**/applyconfigs/together/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/adoption
+            - mycompany.io/application-operator/applyconfigs/desired
+            - mycompany.io/application-operator/applyconfigs/ownership
+            - mycompany.io/application-operator/applyconfigs/reach
+            - mycompany.io/application-operator/apis
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: imports a higher layer
         room-desired:
           list-mode: lax
           files: ["**/applyconfigs/desired/**", "!$test"]
@@ -340,6 +352,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/record
             - mycompany.io/application-operator/applyconfigs/reach
             - mycompany.io/application-operator/applyconfigs/ssa
+            - mycompany.io/application-operator/applyconfigs/together
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/metrics
             - mycompany.io/application-operator/controllers/internal/outcome
@@ -380,6 +393,7 @@ linters:
             - mycompany.io/application-operator/applyconfigs/plan
             - mycompany.io/application-operator/applyconfigs/schemas
             - mycompany.io/application-operator/applyconfigs/reach
+            - mycompany.io/application-operator/applyconfigs/together
             - mycompany.io/application-operator/apis
             - mycompany.io/application-operator/controllers/internal/outcome
             - mycompany.io/application-operator/controllers/internal/status

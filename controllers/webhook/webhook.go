@@ -3,7 +3,9 @@ package webhook
 
 import (
 	"context"
+	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -15,10 +17,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/schemas"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 	"mycompany.io/application-operator/controllers/internal/status"
@@ -79,41 +83,56 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 		return admission.Warnings{status.InvalidSpec(err)}
 	}
 	var warnings admission.Warnings
-	results, planned := make([]*outcome.Result, len(desired.Table)), map[desired.ID]*reach.Child{}
+	var children []together.Child
+	results := make([]*outcome.Result, len(desired.Table))
 	for i, row := range desired.Table {
 		results[i] = &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Intent: intents[row.ID]}
 		about, child, err := w.plan(ctx, app, row, results[i])
 		if err != nil {
 			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot plan for the warnings", outcome.KeyChild, row.Kind.Kind, "error", err.Error())
 		}
-		warnings, planned[row.ID] = append(warnings, about...), child
-	}
-	for i, row := range desired.Table {
-		if verdict, _ := reach.Check(row.ID, planned); verdict == reach.Wait { // after an error, only the status tells
-			warnings = append(warnings, results[i].Describe()+" "+planned[row.ID].Reason)
+		if warnings = append(warnings, about...); child != nil {
+			children = append(children, *child)
 		}
 	}
-	return append(warnings, status.Hints(app, results...)...)
+	return slices.Concat(warnings, waiting(app, children), status.Hints(app, results...))
 }
 
-// plan plans a cached child as the operator would, and fills its result. It returns the warnings about the child alone, and the plan if
-// there is one.
-func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result) (admission.Warnings, *reach.Child, error) {
+// waiting returns a warning for each child that would wait for another one. It assumes that the API server accepts every apply.
+func waiting(app *v1alpha1.Application, children []together.Child) (warnings admission.Warnings) {
+	for i := range children {
+		row := children[i].Row
+		if wait, _, _ := together.Check(app, row.ID, children); wait != "" { // after an error, only the status tells
+			children[i].Stuck = true
+			warnings = append(warnings, row.Kind.Kind+" "+row.Name(app)+" "+wait)
+		}
+	}
+	return warnings
+}
+
+// plan plans a cached child as the operator would, and fills its result. It returns the warnings about the child alone, and its state for
+// the check across children, which is nil if the cache cannot tell.
+func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result) (admission.Warnings, *together.Child, error) {
 	if result.Intent == nil || row.IsOptional() { // only the leader caches the optional kinds
 		return nil, nil, nil
 	}
 	live := row.Kind.New()
-	if err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); err != nil || oversized.IsStub(live) {
-		return nil, nil, client.IgnoreNotFound(err)
+	switch err := w.cache.Get(ctx, client.ObjectKey{Namespace: app.Namespace, Name: result.Name}, live); {
+	case apierrors.IsNotFound(err):
+		return nil, &together.Child{Row: row, Child: reach.Child{Desired: result.Intent, Steps: []*ownership.Intent{result.Intent}}}, nil
+	case err != nil || oversized.IsStub(live):
+		return nil, nil, err
 	}
 	if err := managedfields.CheckSize(live); err != nil {
-		return admission.Warnings{status.TooLarge(result, err)}, nil, nil
+		return admission.Warnings{status.TooLarge(result, err)}, &together.Child{Row: row, Child: reach.Child{ReadFailed: true}}, nil
 	}
-	switch verdict := adoption.Of(live, app); verdict.Decision {
-	case adoption.Wait:
+	switch verdict := adoption.Of(live, app); {
+	case verdict.Decision == adoption.Leave:
+		return admission.Warnings{result.Describe() + " " + verdict.Reason}, &together.Child{Row: row, Child: reach.Child{Stuck: true}, Foreign: live}, nil
+	case verdict.Decision == adoption.Wait && metav1.IsControlledBy(live, app):
+		return nil, &together.Child{Row: row, Child: reach.Child{Stuck: true, Live: live}}, nil
+	case verdict.Decision == adoption.Wait:
 		return nil, nil, nil
-	case adoption.Leave:
-		return admission.Warnings{result.Describe() + " " + verdict.Reason}, nil, nil
 	}
 	if entries, isClaimed := record.WithoutScalerClaim(result.Intent, live); isClaimed && desired.HasRetiredScaler(app) {
 		live.SetManagedFields(entries)
@@ -133,5 +152,5 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 	if len(result.Conflicts) < len(planned.Conflicts) {
 		return status.Warnings(app, result), nil, nil
 	}
-	return status.Warnings(app, result), reach.Planned(result.Intent, live, planned), nil
+	return status.Warnings(app, result), &together.Child{Row: row, Child: *reach.Planned(result.Intent, live, planned), Conflicts: planned.Conflicts}, nil
 }

@@ -18,13 +18,13 @@ import (
 // admit decides whether a write may be sent now. The dry runs of its followers share its cost.
 //
 // The retry of a failed write is free: the back-off bounds it, and the budget must not be empty when it finally succeeds.
-func (s *Set) admit(priority pace.Priority, c *child, followers ...follower) error {
+func (s *Set) admit(priority pace.Priority, c *child, followers ...*child) error {
 	free, err := s.backOff(c)
 	if err != nil {
 		return err
 	}
 	for _, f := range followers { // their retries are due
-		isRetry, _ := s.backOff(f.child)
+		isRetry, _ := s.backOff(f)
 		free = free || isRetry
 	}
 	if !free {

@@ -58,15 +58,26 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	case s.isOrderContested(c):
 		return c.skip(outcome.Unordered)
 	}
+	return s.applyTogether(ctx, c, options)
+}
 
-	followers, wait, err := s.checkTogether(c)
-	if err != nil || wait {
+// applyTogether sends the plan of a child unless it has to wait for another one. Followers that are backing off cost no request.
+func (s *Set) applyTogether(ctx context.Context, c *child, options ssa.Options) error {
+	v, err := s.check(c)
+	if err == nil {
+		v, err = s.tryFollowers(c, v, s.isDue)
+	}
+	if err != nil || c.waits(v) {
 		return err
 	}
-	if err := s.admit(pace.Required, c, followers...); err != nil {
+	if err := s.admit(pace.Required, c, v.followers...); err != nil {
 		return s.keepDiagnosis(c, err)
 	}
-	if err := s.confirm(ctx, c); err != nil || s.tryFollowers(ctx, c, followers) {
+	if err := s.confirm(ctx, c); err != nil {
+		return err
+	}
+	v, err = s.tryFollowers(c, v, func(follower *child) bool { return s.passesDryRun(ctx, follower) })
+	if err != nil || c.waits(v) {
 		return err
 	}
 	return s.execute(ctx, c, options)

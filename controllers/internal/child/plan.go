@@ -1,8 +1,6 @@
 package child
 
 import (
-	"slices"
-
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/desired"
@@ -43,9 +41,12 @@ func (s *Set) plan(c *child) error {
 			c.result.Outcome = outcome.Terminating
 		}
 		return nil
-	case s.awaitsRestore(c):
-		c.result.Outcome, c.result.Message = outcome.NameTaken, c.result.Describe()+" is not created during a restore, because the backup may have one with more replicas"
-		return nil
+	case c.ID == desired.DeploymentID && c.live == nil:
+		// A missing Deployment waits only for a restore. The status reports that like the restored child itself, even during a pause.
+		if v, err := s.check(c); err != nil || c.waits(v) {
+			c.result.Outcome = outcome.NameTaken
+			return err
+		}
 	}
 	c.result.Intent, c.result.Live = intents[c.ID], c.live
 	if current && !s.isRecheckDue(c, known) {
@@ -59,14 +60,6 @@ func (s *Set) plan(c *child) error {
 		return c.plan.KeepReplicas(s.Applier.Types, s.firstReplicas())
 	}
 	return nil
-}
-
-// awaitsRestore reports whether the first Deployment of an Application is missing beside another child that looks restored and has no
-// consent yet. A new Deployment would adopt the restored ReplicaSet, and scale it to its own count.
-func (s *Set) awaitsRestore(c *child) bool {
-	return c.ID == desired.DeploymentID && c.live == nil && s.mem.replicas == nil && slices.ContainsFunc(s.children, func(other *child) bool {
-		return other.live != nil && other.Wanted(s.app) && adoption.LooksRestored(other.live, s.app) && adoption.Of(other.live, s.app).Decision == adoption.Leave
-	})
 }
 
 func (s *Set) policy() ssa.Policy {

@@ -2,7 +2,6 @@ package child
 
 import (
 	"context"
-	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -25,12 +24,8 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 			return err
 		}
 	}
-	switch {
-	case s.waitsForValidSpec(c):
-		return nil
-	case slices.ContainsFunc(s.children, s.isUnreadable):
-		c.wait("is not deleted until all children can be read")
-		return nil
+	if v, err := s.check(c); err != nil || c.waits(v) {
+		return err
 	}
 	if err := s.admit(pace.Required, c); err != nil {
 		return err

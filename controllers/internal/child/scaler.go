@@ -47,7 +47,7 @@ func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
 	return err
 }
 
-// retire pins an autoscaler that is about to be pruned, and reports whether its deletion has to wait.
+// retire pins an autoscaler that is about to be pruned, and reports whether its deletion has to wait for the pin.
 func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	intents, err := s.want.intents()
 	if err != nil {
@@ -56,8 +56,8 @@ func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	value, _ := intents[desired.DeploymentID].Value(desired.ReplicasPath)
 	replicas, isSet := value.(int64)
 	switch deployment := s.byID(desired.DeploymentID).result; {
-	case isSet && !deployment.InSync():
-		return c.wait("is not deleted until the Deployment is updated"), nil
+	case isSet && !deployment.InSync(): // the pin would scale a Deployment that is not updated
+		return false, nil
 	case replicas == 0: // an autoscaler does not scale from zero
 		return false, nil
 	case deployment.Yielded() && deployment.HasConflict(desired.ReplicasPath): // the pin would overwrite another manager's count

@@ -9,81 +9,80 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/applyconfigs/ssa"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// follower is a later child whose update is checked by a dry run before an earlier child is written.
-type follower struct {
-	*child
-
-	// required is set if the earlier write is safe only together with this one. Otherwise only an invalid follower holds it back.
-	required bool
+// verdict is the result of together.Check for the pending write of a child.
+type verdict struct {
+	// wait is the reason why the child has to wait, or empty.
+	wait string
+	// followers are the later children that have yet to pass a dry run before the write.
+	followers []*child
 }
 
-// checkTogether checks the pending write of a child against the other children. Unless the child has to wait, it returns its followers.
-func (s *Set) checkTogether(c *child) (followers []follower, wait bool, err error) {
-	if s.waitsForNeeded(c) || s.waitsForEntrance(c) {
-		return nil, true, nil
+// check returns the verdict for a child, given the results so far.
+func (s *Set) check(c *child) (verdict, error) {
+	children := make([]together.Child, len(s.children))
+	for i, other := range s.children {
+		children[i] = s.snapshot(other)
 	}
-	planned := s.forReach()
-	verdict, err := reach.Check(c.ID, planned)
-	if err != nil {
-		return nil, false, err
-	}
-	if verdict == reach.Wait {
-		return nil, c.wait(planned[c.ID].Reason), nil
-	}
-	for _, later := range s.children[slices.Index(s.children, c)+1:] {
-		f := follower{child: later, required: verdict == reach.ProceedWithService && later.ID == desired.ServiceID}
-		if !f.required && (c.live == nil || later.decided() || later.passed || later.live == nil || later.plan == nil || len(later.plan.Steps) == 0) {
-			continue
-		}
-		if _, err := s.backOff(later); err == nil {
-			followers = append(followers, f)
-		} else if later.result.Fail(err); f.required {
-			return nil, c.wait(reach.ServiceCannotFollow), nil
+	wait, followers, err := together.Check(s.app, c.ID, children)
+	v := verdict{wait: wait}
+	for _, id := range followers {
+		if follower := s.byID(id); !follower.passed {
+			v.followers = append(v.followers, follower)
 		}
 	}
-	return followers, s.waitsForValidSpec(c), nil
+	return v, err
 }
 
-// tryFollowers sends the dry runs of the followers, and reports whether the child has to wait.
-func (s *Set) tryFollowers(ctx context.Context, c *child, followers []follower) (wait bool) {
-	for _, f := range followers {
-		if f.passed = s.passesDryRun(ctx, f.child); !f.passed && f.required {
-			return c.wait(reach.ServiceCannotFollow)
+// snapshot returns a child as it is now: with its result so far and, unless it is in sync, with its plan.
+func (s *Set) snapshot(c *child) together.Child {
+	r := c.result
+	snapshot := together.Child{
+		Row: c.Child,
+		Child: reach.Child{
+			Live: r.Live, Desired: r.Intent, Stuck: c.decided() && !r.InSync(), Yielded: r.Yielded(),
+			ReadFailed: r.ReadFailed && !outcome.IsKindMissing(r.Err),
+		},
+		Invalid: r.Err != nil && (outcome.NeedsNewSpec(r.Err) || r.Deferred() && c.plan != nil),
+		Existed: c.ID == desired.DeploymentID && s.mem.replicas != nil,
+	}
+	if r.Live == nil && c.live != nil {
+		snapshot.Foreign = c.live
+	}
+	if c.plan != nil && !r.InSync() {
+		snapshot.Steps, snapshot.Difference, snapshot.Conflicts = c.plan.Steps, c.plan.Difference, c.plan.Conflicts
+	}
+	return snapshot
+}
+
+// tryFollowers tests each follower of a child, and returns the verdict after that. A failed test decides the outcome of its follower.
+func (s *Set) tryFollowers(c *child, v verdict, passes func(*child) bool) (_ verdict, err error) {
+	for _, follower := range v.followers {
+		if slices.Contains(v.followers, follower) && !passes(follower) { // a new verdict may have fewer followers
+			if v, err = s.check(c); err != nil {
+				break
+			}
 		}
 	}
-	return s.waitsForValidSpec(c)
+	return v, err
 }
 
-// waitsForValidSpec holds back an update or deletion while the API server rejects another child, or has yet to accept it, so that an invalid
-// spec changes nothing. A creation loses nothing, and goes ahead.
-func (s *Set) waitsForValidSpec(c *child) bool {
-	mayBeInvalid := func(other *child) bool {
-		return other.result.Err != nil && (outcome.NeedsNewSpec(other.result.Err) || other.result.Deferred() && other.plan != nil)
+// isDue reports whether a request for a child may be sent now. If not, its last error is its outcome.
+func (s *Set) isDue(c *child) bool {
+	_, err := s.backOff(c)
+	c.result.Fail(err)
+	return err == nil
+}
+
+// waits reports whether a verdict holds the child back, and if so decides its outcome.
+func (c *child) waits(v verdict) bool {
+	if v.wait != "" {
+		c.result.Outcome, c.result.Message, c.sent = outcome.Waiting, c.result.Describe()+" "+v.wait, false
 	}
-	return c.live != nil && slices.ContainsFunc(s.children, mayBeInvalid) && c.wait("is not changed until the spec is valid")
-}
-
-// wait decides that the child waits for another one, and returns true. The reason continues a sentence that begins with the child.
-func (c *child) wait(reason string) bool {
-	c.result.Outcome, c.result.Message, c.sent = outcome.Waiting, c.result.Describe()+" "+reason, false
-	return true
-}
-
-// forReach returns the children as they are now: with their results if they are decided, and otherwise with their plans.
-func (s *Set) forReach() map[desired.ID]*reach.Child {
-	children := make(map[desired.ID]*reach.Child, len(s.children))
-	for _, c := range s.children {
-		r := c.result
-		child := &reach.Child{Live: r.Live, ReadFailed: r.ReadFailed, Desired: r.Intent, Stuck: c.decided() && !r.InSync(), Yielded: r.Yielded()}
-		if !c.decided() && c.plan != nil {
-			child.Steps, child.Difference = c.plan.Steps, c.plan.Difference
-		}
-		children[c.ID] = child
-	}
-	return children
+	return v.wait != ""
 }
 
 // passesDryRun reports whether the API server would accept the plan of a child. If not, the response decides the child's outcome.
@@ -91,12 +90,14 @@ func (s *Set) passesDryRun(ctx context.Context, c *child) bool {
 	result, err := s.Applier.Execute(ctx, c.plan, ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key(), DryRun: true})
 	switch {
 	case apierrors.IsBadRequest(err) && outcome.Classify(err) == outcome.FailureInvalid: // a webhook that does not support dry runs
+		c.passed = true
 		return true
 	case err != nil:
 		c.result.Conflicts = result.Conflicts
 	case result.Action == ssa.Blocked:
 		err = s.conclude(c, result)
 	default:
+		c.passed = true
 		return true
 	}
 	c.sent = true

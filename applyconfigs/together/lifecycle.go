@@ -1,0 +1,65 @@
+package together
+
+import (
+	"encoding/json"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/desired"
+)
+
+// awaitsRestore reports whether the first Deployment of an Application is missing beside another child that looks restored and has no
+// consent yet. A new Deployment would adopt the restored ReplicaSet, and scale it to its own count.
+func (s set) awaitsRestore(c *Child) bool {
+	if c.Row.ID != desired.DeploymentID || c.Foreign != nil || c.Existed || reportsDeployment(s.app) {
+		return false
+	}
+	return slices.ContainsFunc(s.children, func(other Child) bool {
+		return other.Foreign != nil && other.Row.Wanted(s.app) &&
+			adoption.LooksRestored(other.Foreign, s.app) && adoption.Of(other.Foreign, s.app).Decision == adoption.Leave
+	})
+}
+
+// reportsDeployment reports whether the status has the replica count of an earlier Deployment.
+func reportsDeployment(app *v1alpha1.Application) bool {
+	reported := app.Status.DeploymentStatus
+	return reported != nil && (reported.Replicas > 0 || meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady))
+}
+
+// checkDeletion returns why a child that the spec no longer asks for has to stay, or nothing.
+func (s set) checkDeletion(c *Child) string {
+	if c.Live == nil {
+		return ""
+	}
+	// The claim of an autoscaler on the replicas can be dropped only while the autoscaler exists.
+	if deployment := s.byID(desired.DeploymentID); c.Row.Scaler != nil && deployment != nil && deployment.isStuck() && setsReplicas(s.app) {
+		return "is not deleted until the Deployment is updated"
+	}
+	if wait := s.waitForValidSpec(); wait != "" {
+		return wait
+	}
+	// An optional child that was last known to exist may still refer to this one.
+	isUnreadable := func(other Child) bool {
+		return other.ReadFailed && slices.Contains(s.app.Status.OptionalChildren, other.Row.Kind.Kind)
+	}
+	if slices.ContainsFunc(s.children, isUnreadable) {
+		return "is not deleted until all children can be read"
+	}
+	return ""
+}
+
+// setsReplicas reads the spec, because a Deployment that could not be planned has no desired state.
+func setsReplicas(app *v1alpha1.Application) bool {
+	if app.Spec.Replicas != nil || app.Spec.Deployment == nil {
+		return app.Spec.Replicas != nil
+	}
+	var partial struct {
+		Spec struct {
+			Replicas *json.Number `json:"replicas"`
+		} `json:"spec"`
+	}
+	return json.Unmarshal(app.Spec.Deployment.Raw, &partial) == nil && partial.Spec.Replicas != nil
+}

@@ -1,0 +1,291 @@
+package together_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/schemas"
+	"mycompany.io/application-operator/applyconfigs/together"
+	"mycompany.io/application-operator/test/support/fieldserver"
+	"mycompany.io/application-operator/test/support/fixture"
+)
+
+const (
+	deployment, service                  = desired.DeploymentID, desired.ServiceID
+	autoscaler, budget, route desired.ID = "horizontalpodautoscaler", "poddisruptionbudget", "httproute"
+
+	exposed = "image: a, port: 8080, expose: ClusterIP"
+	routed  = exposed + ", route: {parentRefs: [{name: public}], hostnames: [a.example]}"
+	scaled  = "image: a, autoscaling: {maxReplicas: 4}"
+
+	needsDeployment = "is not applied until the Application has Deployment web"
+	needsPort       = "is not applied until Service web has its port"
+	needsRoute      = "is not updated until HTTPRoute web can follow, which leads to a port that would be removed"
+	needsValidSpec  = "is not changed until the spec is valid"
+	needsScale      = "is not deleted until the Deployment is updated"
+	needsPods       = "is not updated until the Deployment is, because it would no longer reach the running pods"
+)
+
+type (
+	texts   = map[desired.ID]string
+	changes = map[desired.ID]func(*together.Child)
+)
+
+// scenario is an edit of the spec from before, which is empty for a new Application, to after.
+type scenario struct {
+	before, after string
+	status        v1alpha1.ApplicationStatus
+	// taken are the fields that another manager has taken in a child.
+	taken texts
+	// known changes the state of a child before the first check, and failures does at its first request.
+	known, failures changes
+	// waits are the expected reasons, and dryRuns the expected followers of the Deployment.
+	waits   texts
+	dryRuns []desired.ID
+}
+
+func unreadable(c *together.Child) { c.Child = reach.Child{ReadFailed: true} }
+func forbidden(c *together.Child)  { c.Stuck = true }
+func invalid(c *together.Child)    { c.Stuck, c.Invalid = true, true }
+
+// foreign replaces a child by an object without an owner.
+func foreign(labels map[string]string) func(*together.Child) {
+	return func(c *together.Child) {
+		c.Child, c.Foreign = reach.Child{Stuck: true}, &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "web", Labels: labels}}
+	}
+}
+
+func TestCheck(t *testing.T) {
+	const (
+		nodePort  = "spec: {type: NodePort}"
+		hostnames = "spec: {hostnames: [b.example]}"
+		image     = "spec: {template: {spec: {containers: [{name: app, image: theirs}]}}}"
+		portName  = "spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: theirs}]}]}}}"
+	)
+	restored := foreign(map[string]string{v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue})
+	withAutoscaler := v1alpha1.ApplicationStatus{OptionalChildren: []string{"HorizontalPodAutoscaler"}}
+	for name, s := range map[string]scenario{
+		"all children of a new Application are created": {after: routed + ", autoscaling: {maxReplicas: 4}, disruptionBudget: {}"},
+		"a child without a pending write never waits":   {before: routed, after: routed, known: changes{service: foreign(nil)}},
+		"the Deployment, Service and route change their port together": {
+			before: routed, after: strings.Replace(routed, "8080", "9090", 1), dryRuns: []desired.ID{service, route},
+		},
+
+		"a Service keeps the port of a blocked route": {
+			before: routed, after: routed + ", servicePort: 81", taken: texts{route: hostnames}, waits: texts{service: needsRoute},
+		},
+		"a Service drops a port if the route yields only a copied field": {
+			before: routed, after: routed + ", servicePort: 81, conflictPolicy: Yield", taken: texts{route: hostnames},
+		},
+		"a Service keeps the port of a route that yields its rules": {
+			before: routed, after: routed + ", servicePort: 81, conflictPolicy: Yield",
+			taken: texts{route: "spec: {rules: [{backendRefs: [{name: web, port: 8080, weight: 2}]}]}"}, waits: texts{service: needsRoute},
+		},
+		"a Service drops the port of a route that is deleted": {before: routed, after: exposed + ", servicePort: 81", taken: texts{route: hostnames}},
+		"a route waits for the port of a blocked Service": {
+			before: routed, after: routed + ", servicePort: 81", taken: texts{service: nodePort}, waits: texts{route: needsPort},
+		},
+		"a route waits for the port of a rejected Service": {
+			before: routed, after: routed + ", servicePort: 81", failures: changes{service: forbidden}, waits: texts{route: needsPort},
+		},
+		"a route is not created beside a foreign Service": {
+			after: routed, known: changes{service: foreign(nil)}, waits: texts{route: "is not applied until the Application has Service web"},
+		},
+		"an autoscaler and a budget wait for the creation of the Deployment": {
+			after: scaled + ", disruptionBudget: {}", failures: changes{deployment: forbidden}, waits: texts{autoscaler: needsDeployment, budget: needsDeployment},
+		},
+		"an autoscaler waits for a blocked adoption": {
+			before: "image: a", after: scaled, waits: texts{autoscaler: needsDeployment},
+			known: changes{deployment: func(c *together.Child) { c.Live.SetOwnerReferences(nil); c.Stuck = true }},
+		},
+		"an autoscaler does not wait for a blocked update": {before: "image: a", after: scaled, taken: texts{deployment: image}},
+
+		"a Deployment waits for a blocked Service that would miss its pods": {
+			before: exposed, after: exposed + ", portName: http", taken: texts{service: nodePort}, waits: texts{deployment: reach.ServiceCannotFollow},
+		},
+		"a Deployment waits for a rejected Service that would miss its pods": {
+			before: exposed, after: exposed + ", portName: http", failures: changes{service: forbidden},
+			dryRuns: []desired.ID{service}, waits: texts{deployment: reach.ServiceCannotFollow},
+		},
+		"a Deployment waits for an unreadable Service": {
+			before: exposed, after: exposed + ", portName: http", known: changes{service: unreadable}, waits: texts{deployment: reach.ServiceCannotFollow},
+		},
+		"a Service waits for a rejected Deployment": {
+			before: exposed, after: exposed + ", portName: http", failures: changes{deployment: forbidden},
+			dryRuns: []desired.ID{service}, waits: texts{service: needsPods},
+		},
+		"a Service is not created for a yielded port name": {
+			before: "image: a, port: 8080", after: exposed + ", portName: http, conflictPolicy: Yield", taken: texts{deployment: portName},
+			waits: texts{service: "is not created, because no container has the port that it targets: set spec.portName to the name of the container's port"},
+		},
+
+		"an invalid Service holds back updates and deletions, but no creation": {
+			before: exposed + ", disruptionBudget: {}", after: "image: b, port: 8080, expose: NodePort, autoscaling: {maxReplicas: 4}",
+			failures: changes{service: invalid}, dryRuns: []desired.ID{service}, waits: texts{deployment: needsValidSpec, budget: needsValidSpec},
+		},
+		"a forbidden Service holds back no unrelated update": {
+			before: exposed, after: "image: b, port: 8080, expose: NodePort", failures: changes{service: forbidden}, dryRuns: []desired.ID{service},
+		},
+		"an invalid creation holds back no earlier update": {before: "image: b", after: exposed, failures: changes{service: invalid}},
+
+		"an autoscaler stays until the Deployment has spec.replicas": {
+			before: scaled, after: "image: a, replicas: 0", taken: texts{deployment: image}, waits: texts{autoscaler: needsScale},
+		},
+		"an autoscaler stays until the Deployment has the replicas of spec.deployment": {
+			before: scaled, after: "image: a, deployment: {spec: {replicas: 3}}", known: changes{deployment: unreadable}, waits: texts{autoscaler: needsScale},
+		},
+		"an autoscaler is deleted if the spec has no replicas": {
+			before: scaled, after: "image: a, deployment: {spec: {replicas: null}}", taken: texts{deployment: image},
+		},
+		"a Service stays while an optional child is unreadable": {
+			before: exposed, after: "image: a, port: 8080", status: withAutoscaler, known: changes{autoscaler: unreadable},
+			waits: texts{service: "is not deleted until all children can be read"},
+		},
+		"a Service is deleted if the unreadable child never existed": {before: exposed, after: "image: a, port: 8080", known: changes{autoscaler: unreadable}},
+
+		"the first Deployment waits beside a restored Service": {
+			after: exposed, known: changes{service: restored},
+			waits: texts{deployment: "is not created during a restore, because the backup may have one with more replicas"},
+		},
+		"a Deployment that the status knows is re-created beside a restored Service": {
+			after: exposed, known: changes{service: restored}, status: v1alpha1.ApplicationStatus{DeploymentStatus: &appsv1.DeploymentStatus{Replicas: 2}},
+		},
+		"a Deployment that the caller knows is re-created beside a restored Service": {
+			after: exposed, known: changes{service: restored, deployment: func(c *together.Child) { c.Existed = true }},
+		},
+	} {
+		for form, isTyped := range map[string]bool{"typed": true, "unstructured": false} {
+			t.Run(name+"/"+form, func(t *testing.T) {
+				waits, dryRuns := (&pass{t: t, scenario: s, isTyped: isTyped}).run()
+				if diff := cmp.Diff(s.waits, waits); diff != "" {
+					t.Errorf("reasons to wait (-want +got):\n%s", diff)
+				}
+				if !slices.Equal(s.dryRuns, dryRuns) {
+					t.Errorf("the followers of the Deployment are %v, want %v", dryRuns, s.dryRuns)
+				}
+			})
+		}
+	}
+}
+
+// pass takes the children of a scenario through one reconcile, as the contract of Check describes it.
+type pass struct {
+	scenario
+
+	t        *testing.T
+	isTyped  bool
+	app      *v1alpha1.Application
+	children []together.Child
+	servers  []*fieldserver.Server
+}
+
+func (p *pass) run() (waits texts, dryRuns []desired.ID) {
+	p.setUp()
+	waits = texts{}
+	for i := range p.children {
+		c := &p.children[i]
+		wait, followers := p.check(c)
+		if c.Row.ID == deployment {
+			dryRuns = followers
+		}
+		for n := range p.children {
+			if follower := &p.children[n]; slices.Contains(followers, follower.Row.ID) && p.failures[follower.Row.ID] != nil {
+				p.failures[follower.Row.ID](follower)
+				wait, _ = p.check(c)
+			}
+		}
+		switch {
+		case wait != "":
+			waits[c.Row.ID], c.Stuck = wait, true
+		case p.failures[c.Row.ID] != nil:
+			p.failures[c.Row.ID](c)
+		case !c.Stuck && len(c.Steps) > 0:
+			for _, step := range c.Steps {
+				p.must(p.servers[i].ApplyObject(step.Manager().Name, step.Object()))
+			}
+			c.Live, c.Steps = p.live(i), nil
+		}
+	}
+	if len(waits) == 0 {
+		waits = nil
+	}
+	return waits, dryRuns
+}
+
+func (p *pass) check(c *together.Child) (wait string, followers []desired.ID) {
+	before := *c
+	wait, followers, err := together.Check(p.app, c.Row.ID, p.children)
+	if p.must(err); c.Stuck != before.Stuck || len(c.Steps) != len(before.Steps) || c.Reason != "" {
+		p.t.Errorf("Check has modified the %s", c.Row.ID)
+	}
+	return wait, followers
+}
+
+func (p *pass) setUp() {
+	scheme := runtime.NewScheme()
+	p.must(desired.AddToScheme(scheme))
+	types := schemas.NewTypeConverter(scheme)
+	build := func(spec string) map[desired.ID]*ownership.Intent {
+		if spec == "" {
+			return nil
+		}
+		p.app = fixture.App()
+		p.app.Spec, p.app.Status = v1alpha1.ApplicationSpec{}, p.status
+		p.must(yaml.UnmarshalStrict([]byte("{"+spec+"}"), &p.app.Spec))
+		intents, err := desired.Build(types, p.app)
+		p.must(err)
+		return intents
+	}
+	before, after := build(p.before), build(p.after)
+	for i, row := range desired.Table {
+		c := together.Child{Row: row}
+		p.servers = append(p.servers, fieldserver.New(types, row.Kind.GroupVersionKind))
+		if before[row.ID] != nil {
+			p.must(p.servers[i].ApplyObject(v1alpha1.FieldManager, before[row.ID].Object()))
+			if taken := p.taken[row.ID]; taken != "" {
+				p.must(p.servers[i].ForceApply("other", taken))
+			}
+			c.Live = p.live(i)
+		}
+		if intent := after[row.ID]; intent != nil {
+			planned, err := plan.For(types, intent, c.Live, p.app.Spec.ConflictPolicy)
+			p.must(err)
+			c.Child, c.Conflicts = *reach.Planned(intent, c.Live, planned), planned.Conflicts
+		}
+		if change := p.known[row.ID]; change != nil {
+			change(&c)
+		}
+		p.children = append(p.children, c)
+	}
+}
+
+// live returns an object as the operator reads it, or as the plugin does.
+func (p *pass) live(i int) ownership.Object {
+	content, err := p.servers[i].Live()
+	p.must(err)
+	if !p.isTyped {
+		return content
+	}
+	live := desired.Table[i].Kind.New()
+	p.must(runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, live))
+	return live
+}
+
+func (p *pass) must(err error) {
+	p.t.Helper()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+}

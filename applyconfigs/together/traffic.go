@@ -1,0 +1,112 @@
+package together
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/reach"
+)
+
+// waitForNeeded holds back a child while the Application does not control the one that it refers to, and an entrance while the Service
+// lacks its port.
+func (s set) waitForNeeded(c *Child) (string, error) {
+	n := slices.IndexFunc(desired.Table, func(row *desired.Child) bool { return row.ID == c.Row.Needs })
+	if n < 0 {
+		return "", nil
+	}
+	needed := s.byID(c.Row.Needs)
+	if needed == nil || needed.Live == nil || !metav1.IsControlledBy(needed.Live, s.app) {
+		return "is not applied until the Application has " + s.describe(desired.Table[n]), nil
+	}
+	if !c.Row.IsEntrance {
+		return "", nil
+	}
+	live, err := needed.typedLive()
+	if err != nil {
+		return "", err
+	}
+	isWanted := func(port corev1.ServicePort) bool { return port.Port == ptr.Deref(s.app.ServicePort(), 0) }
+	if service, isService := live.(*corev1.Service); isService && !slices.ContainsFunc(service.Spec.Ports, isWanted) {
+		return "is not applied until " + s.describe(needed.Row) + " has its port", nil
+	}
+	return "", nil
+}
+
+// waitForEntrance holds back a Service that would drop a port which an entrance uses and cannot leave.
+func (s set) waitForEntrance(c *Child) (string, error) {
+	if c.Row.ID != desired.ServiceID || c.Live == nil {
+		return "", nil
+	}
+	isDropped := func(port int32) bool {
+		return c.Difference.Extra.Has(fieldpath.MakePathOrDie("spec", "ports", fieldpath.KeyByFields("port", int64(port), "protocol", "TCP")))
+	}
+	for _, entrance := range s.children {
+		if !entrance.Row.IsEntrance || entrance.Live == nil || !entrance.Row.Wanted(s.app) {
+			continue
+		}
+		live, err := entrance.typedLive()
+		if err != nil {
+			return "", err
+		}
+		if slices.ContainsFunc(entrance.Row.Observe(live, nil).ServicePorts, isDropped) && !s.canLeavePort(&entrance) {
+			return "is not updated until " + s.describe(entrance.Row) + " can follow, which leads to a port that would be removed", nil
+		}
+	}
+	return "", nil
+}
+
+// canLeavePort reports whether the plan of an entrance applies at least the fields that the spec generates.
+func (s set) canLeavePort(entrance *Child) bool {
+	sources := desired.SourcesOf(s.app)
+	return len(entrance.Steps) > 0 && !slices.ContainsFunc(entrance.Conflicts, func(c ownership.Conflict) bool {
+		source, _ := sources.Of(entrance.Row.Kind.Kind, c.Path)
+		return !source.Copied
+	})
+}
+
+// waitForEndpoints holds back a Deployment or Service whose write would leave a port of the Service without endpoints.
+func (s set) waitForEndpoints(c *Child) (string, error) {
+	deployment, service := s.byID(desired.DeploymentID), s.byID(desired.ServiceID)
+	if deployment == nil || service == nil {
+		return "", nil
+	}
+	// reach.Check modifies its input, and takes the steps of the Deployment for granted.
+	pods, ports := deployment.Child, service.Child
+	pods.Reason, ports.Reason = "", ""
+	if pods.Stuck {
+		pods.Steps = nil
+	}
+	pair := map[desired.ID]*reach.Child{desired.DeploymentID: &pods, desired.ServiceID: &ports}
+	switch verdict, err := reach.Check(c.Row.ID, pair); {
+	case err != nil:
+		return "", err
+	case verdict == reach.Wait:
+		return pair[c.Row.ID].Reason, nil
+	case verdict == reach.ProceedWithService && service.Stuck:
+		return reach.ServiceCannotFollow, nil
+	default:
+		return "", nil
+	}
+}
+
+// typedLive returns the live object with the Go type of its kind.
+func (c *Child) typedLive() (ownership.Object, error) {
+	content, isUnstructured := c.Live.(*unstructured.Unstructured)
+	if !isUnstructured {
+		return c.Live, nil
+	}
+	live := c.Row.Kind.New()
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content.Object, live); err != nil {
+		return nil, fmt.Errorf("reading %s %s: %w", c.Row.Kind.Kind, content.GetName(), err)
+	}
+	return live, nil
+}
