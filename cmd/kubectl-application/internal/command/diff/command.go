@@ -14,6 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 )
 
 type options struct {
@@ -149,9 +150,9 @@ func (o *options) show(ctx context.Context, c *kube.Client, d *differ, s *subjec
 	}
 	there := *c
 	there.Namespace = s.app.Namespace
-	outcomes, failure := outcomesOf(ctx, &there, s)
+	outcomes, failure := prediction.Children(ctx, &there, s.app, s.stored, s.application)
 	for _, outcome := range outcomes {
-		if outcome.Effect == Unchanged && outcome.Reason != "" {
+		if outcome.Effect == prediction.Unchanged && outcome.Reason != "" {
 			fmt.Fprintln(o.factory.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
 		}
 		if !outcome.Differs() {
@@ -161,12 +162,12 @@ func (o *options) show(ctx context.Context, c *kube.Client, d *differ, s *subjec
 			fmt.Fprintln(o.factory.Out, printable.Text(comment))
 		}
 		differs = true
-		outcome.fromFile, outcome.isNew = len(o.input.Names()) > 0, s.isNew
-		before, after, err := outcome.documents(o.redact)
+		r := &report{Outcome: outcome, fromFile: len(o.input.Names()) > 0, isNew: s.isNew}
+		before, after, err := r.documents(o.redact)
 		if err != nil {
 			return false, err
 		}
-		if _, err := fmt.Fprint(o.factory.Out, outcome.comments(o.factory.Target(s.app.Namespace), o.redact)); err != nil {
+		if _, err := fmt.Fprint(o.factory.Out, r.comments(o.factory.Target(s.app.Namespace), o.redact)); err != nil {
 			return false, err
 		}
 		if err := d.write(ctx, outcome.Child.Reference(), before, after); err != nil {

@@ -15,13 +15,14 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
 // hostile is what a diff would show of a contested field if this text were wherever a person can put one.
-func hostile(t *testing.T, text string) *Outcome {
+func hostile(t *testing.T, text string) *report {
 	t.Helper()
 	spec := func(value string) string {
 		encoded, err := json.Marshal(map[string]any{"image": "ours", "deployment": map[string]any{"spec": attributed(text, value)}})
@@ -50,8 +51,10 @@ func hostile(t *testing.T, text string) *Outcome {
 	}
 	after := before.DeepCopy()
 	after.SetAnnotations(map[string]string{"note" + text: text})
-	return &Outcome{Child: child, Effect: Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
-		GivenUp: []GivenUp{{Field: "field" + text, Then: "goes" + text}}}
+	return &report{Outcome: &prediction.Outcome{
+		Child: child, Effect: prediction.Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
+		GivenUp: []prediction.GivenUp{{Field: "field" + text, Then: "goes" + text}},
+	}}
 }
 
 func attributed(key, value string) map[string]any {

@@ -11,14 +11,23 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
+// report prints the outcome for one child.
+type report struct {
+	*prediction.Outcome
+
+	// fromFile is set if the Application comes from a file, and isNew if it does not exist in the cluster.
+	fromFile, isNew bool
+}
+
 // comments says in lines that diff tools pass over what a diff cannot show.
-func (o *Outcome) comments(target shell.Target, hide bool) string {
+func (o *report) comments(target shell.Target, hide bool) string {
 	var b strings.Builder
 	because := ""
 	if o.Reason != "" {
@@ -37,7 +46,7 @@ func (o *Outcome) comments(target shell.Target, hide bool) string {
 		comment(&b, "#   %s: %s", when, command)
 	}
 	for _, field := range o.GivenUp {
-		comment(&b, "#   given up: %s %s%s", field.Field, field.Then, o.value(field.path, hide))
+		comment(&b, "#   given up: %s %s%s", field.Field, field.Then, o.value(field.Path, hide))
 	}
 	return b.String()
 }
@@ -48,15 +57,15 @@ func comment(b *strings.Builder, format string, args ...any) {
 }
 
 // left says what becomes of a contested field while the rest is applied.
-func (o *Outcome) left() string {
-	if o.Effect != LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+func (o *report) left() string {
+	if o.Effect != prediction.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
 		return ", and is left to that, under conflictPolicy Yield"
 	}
 	return ""
 }
 
 // values tells what a contested field is and is wanted to be.
-func (o *Outcome) values(path fieldpath.Path, hide bool) string {
+func (o *report) values(path fieldpath.Path, hide bool) string {
 	if hide && redact.Hides(path) {
 		return ""
 	}
@@ -64,7 +73,7 @@ func (o *Outcome) values(path fieldpath.Path, hide bool) string {
 }
 
 // value tells what a field that is given up will be.
-func (o *Outcome) value(path fieldpath.Path, hide bool) string {
+func (o *report) value(path fieldpath.Path, hide bool) string {
 	value, exists, err := o.Child.Intent.LiveValue(o.After, path)
 	if err != nil || !exists || hide && redact.Hides(path) {
 		return ""
@@ -80,11 +89,8 @@ func list(conflicts []ownership.Conflict) string {
 	return strings.Join(parts, "; ")
 }
 
-// bookkeeping is what the API server notes of an object for itself.
-var bookkeeping = []string{"creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"}
-
 // documents returns both sides as YAML, without what is not the Application's to change.
-func (o *Outcome) documents(hide bool) (before, after []byte, err error) {
+func (o *report) documents(hide bool) (before, after []byte, err error) {
 	b, a := o.Before, o.After
 	if hide {
 		b, a = redact.Pair(b, a)
@@ -92,7 +98,7 @@ func (o *Outcome) documents(hide bool) (before, after []byte, err error) {
 	if before, err = document(b); err != nil {
 		return nil, nil, err
 	}
-	if o.Effect == Created {
+	if o.Effect == prediction.Created {
 		a = o.withoutAllocations(a)
 	}
 	after, err = document(a)
@@ -103,12 +109,7 @@ func document(object *unstructured.Unstructured) ([]byte, error) {
 	if object == nil {
 		return nil, nil
 	}
-	bare := object.DeepCopy()
-	for _, field := range bookkeeping {
-		unstructured.RemoveNestedField(bare.Object, "metadata", field)
-	}
-	unstructured.RemoveNestedField(bare.Object, "status")
-	encoded, err := encode.YAML(bare.Object)
+	encoded, err := encode.YAML(prediction.WithoutBookkeeping(object).Object)
 	if err != nil {
 		return nil, fmt.Errorf("encoding %s %s: %w", object.GetKind(), object.GetName(), err)
 	}
@@ -117,7 +118,7 @@ func document(object *unstructured.Unstructured) ([]byte, error) {
 
 // withoutAllocations leaves out of a child that is yet to be created what another value is allocated for then: the uid of an
 // Application that is to be created as well, and the addresses of a Service.
-func (o *Outcome) withoutAllocations(created *unstructured.Unstructured) *unstructured.Unstructured {
+func (o *report) withoutAllocations(created *unstructured.Unstructured) *unstructured.Unstructured {
 	bare := created.DeepCopy()
 	if o.isNew {
 		withoutEach(bare, "uid", "metadata", "ownerReferences")

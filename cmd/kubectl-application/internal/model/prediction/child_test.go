@@ -1,4 +1,4 @@
-package diff
+package prediction
 
 import (
 	"context"
@@ -27,7 +27,7 @@ func TestChangedMeanwhile(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
-			apply(t, server, appobject.Deployment, application(t, was))
+			apply(t, server, appobject.Deployment, application(t, "{image: ours, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}"))
 			version, asked := 1, 0
 			c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 				Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
@@ -43,7 +43,7 @@ func TestChangedMeanwhile(t *testing.T) {
 				},
 			})}
 			app := application(t, "{image: next, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}")
-			outcome, err := Foretell(t.Context(), c, func() (*children.Child, error) {
+			outcome, err := Child(t.Context(), c, func() (*children.Child, error) {
 				before := live(t, server)
 				before.SetResourceVersion(strconv.Itoa(version))
 				return children.New(app, appobject.Deployment, before)

@@ -1,4 +1,4 @@
-package diff
+package prediction
 
 import (
 	"bytes"
@@ -50,8 +50,6 @@ type Outcome struct {
 	// GivenUp are the fields that the operator would give up.
 	GivenUp []GivenUp
 
-	// fromFile: the Application is as a file says, and not as it is in the cluster. isNew: it is not there at all.
-	fromFile, isNew bool
 	// plan is nil unless the operator may apply to the child.
 	plan *plan.Plan
 }
@@ -59,8 +57,8 @@ type Outcome struct {
 // GivenUp is a field that the operator owns and would give up.
 type GivenUp struct {
 	Field string
-	// Path is the same for the machine.
-	path fieldpath.Path
+	// Path is the parsed form of Field.
+	Path fieldpath.Path
 	// Then is what becomes of the field.
 	Then string
 }
@@ -77,16 +75,16 @@ var (
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
 
-// Foretell returns what the operator would do to a child, by the API server's answer to an unforced dry run. Nil means that the
-// child is neither wanted nor the Application's. The child is read anew if somebody has changed it between the read and the dry run: that
-// would look like the operator's doing. The last time it may: in a large rollout the status changes all the time.
-func Foretell(ctx context.Context, c *kube.Client, read func() (*children.Child, error)) (*Outcome, error) {
+// Child predicts the operator's write to one child from an unforced dry run, without regard to the other children. The result is nil if the
+// child is neither wanted nor the Application's. A child that changes between the read and the dry run is read again, because the change
+// would look like the operator's. The last attempt allows it: in a large rollout the status changes all the time.
+func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, error)) (*Outcome, error) {
 	for attempt := 1; ; attempt++ {
 		child, err := read()
 		if err != nil {
 			return nil, err
 		}
-		outcome, err := foretell(ctx, c, child, attempt < attempts)
+		outcome, err := predict(ctx, c, child, attempt < attempts)
 		switch {
 		case apierrors.IsConflict(err) && attempt < attempts:
 			continue
@@ -99,8 +97,8 @@ func Foretell(ctx context.Context, c *kube.Client, read func() (*children.Child,
 	}
 }
 
-// foretell is Foretell for a child as it was read. Pinned, the dry run fails if it is another by now.
-func foretell(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
+// predict is Child for a child as it was read. Pinned, the dry run fails if it is another by now.
+func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
 	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
 	hindrance := child.Hindrance()
 	switch {
@@ -147,8 +145,9 @@ func foretell(ctx context.Context, c *kube.Client, child *children.Child, pinned
 
 // settle says so where an apply would change no value, however often it is sent.
 func (o *Outcome) settle(plan *plan.Plan) error {
-	before, after, err := o.documents(false)
-	if err != nil || !bytes.Equal(before, after) {
+	before, errBefore := WithoutBookkeeping(o.Before).MarshalJSON()
+	after, errAfter := WithoutBookkeeping(o.After).MarshalJSON()
+	if err := errors.Join(errBefore, errAfter); err != nil || !bytes.Equal(before, after) {
 		return err
 	}
 	o.Effect, o.Reason = Unchanged, "an apply would only change who owns its fields"
@@ -156,6 +155,16 @@ func (o *Outcome) settle(plan *plan.Plan) error {
 		o.Reason = "a webhook or policy changes at each write, or the API server ignores, what the Application wants of " + strings.Join(changed, " and ")
 	}
 	return nil
+}
+
+// WithoutBookkeeping returns a copy of an object without its status and the metadata that the API server maintains.
+func WithoutBookkeeping(object *unstructured.Unstructured) *unstructured.Unstructured {
+	bare := object.DeepCopy()
+	for _, field := range []string{"creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"} {
+		unstructured.RemoveNestedField(bare.Object, "metadata", field)
+	}
+	unstructured.RemoveNestedField(bare.Object, "status")
+	return bare
 }
 
 func leaves(fields *fieldpath.Set) []string {
@@ -243,7 +252,7 @@ func givenUp(outcome *Outcome, plan *plan.Plan, kept *fieldpath.Set) ([]GivenUp,
 		}
 		then, err := fallback(outcome, path, managed, kept)
 		failure = errors.Join(failure, err)
-		all = append(all, GivenUp{Field: path.String(), path: path.Copy(), Then: then})
+		all = append(all, GivenUp{Field: path.String(), Path: path.Copy(), Then: then})
 	})
 	return all, failure
 }

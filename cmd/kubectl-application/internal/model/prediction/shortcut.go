@@ -1,4 +1,4 @@
-package diff
+package prediction
 
 import (
 	"fmt"
@@ -49,9 +49,9 @@ func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
 	merged, conflicts, err := s.intent.Merge(recorded.Live)
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("foretelling several applies: %w", err)
+		return nil, fmt.Errorf("predicting several applies: %w", err)
 	case len(conflicts) > 0:
-		return nil, fmt.Errorf("foretelling several applies: the last one conflicts: %v", conflicts)
+		return nil, fmt.Errorf("predicting several applies: the last one conflicts: %v", conflicts)
 	}
 	s.net = merged.Object()
 	return s, nil

@@ -1,4 +1,4 @@
-package diff
+package prediction
 
 import (
 	"context"
@@ -6,20 +6,22 @@ import (
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/reach"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// outcomesOf returns the outcome of each child that an Application wants or has, after the operator's check of the plans together. After an
+// Children returns the outcome of each child that an Application wants or has, after the operator's check of the plans together. After an
 // error it returns the outcomes up to the failed child.
-func outcomesOf(ctx context.Context, c *kube.Client, s *subject) (outcomes []*Outcome, failure error) {
+func Children(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application, application *unstructured.Unstructured) (outcomes []*Outcome, failure error) {
 	byID, planned := map[desired.ID]*Outcome{}, map[desired.ID]*reach.Child{}
 	for i, row := range desired.Table {
-		outcome, err := Foretell(ctx, c, func() (*children.Child, error) {
-			return children.ReadOne(ctx, c, s.app, s.application, children.Objects[i])
+		outcome, err := Child(ctx, c, func() (*children.Child, error) {
+			return children.ReadOne(ctx, c, app, application, children.Objects[i])
 		})
 		if failure = err; err != nil {
 			planned[row.ID] = &reach.Child{ReadFailed: true}
@@ -42,19 +44,19 @@ func outcomesOf(ctx context.Context, c *kube.Client, s *subject) (outcomes []*Ou
 			o.Effect, o.Reason, o.After, o.GivenUp = LeftAlone, "it needs "+needed.Child.Reference(), o.Before, nil
 		}
 	}
-	former, err := formerChildren(ctx, c, s)
+	former, err := formerChildren(ctx, c, app, stored)
 	return append(outcomes, former...), errors.Join(failure, err)
 }
 
 // formerChildren returns the deletions of the children that have another name in the stored spec.
-func formerChildren(ctx context.Context, c *kube.Client, s *subject) (outcomes []*Outcome, err error) {
+func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (outcomes []*Outcome, err error) {
 	for _, object := range children.Objects {
-		if s.stored == nil || object.Name(s.stored) == object.Name(s.app) {
+		if stored == nil || object.Name(stored) == object.Name(app) {
 			continue
 		}
-		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(s.stored)})
-		if err == nil && metav1.IsControlledBy(live, s.stored) {
-			outcomes = append(outcomes, &Outcome{Child: &children.Child{Object: object, App: s.stored, Live: live}, Effect: Deleted, Before: live})
+		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(stored)})
+		if err == nil && metav1.IsControlledBy(live, stored) {
+			outcomes = append(outcomes, &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live})
 		} else if err != nil && !apierrors.IsNotFound(err) {
 			return outcomes, err
 		}
