@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // subject is the Application that the children are compared with.
@@ -77,7 +78,7 @@ func (s *subject) applyServerSide(ctx context.Context, c *kube.Client, live, con
 	if live == nil || err != nil && !conflicts {
 		return err
 	}
-	if !conflicts && !slices.ContainsFunc(managedfields.Recorded(live), isClientSide) {
+	if !conflicts && !slices.ContainsFunc(managedfields.Recorded(live), tools.IsClientSide) {
 		return nil
 	}
 	intent, err := ownership.NewIntent(appobject.TypesOf(appobject.Application), managedfields.Applier(s.way.manager), config)
@@ -113,31 +114,30 @@ func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstru
 		return nil, fmt.Errorf("comparing with the annotation %s: %w", corev1.LastAppliedConfigAnnotation, err)
 	}
 	answer := live.DeepCopy()
-	err = c.Patch(ctx, answer, client.RawPatch(types.MergePatchType, patch), client.FieldOwner("kubectl-client-side-apply"), client.DryRunAll)
+	err = c.Patch(ctx, answer, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(tools.ClientSideManager), client.DryRunAll)
 	return answer, err
 }
 
-// overwritten returns the live Application after an apply that wins over all others. What client-side apply owns counts as applied by the
-// same manager, since that is how kubectl and GitOps tools change over to server-side apply.
+// overwritten returns the live Application after a forced apply. It migrates the entries of client-side apply for every manager, and no
+// others, instead of following the manager's tool: the file replaces the one that was applied client-side, whoever applies it.
 func overwritten(live *unstructured.Unstructured, intent *ownership.Intent) (*unstructured.Unstructured, error) {
+	live, err := tools.Migrated(live, intent.Manager(), tools.IsClientSide)
+	if err != nil {
+		return nil, err
+	}
 	rewrite, err := ownership.NewRewrite(live)
 	if err != nil { // there is no record, and so nobody to win over
 		rewrite = &ownership.Rewrite{}
 	}
 	applied := intent.Fields()
 	rewrite.Drop(applied, func(m managedfields.Manager) bool { return m != intent.Manager() })
-	for _, entry := range managedfields.Recorded(live).Filter(isClientSide) {
-		rewrite.Drop(entry.Fields, func(m managedfields.Manager) bool { return m == entry.Manager })
-		applied = applied.Union(entry.Fields)
-	}
 	rewrite.Add(applied, intent.Manager(), live.GetAPIVersion(), metav1.Now())
 	entries, err := rewrite.Entries()
 	if err != nil {
 		return nil, err
 	}
-	recorded := live.DeepCopy()
-	recorded.SetManagedFields(entries)
-	merged, conflicts, err := intent.Merge(recorded)
+	live.SetManagedFields(entries)
+	merged, conflicts, err := intent.Merge(live)
 	if err != nil {
 		return nil, err
 	}

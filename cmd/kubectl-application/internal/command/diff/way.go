@@ -7,10 +7,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -42,7 +42,10 @@ func (w way) String() string {
 // complete returns the way with what the user has not chosen as it was so far, and whether the Application was applied in that way.
 func (w way) complete(live *unstructured.Unstructured) (completed way, isRecorded bool) {
 	managed := managedfields.Recorded(live)
-	applier := applierOf(managed)
+	var applier string
+	if entry, found := tools.FileManager(managed); found && entry.Operation == metav1.ManagedFieldsOperationApply {
+		applier = entry.Name
+	}
 	if !managed.Fields(managedfields.Applier(w.manager)).Empty() {
 		applier = w.manager
 	}
@@ -51,32 +54,6 @@ func (w way) complete(live *unstructured.Unstructured) (completed way, isRecorde
 		return completed, live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
 	}
 	return completed, completed.manager == applier
-}
-
-// applierOf returns the manager that has applied most of the spec, and of several the latest. It is empty if nobody has, or if that was
-// kubectl apply without --server-side.
-func applierOf(managed managedfields.Entries) string {
-	var applier managedfields.Entry
-	most := 0
-	for _, entry := range managed {
-		if entry.Subresource != "" || entry.Operation != metav1.ManagedFieldsOperationApply && !isClientSide(entry) {
-			continue
-		}
-		fields := managedfields.Inside(entry.Fields, fieldpath.MakePathOrDie("spec")).Leaves().Size()
-		if fields > most || fields > 0 && fields == most && applier.Time.Before(entry.Time) {
-			applier, most = entry, fields
-		}
-	}
-	if isClientSide(applier) {
-		return ""
-	}
-	return applier.Name
-}
-
-// isClientSide reports whether an entry is of kubectl apply without --server-side, which keeps what it has applied in an annotation.
-func isClientSide(entry managedfields.Entry) bool {
-	return entry.Operation == metav1.ManagedFieldsOperationUpdate &&
-		entry.Fields.Has(fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation))
 }
 
 // comment tells, in a line that diff tools pass over, which kind of apply is foretold.

@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // Forecast is the prediction for one object.
@@ -65,7 +66,7 @@ func Of(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured
 		f.Conflicts, f.Estimate = nil, false
 	case apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict) && errors.As(err, &rejection):
 		owned := f.Live
-		if manager == "kubectl" { // it migrates only after an apply has succeeded
+		if tools.ByManager(manager).MigratesLate {
 			owned = live
 		}
 		f.Conflicts, f.Estimate = f.conflictsOf(owned, rejection.Status().Details.Causes), false
@@ -82,7 +83,7 @@ func Estimate(schemas apimanagedfields.TypeConverter, manifest, live *unstructur
 		return nil, err
 	}
 	f := &Forecast{Intent: intent, Estimate: true}
-	if f.Live, err = migrated(live, intent.Manager()); err != nil {
+	if f.Live, err = tools.Migrated(live, intent.Manager(), tools.ByManager(manager).Migrates); err != nil {
 		return nil, err
 	}
 	if f.Conflicts, err = intent.Conflicts(f.Live); err != nil {
@@ -128,7 +129,7 @@ func (f *Forecast) leftovers() (found []ownership.Conflict, err error) {
 				path = path[:n]
 			}
 		}
-		if managedfields.Holds(f.Intent.Fields(), path) || !managedfields.Holds(merged.Fields(), path) || ownership.IsKey(path) || isAddedBy(self.Name, path) {
+		if managedfields.Holds(f.Intent.Fields(), path) || !managedfields.Holds(merged.Fields(), path) || ownership.IsKey(path) || tools.ByManager(self.Name).Adds(path) {
 			return
 		}
 		for _, owner := range managed {

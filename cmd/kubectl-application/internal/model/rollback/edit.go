@@ -13,11 +13,9 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
-
-var lastAppliedPath = fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation)
 
 // Edit returns a copy of the live Application with the restored spec. It fails if the spec has changed since the plan was made.
 func (p *Plan) Edit(live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
@@ -38,18 +36,18 @@ func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
 	text := before.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
 	applied := map[string]any{"apiVersion": before.GetAPIVersion(), "kind": before.GetKind(), "metadata": map[string]any{"name": before.GetName()}}
 	mayAddFields := slices.ContainsFunc(p.Steps, func(s spec.Step) bool { return s.Before == nil || len(fieldsOf(s.After)) > 0 })
-	owner := manifestOwner(managedfields.Recorded(before))
+	owner, hasOwner := fileManager(managedfields.Recorded(before))
 	if text != "" {
 		if err := json.Unmarshal([]byte(text), &applied); err != nil {
 			return err
 		}
-	} else if !mayAddFields && len(owner) > 0 && owner[0].Operation == metav1.ManagedFieldsOperationApply {
+	} else if !mayAddFields && hasOwner && owner.Operation == metav1.ManagedFieldsOperationApply {
 		return nil
 	}
 	applied = fieldsOf(applied) // the annotation may be null
 	applied["spec"] = mirror(fieldsOf(applied["spec"]), fieldsOf(before.Object["spec"]), fieldsOf(after.Object["spec"]), text == "")
 	encoded, err := json.Marshal(applied)
-	put(after.Object, lastAppliedPath, string(encoded)+"\n")
+	put(after.Object, tools.LastAppliedPath, string(encoded)+"\n")
 	return err
 }
 
@@ -76,31 +74,17 @@ func mirror(applied, before, after map[string]any, all bool) map[string]any {
 // Recipient returns the one manager that receives the fields that a rollback adds, so that its next apply removes them. A second owner
 // would keep them. Client-side apply prunes regardless of owners, so for kubectl the fields go to its server-side manager.
 func Recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.Entries {
-	owner := manifestOwner(managed)
-	if len(owner) > 0 && owner[0].IsOneTime() {
-		owner[0].Manager = managedfields.Applier(kube.KubectlManager)
-	}
-	return owner
-}
-
-// manifestOwner returns the entry of the manager that applies the user's file, if any. Appliers rank first, then owners of the image,
-// then managers with more fields.
-func manifestOwner(managed managedfields.Entries) managedfields.Entries {
-	candidates := managed.Filter(func(e managedfields.Entry) bool {
-		return e.Name != kube.PluginManager && e.Subresource == "" && managedfields.Holds(e.Fields, specPath)
-	})
-	if len(candidates) == 0 {
+	owner, hasOwner := fileManager(managed)
+	if !hasOwner {
 		return nil
 	}
-	rank := func(e managedfields.Entry) []int {
-		rank := []int{0, 0, managedfields.Inside(e.Fields, specPath).Leaves().Size()}
-		if e.Operation == metav1.ManagedFieldsOperationApply || e.Fields.Has(lastAppliedPath) {
-			rank[0] = 1
-		}
-		if e.Fields.Has(fieldpath.MakePathOrDie("spec", "image")) {
-			rank[1] = 1
-		}
-		return rank
+	if owner.IsOneTime() {
+		owner.Manager = managedfields.Applier(tools.Kubectl.Manager)
 	}
-	return managedfields.Entries{slices.MaxFunc(candidates, func(a, b managedfields.Entry) int { return slices.Compare(rank(a), rank(b)) })}
+	return managedfields.Entries{owner}
+}
+
+// fileManager prefers the owner of the image, because the apply that brings the next image must also undo the rest of the rollback.
+func fileManager(managed managedfields.Entries) (managedfields.Entry, bool) {
+	return tools.FileManager(managed, fieldpath.MakePathOrDie("spec", "image"))
 }

@@ -1,4 +1,4 @@
-package forecast
+package tools
 
 import (
 	"errors"
@@ -13,65 +13,45 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// IsHook reports whether Helm or Argo CD creates an object anew for an event of the release, instead of applying it.
-func IsHook(manifest *unstructured.Unstructured, tool string) bool {
+// IsHook reports whether a manifest is created anew for an event of the release, instead of being applied. Helm's hooks count for every
+// tool, because "helm template" prints them with the other manifests.
+func (t *Tool) IsHook(manifest metav1.Object) bool {
 	annotations := manifest.GetAnnotations()
-	return annotations["helm.sh/hook"] != "" || tool == "argocd-controller" && annotations["argocd.argoproj.io/hook"] != ""
+	return annotations[Helm.hook] != "" || t.hook != "" && annotations[t.hook] != ""
 }
 
-// Forces reports whether a tool always applies with force, so that it overwrites a conflicting field instead of failing.
-func Forces(tool string) bool { return tool == "argocd-controller" || tool == "kustomize-controller" }
+// Adds reports whether a field is a label or an annotation that the tool adds to each manifest.
+func (t *Tool) Adds(path fieldpath.Path) bool {
+	return len(path) == 3 && *path[0].FieldName == "metadata" && path[2].FieldName != nil && hasAnyPrefix(*path[2].FieldName, t.adds)
+}
 
-const clientSide = "kubectl-client-side-apply"
-
-// migrates reports whether a tool folds an entry into its own before it applies.
-func migrates(tool string, m managedfields.Manager) bool {
-	isUpdate := m.Operation == metav1.ManagedFieldsOperationUpdate
-	switch {
-	case m.Subresource != "":
-		return false
-	case tool == "helm", tool == "helm-controller":
-		return isUpdate && m.Name == tool
-	case tool == "kubectl":
-		return isUpdate && m.Name == clientSide
-	case tool == "argocd-controller":
-		return isUpdate && (m.Name == tool || m.Name == clientSide)
-	case tool == "kustomize-controller":
-		return strings.HasPrefix(m.Name, "kubectl") || isUpdate && (m.Name == tool || m.Name == managedfields.BeforeFirstApply)
-	default:
+// Migrates reports whether the tool folds an entry into its own when it applies.
+func (t *Tool) Migrates(entry managedfields.Entry) bool {
+	if entry.Subresource != "" {
 		return false
 	}
+	return t.migratesPrefix != "" && strings.HasPrefix(entry.Name, t.migratesPrefix) ||
+		entry.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(t.migratesUpdates, entry.Name)
 }
 
-// migrated returns a copy of an object in which the applier owns the entries that it migrates.
-func migrated(live *unstructured.Unstructured, applier managedfields.Manager) (*unstructured.Unstructured, error) {
+// Migrated returns a copy of an object in which the applier owns the fields of the selected entries.
+func Migrated(live *unstructured.Unstructured, applier managedfields.Manager, selects func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
+	live = live.DeepCopy()
 	rewrite, err := ownership.NewRewrite(live)
 	if errors.Is(err, ownership.ErrNoRecord) {
 		return live, nil
 	} else if err != nil {
 		return nil, err
 	}
-	for _, entry := range managedfields.Recorded(live) {
-		if migrates(applier.Name, entry.Manager) {
-			rewrite.Drop(entry.Fields, func(m managedfields.Manager) bool { return m == entry.Manager })
-			rewrite.Add(entry.Fields, applier, live.GetAPIVersion(), metav1.Now())
-		}
+	for _, entry := range managedfields.Recorded(live).Filter(selects) {
+		rewrite.Drop(entry.Fields, func(m managedfields.Manager) bool { return m == entry.Manager })
+		rewrite.Add(entry.Fields, applier, live.GetAPIVersion(), metav1.Now())
 	}
 	entries, err := rewrite.Entries()
-	live = live.DeepCopy()
 	live.SetManagedFields(entries)
 	return live, err
 }
 
-// marks are the beginnings of the labels and annotations that a tool adds to each manifest.
-var marks = map[string][]string{
-	"helm":                 {"meta.helm.sh/", "app.kubernetes.io/managed-by"},
-	"helm-controller":      {"meta.helm.sh/", "app.kubernetes.io/managed-by", "helm.toolkit.fluxcd.io/"},
-	"kustomize-controller": {"kustomize.toolkit.fluxcd.io/"},
-	"argocd-controller":    {"argocd.argoproj.io/tracking-id", "app.kubernetes.io/instance"},
-}
-
-func isAddedBy(tool string, path fieldpath.Path) bool {
-	return len(path) == 3 && *path[0].FieldName == "metadata" && path[2].FieldName != nil &&
-		slices.ContainsFunc(marks[tool], func(mark string) bool { return strings.HasPrefix(*path[2].FieldName, mark) })
+func hasAnyPrefix(key string, prefixes []string) bool {
+	return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(key, prefix) })
 }

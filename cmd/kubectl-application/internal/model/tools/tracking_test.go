@@ -1,4 +1,4 @@
-package tracker
+package tools
 
 import (
 	"strings"
@@ -31,7 +31,7 @@ func TestTrackedByHelmRelease(t *testing.T) {
 
 func TestGitOps(t *testing.T) {
 	for label, want := range map[string]*Tool{
-		"argocd.argoproj.io/instance": ArgoCD, "kustomize.toolkit.fluxcd.io/name": Flux, "helm.toolkit.fluxcd.io/name": Flux,
+		"argocd.argoproj.io/instance": ArgoCD, "kustomize.toolkit.fluxcd.io/name": Flux, "helm.toolkit.fluxcd.io/name": FluxHelm,
 		"meta.helm.sh/release-name": nil, "app.kubernetes.io/instance": nil,
 	} {
 		if got := GitOps(&metav1.ObjectMeta{Labels: map[string]string{label: "shop"}}); got != want {

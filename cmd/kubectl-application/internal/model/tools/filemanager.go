@@ -1,0 +1,52 @@
+package tools
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+var (
+	specPath = fieldpath.MakePathOrDie("spec")
+
+	// LastAppliedPath is the annotation in which client-side apply records the applied manifest.
+	LastAppliedPath = fieldpath.MakePathOrDie("metadata", "annotations", corev1.LastAppliedConfigAnnotation)
+)
+
+// IsClientSide reports whether an entry stems from kubectl apply without --server-side, under any manager's name.
+func IsClientSide(entry managedfields.Entry) bool {
+	return entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.Fields.Has(LastAppliedPath)
+}
+
+// FileManager returns the entry of the manager that applies the user's file, and false if only the plugin owns fields of the spec.
+// Server-side and client-side appliers rank before other writers, such as Helm 3. Then follow the owners of each decisive field, the
+// managers with more fields of the spec, and the latest one.
+func FileManager(managed managedfields.Entries, decisive ...fieldpath.Path) (managedfields.Entry, bool) {
+	candidates := managed.Filter(func(e managedfields.Entry) bool {
+		return e.Name != kube.PluginManager && e.Subresource == "" && managedfields.Holds(e.Fields, specPath)
+	})
+	if len(candidates) == 0 {
+		return managedfields.Entry{}, false
+	}
+	rank := func(e managedfields.Entry) []int64 {
+		rank := []int64{oneIf(e.Operation == metav1.ManagedFieldsOperationApply || IsClientSide(e))}
+		for _, path := range decisive {
+			rank = append(rank, oneIf(e.Fields.Has(path)))
+		}
+		return append(rank, int64(managedfields.Inside(e.Fields, specPath).Leaves().Size()), ptr.Deref(e.Time, metav1.Time{}).Unix())
+	}
+	return slices.MaxFunc(candidates, func(a, b managedfields.Entry) int { return slices.Compare(rank(a), rank(b)) }), true
+}
+
+func oneIf(condition bool) int64 {
+	if condition {
+		return 1
+	}
+	return 0
+}

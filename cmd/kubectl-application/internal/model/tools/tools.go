@@ -1,0 +1,100 @@
+// Package tools describes the deployment tools, Helm, Argo CD, Flux and kubectl: how each tracks objects, and how it applies them.
+package tools
+
+import (
+	"slices"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+// Tool describes a program that applies manifests.
+type Tool struct {
+	// Name is the product's name in messages.
+	Name string
+	// Manager is its field manager.
+	Manager string
+	// Forces is set if it always applies with force, so that it overwrites a conflicting field instead of failing.
+	Forces bool
+	// KeepAnnotation stops it from deleting an object that leaves its source. It is empty if the tool itself deletes nothing.
+	KeepAnnotation string
+
+	// syncs is set if it resets objects to the state in Git by itself.
+	syncs bool
+	// hook is the annotation of the manifests that it creates anew for an event of a release, instead of applying them.
+	hook string
+
+	// marks are the key prefixes of the labels and annotations that prove that it tracks an object.
+	marks []string
+	// managedBy is its value of the label app.kubernetes.io/managed-by, which is a mark too.
+	managedBy string
+	// managerIsMark is set if its entry in managedFields is a mark too.
+	managerIsMark bool
+	// adds are the key prefixes of the labels and annotations that it adds to each manifest. Unlike marks, they include keys that other
+	// programs use too.
+	adds []string
+
+	// migratesUpdates are the managers whose Update entries it folds into its own entry before it applies.
+	migratesUpdates []string
+	// migratesPrefix selects further managers to fold, by the beginning of their names and whatever their operation.
+	migratesPrefix string
+	// MigratesLate is set if it migrates only after an apply has succeeded, so that the first apply can conflict with those entries.
+	MigratesLate bool
+}
+
+// ClientSideManager is the default field manager of kubectl apply without --server-side.
+const ClientSideManager = "kubectl-client-side-apply"
+
+const (
+	helmMarks        = "meta.helm.sh/"
+	helmHook         = "helm.sh/hook"
+	helmReleaseMark  = "helm.toolkit.fluxcd.io/name"
+	argoCDTrackingID = "argocd.argoproj.io/tracking-id"
+)
+
+// The known tools.
+var (
+	// Helm also tracks the objects of FluxHelm, which leaves their deletion to Helm's library.
+	Helm = &Tool{
+		Name: "Helm", Manager: "helm", KeepAnnotation: "helm.sh/resource-policy: keep", hook: helmHook,
+		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
+		adds:            []string{helmMarks, v1alpha1.LabelManagedBy},
+		migratesUpdates: []string{"helm"},
+	}
+	// ArgoCD can track by a label of any name, so only its field manager may reveal it.
+	ArgoCD = &Tool{
+		Name: "Argo CD", Manager: "argocd-controller", KeepAnnotation: "argocd.argoproj.io/sync-options: Prune=false",
+		Forces: true, syncs: true, hook: "argocd.argoproj.io/hook",
+		marks: []string{argoCDTrackingID, "argocd.argoproj.io/instance"}, managerIsMark: true,
+		adds:            []string{argoCDTrackingID, v1alpha1.LabelInstance},
+		migratesUpdates: []string{"argocd-controller", ClientSideManager},
+	}
+	// Flux is Flux's kustomize-controller.
+	Flux = &Tool{
+		Name: "Flux", Manager: "kustomize-controller", KeepAnnotation: "kustomize.toolkit.fluxcd.io/prune: disabled",
+		Forces: true, syncs: true,
+		marks: []string{"kustomize.toolkit.fluxcd.io/name"}, managerIsMark: true,
+		adds:            []string{"kustomize.toolkit.fluxcd.io/"},
+		migratesUpdates: []string{"kustomize-controller", managedfields.BeforeFirstApply}, migratesPrefix: "kubectl",
+	}
+	// FluxHelm is Flux's helm-controller.
+	FluxHelm = &Tool{
+		Name: "Flux", Manager: "helm-controller", syncs: true, hook: helmHook,
+		marks:           []string{helmReleaseMark},
+		adds:            []string{helmMarks, v1alpha1.LabelManagedBy, "helm.toolkit.fluxcd.io/"},
+		migratesUpdates: []string{"helm-controller"},
+	}
+	// Kubectl is kubectl apply --server-side. IsClientSide recognises the other kind of apply.
+	Kubectl = &Tool{Name: "kubectl", Manager: kube.KubectlManager, migratesUpdates: []string{ClientSideManager}, MigratesLate: true}
+
+	table = []*Tool{Helm, ArgoCD, Flux, FluxHelm, Kubectl}
+)
+
+// ByManager returns the tool that applies as a field manager. An unknown manager is taken for a plain, unforced Server-Side Apply.
+func ByManager(manager string) *Tool {
+	if n := slices.IndexFunc(table, func(t *Tool) bool { return t.Manager == manager }); n >= 0 {
+		return table[n]
+	}
+	return &Tool{Name: manager, Manager: manager}
+}
