@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -24,7 +25,7 @@ func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflict
 		return nil, errors.New("the input has no object")
 	}
 	estimates, missing := 0, 0
-	for _, object := range slices.DeleteFunc(objects, func(object manifest.Object) bool { return forecast.IsHook(object.Unstructured, o.manager) }) {
+	for _, object := range slices.DeleteFunc(objects, func(object manifest.Object) bool { return tools.ByManager(o.manager).IsHook(object.Unstructured) }) {
 		f, err := forecast.Of(ctx, c, object.Unstructured, o.manager)
 		if errors.Is(err, ownership.ErrInvalid) && object.GetKind() == "Secret" {
 			err = errors.New("it does not fit the schema of a Secret") // the error would quote the value

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -127,7 +127,7 @@ func (b *batch) finish(ctx context.Context, p *plan, deadline time.Time) string 
 
 // sayToolSteps prints how to remove the objects from the source of each tool that tracks them.
 func (b *batch) sayToolSteps() {
-	for _, tool := range tracker.All() {
+	for _, tool := range tools.All() {
 		var tracked []string
 		var plans []*plan
 		for _, p := range b.plans {

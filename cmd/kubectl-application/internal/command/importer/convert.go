@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -68,7 +68,7 @@ func (s *source) trackerNotes() []conversion.Note {
 		if object == nil {
 			continue
 		}
-		for _, warning := range tracker.Warnings(object) {
+		for _, warning := range tools.Warnings(object) {
 			notes = append(notes, conversion.Note{Text: warning})
 		}
 	}

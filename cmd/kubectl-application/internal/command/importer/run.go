@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -99,7 +99,7 @@ func (b *batch) show(p *plan, n, total int) error {
 	}
 	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
 		for _, live := range p.live {
-			for _, warning := range tracker.Warnings(live) {
+			for _, warning := range tools.Warnings(live) {
 				b.say(warning)
 			}
 		}

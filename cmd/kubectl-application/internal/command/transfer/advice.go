@@ -11,7 +11,7 @@ import (
 	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -63,7 +63,7 @@ func (t *transfer) printRemainingSteps(changes []*Change) {
 		return
 	}
 	out, app := t.factory.Out, changes[0].Child.App
-	target, tool := t.factory.Target(app.Namespace), tracker.GitOps(t.application)
+	target, tool := t.factory.Target(app.Namespace), tools.GitOps(t.application)
 	when := "To unblock the next release"
 	if tool != nil {
 		when = fmt.Sprintf("%s may reset the spec. Once the kept values are in Git, unblock the next release", tool.Name)

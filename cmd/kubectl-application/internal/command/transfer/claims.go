@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // claimMove takes claims on fields whose live value the spec has, too. It changes no value, now or at the operator's next apply.
@@ -112,7 +112,7 @@ func takeShared(s *state.State, selection *children.Selection) ([]*Change, error
 // fields that the spec had before, so that repeating an interrupted command finishes it. Earlier are the changes that precede the keep.
 func afterKeep(s *state.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
 	to := operator
-	if tracker.GitOps(s.Application) != nil {
+	if tools.GitOps(s.Application) != nil {
 		to = operatorrecord.Kept
 	}
 	from := func(m managedfields.Manager) bool {

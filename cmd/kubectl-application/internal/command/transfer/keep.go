@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // Keep plans the patch that gives the spec the live values of the selected fields.
@@ -49,7 +49,7 @@ func keepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 	if !unset {
 		claims, err = afterKeep(s, selection, kept, earlier)
 	}
-	if tracker.GitOps(s.Application) != nil {
+	if tools.GitOps(s.Application) != nil {
 		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be moved.
 		return slices.Concat(earlier, claims, []*Change{kept}), err
 	}

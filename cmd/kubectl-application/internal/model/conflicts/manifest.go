@@ -9,6 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/forecast"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -21,7 +22,7 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 	command := func(from string, fields ...string) string {
 		return target.Kubectl(append([]string{"application", "transfer", reference, "--from=" + from, "--to=" + manager}, fields...)...)
 	}
-	all.forces = forecast.Forces(manager)
+	all.forces = tools.ByManager(manager).Forces
 	var owners []string
 	fields, wanted, conflicts := map[string][]string{}, f.Intent.Object().Object, ownership.GroupByField(f.Conflicts)
 	for n, field := range slices.Concat(conflicts, ownership.GroupByField(f.Leftovers)) {

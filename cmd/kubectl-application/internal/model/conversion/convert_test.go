@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/test/support/golden"
 	"mycompany.io/application-operator/test/support/manifests"
 )
@@ -64,7 +64,7 @@ func TestManifests(t *testing.T) {
 					is, _, _ := unstructured.NestedMap(made.Object, "metadata", field)
 					wanted, _, _ := unstructured.NestedMap(expected.manifest.Object, "metadata", field)
 					for key, value := range wanted {
-						if is[key] != value && !tracker.IsMark(key, fmt.Sprint(value)) {
+						if is[key] != value && !tools.IsMark(key, fmt.Sprint(value)) {
 							t.Errorf("%s: %s %s is %v, want %v", expected.object, field, key, is[key], value)
 						}
 					}

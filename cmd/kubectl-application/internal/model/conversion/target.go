@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/partial"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
 // deploymentController is the domain of the annotations that the Deployment controller keeps its notes in.
@@ -85,7 +85,7 @@ func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string
 		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
 			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
 				kind.Kind, key, value)
-		case !tracker.IsMark(key, value):
+		case !tools.IsMark(key, value):
 			rest[key] = value
 		}
 	}
@@ -97,7 +97,7 @@ func (c *converter) annotations(all map[string]string) map[string]any {
 	for key, value := range all {
 		switch {
 		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentController):
-		case !tracker.IsMark(key, value):
+		case !tools.IsMark(key, value):
 			rest[key] = value
 		}
 	}

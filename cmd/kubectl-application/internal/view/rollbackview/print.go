@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tracker"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
@@ -52,10 +52,10 @@ func (v Printer) Preview(p *rollback.Plan, conflicts []rollback.Conflict) {
 	for _, field := range conflicts {
 		v.warn("revision %d cannot roll out completely while %s owns %s of the Deployment", number, words.Owners(field.FieldConflict), printable.Text(field.Field))
 	}
-	if tool := tracker.GitOps(app); tool != nil && len(p.Steps) > 0 {
+	if tool := tools.GitOps(app); tool != nil && len(p.Steps) > 0 {
 		v.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
 	}
-	if slices.Contains(tracker.Of(app), tracker.Helm) && len(p.Steps) > 0 {
+	if slices.Contains(tools.Of(app), tools.Helm) && len(p.Steps) > 0 {
 		v.warn("Helm tracks Application %s, and an upgrade by Helm 3 sends only the fields that the chart changes: prefer helm rollback", app.Name)
 	}
 	if app.Spec.Paused || p.State.Deployment.Spec.Paused {
