@@ -8,14 +8,8 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/record"
 )
-
-// serverDefaults are the values that the API server adds to probes and to the sources of variables, by field name.
-var serverDefaults = map[string]any{
-	"timeoutSeconds": int64(1), "periodSeconds": int64(10), "successThreshold": int64(1), "failureThreshold": int64(3),
-	"path": "/", "scheme": "HTTP", "apiVersion": "v1", "divisor": "0",
-}
 
 // withoutDefaults returns the value of a container's field without server defaults and empty strings, or nil if nothing else remains.
 func withoutDefaults(name string, value any) any {
@@ -36,41 +30,11 @@ func withoutDefaults(name string, value any) any {
 			return nil
 		}
 	default:
-		if value == "" || value == serverDefaults[name] {
+		if value == "" || record.IsDefault(fieldpath.MakePathOrDie(name), value) {
 			return nil
 		}
 	}
 	return value
-}
-
-// put sets the field at a path, or removes it if the value is nil, and returns the content. It creates missing parents and removes empty
-// ones. Lists on the path are keyed by name.
-func put(content any, path fieldpath.Path, value any) any {
-	if len(path) == 0 {
-		return value
-	}
-	if name := path[0].FieldName; name != nil {
-		fields := fieldsOf(content)
-		if fields[*name] = put(fields[*name], path[1:], value); fields[*name] == nil {
-			delete(fields, *name)
-		}
-		if len(fields) == 0 {
-			return nil
-		}
-		return fields
-	}
-	items, _ := content.([]any)
-	at := ownership.IndexOf(items, path[0])
-	if at < 0 {
-		at, items = len(items), append(items, map[string]any{"name": (*path[0].Key)[0].Value.AsString()})
-	}
-	if items[at] = put(items[at], path[1:], value); items[at] == nil {
-		items = slices.Delete(items, at, at+1)
-	}
-	if len(items) == 0 {
-		return nil
-	}
-	return items
 }
 
 // fieldsOf returns the value if it is an object, and else an empty object.

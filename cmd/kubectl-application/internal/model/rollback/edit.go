@@ -47,7 +47,7 @@ func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
 	applied = fieldsOf(applied) // the annotation may be null
 	applied["spec"] = mirror(fieldsOf(applied["spec"]), fieldsOf(before.Object["spec"]), fieldsOf(after.Object["spec"]), text == "")
 	encoded, err := json.Marshal(applied)
-	put(after.Object, tools.LastAppliedPath, string(encoded)+"\n")
+	spec.Put(after, tools.LastAppliedPath, string(encoded)+"\n")
 	return err
 }
 

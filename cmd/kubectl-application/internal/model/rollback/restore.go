@@ -153,9 +153,9 @@ func (p *Plan) set(field fieldpath.Path, before, after any) {
 		place, other = other, place
 	}
 	if ownership.ValueAt(p.edited.Object, other) != nil {
-		put(p.edited.Object, other, nil)
+		spec.Put(p.edited, other, nil)
 	}
-	put(p.edited.Object, place, after)
+	spec.Put(p.edited, place, after)
 	p.Steps = append(p.Steps, spec.Step{Path: place, Before: before, After: after})
 }
 

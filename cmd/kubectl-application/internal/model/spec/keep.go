@@ -278,12 +278,10 @@ func (c *contest) wantNothing() []*Edit {
 
 func (c *contest) wantLive() []*Edit {
 	edits := c.each(func(source desired.Source, live any) (*Edit, error) {
-		application := c.application
-		if !source.Held { // nor, perhaps, what it would be in
-			application = application.DeepCopy()
-			withParents(application.Object, source.Path)
+		if !source.Held {
+			return add(c.application, source, live)
 		}
-		return set(application, source, live)
+		return set(c.application, source, live)
 	})
 	if exchange := c.exchange(); exchange != nil {
 		return append([]*Edit{exchange}, edits...)

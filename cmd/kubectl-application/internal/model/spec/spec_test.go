@@ -178,16 +178,28 @@ func object(t *testing.T, text string) *unstructured.Unstructured {
 	return object
 }
 
-// TestWithParents: a value can be set where the spec has nothing yet, and where it has a part of what is around it.
-func TestWithParents(t *testing.T) {
-	path := fixture.Path(`.spec.service.spec.ports[port=8080,protocol="TCP"].targetPort`)
-	for given, want := range map[string]string{
-		`{}`: `{service: {spec: {ports: [{port: 8080, protocol: TCP}]}}}`,
-		`{service: {spec: {ports: [{port: 8080, nodePort: 30080}]}}}`:   `{service: {spec: {ports: [{port: 8080, nodePort: 30080}]}}}`,
-		`{service: {spec: {type: a, ports: [{port: 9, name: other}]}}}`: `{service: {spec: {type: a, ports: [{port: 9, name: other}, {port: 8080, protocol: TCP}]}}}`,
+func TestPut(t *testing.T) {
+	const port = `.spec.service.spec.ports[port=8080,protocol="TCP"]`
+	ports := func(items string) string { return "{image: a, service: {spec: {ports: [" + items + "]}}}" }
+	for name, c := range map[string]struct {
+		given, path, want string
+		value             any
+	}{
+		"creates parents": {given: "{image: a}", path: port + ".targetPort", value: "web", want: ports("{port: 8080, protocol: TCP, targetPort: web}")},
+		"finds an item without its default key": {
+			given: ports("{port: 8080, nodePort: 30080}"), path: port + ".targetPort", value: "web", want: ports("{port: 8080, nodePort: 30080, targetPort: web}"),
+		},
+		"appends an item": {
+			given: "{service: {spec: {type: a, ports: [{port: 9, name: other}]}}}", path: port + ".targetPort", value: "web",
+			want: "{service: {spec: {type: a, ports: [{port: 9, name: other}, {port: 8080, protocol: TCP, targetPort: web}]}}}",
+		},
+		"removes empty parents":         {given: ports("{port: 8080}"), path: port, want: "{image: a}"},
+		"creates nothing for a removal": {given: "{image: a}", path: port + ".targetPort", want: "{image: a}"},
 	} {
-		if diff := cmp.Diff(object(t, "{kind: a, spec: "+want+"}").Object, withParents(object(t, "{kind: a, spec: "+given+"}").Object, path)); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", given, diff)
+		got := object(t, "{kind: a, spec: "+c.given+"}")
+		Put(got, fixture.Path(c.path), c.value)
+		if diff := cmp.Diff(object(t, "{kind: a, spec: "+c.want+"}"), got); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
 }
