@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/plan"
+	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -78,6 +79,8 @@ var (
 // Child predicts the operator's write to one child from an unforced dry run, without regard to the other children. The result is nil if the
 // child is neither wanted nor the Application's. A child that changes between the read and the dry run is read again, because the change
 // would look like the operator's. The last attempt allows it: in a large rollout the status changes all the time.
+//
+// A failed dry run returns an outcome without an effect beside the error.
 func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, error)) (*Outcome, error) {
 	for attempt := 1; ; attempt++ {
 		child, err := read()
@@ -91,7 +94,7 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 		case apierrors.IsConflict(err):
 			return nil, fmt.Errorf("%s in namespace %s changes all the time: try again later", child.Reference(), c.Namespace)
 		case err != nil:
-			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
+			return outcome, fmt.Errorf("%s: %w", child.Reference(), err)
 		}
 		return outcome, nil
 	}
@@ -104,6 +107,8 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	switch {
 	case child.Intent == nil && (child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)):
 		return nil, nil
+	case child.Intent == nil && child.Object.Row().IsOptional() && !record.MayBeApplied(child.Live):
+		return nil, nil // a user has tied it to the Application for garbage collection
 	case hindrance != "":
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+hindrance
 		return outcome, nil
@@ -129,7 +134,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	}
 	kept, err := dryRun(ctx, c, outcome, plan, pinned)
 	if err != nil {
-		return nil, err
+		return outcome, err
 	}
 	outcome.Effect = Changed
 	if child.Live == nil {

@@ -3,6 +3,8 @@ package prediction
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -10,67 +12,146 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/partial"
+	"mycompany.io/application-operator/applyconfigs/plan"
 	"mycompany.io/application-operator/applyconfigs/reach"
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Children returns the outcome of each child that an Application wants or has, after the operator's check of the plans together. After an
-// error it returns the outcomes up to the failed child.
-func Children(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application, application *unstructured.Unstructured) (outcomes []*Outcome, failure error) {
-	byID, planned := map[desired.ID]*Outcome{}, map[desired.ID]*reach.Child{}
+// Children predicts one reconcile: the outcome of each child that an Application wants or has, after the check across children. Application
+// is the unstructured form of app. Stored is the Application in the cluster if app comes from a file, and otherwise nil.
+//
+// A child whose prediction fails has no outcome. Unless its dry run was rejected as invalid, the later rows of the table have none either.
+func Children(
+	ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application, application *unstructured.Unstructured,
+) (outcomes []*Outcome, failure error) {
+	var all []candidate
 	for i, row := range desired.Table {
 		outcome, err := Child(ctx, c, func() (*children.Child, error) {
 			return children.ReadOne(ctx, c, app, application, children.Objects[i])
 		})
-		if failure = err; err != nil {
-			planned[row.ID] = &reach.Child{ReadFailed: true}
+		if outcome != nil || err != nil {
+			all = append(all, candidate{row: row, outcome: outcome, err: err})
+		}
+		if failure = errors.Join(failure, err); err != nil && !outcome.isInvalid(err) {
 			break
-		}
-		if outcome != nil {
-			outcomes, byID[row.ID], planned[row.ID] = append(outcomes, outcome), outcome, outcome.forReach()
-		}
-	}
-	for _, row := range desired.Table {
-		verdict, err := reach.Check(row.ID, planned)
-		if err != nil {
-			return nil, err
-		}
-		if o := byID[row.ID]; verdict == reach.Wait {
-			o.Effect, o.Reason = LeftAlone, "it "+planned[row.ID].Reason
-			o.After, o.GivenUp = o.Before, nil
-		}
-		if o, needed := byID[row.ID], byID[row.Needs]; o != nil && o.plan != nil && needed != nil && needed.Child.Hindrance() != "" {
-			o.Effect, o.Reason, o.After, o.GivenUp = LeftAlone, "it needs "+needed.Child.Reference(), o.Before, nil
 		}
 	}
 	former, err := formerChildren(ctx, c, app, stored)
-	return append(outcomes, former...), errors.Join(failure, err)
+	all, failure = append(all, former...), errors.Join(failure, err)
+	if err := holdBack(app, all); err != nil {
+		return nil, err
+	}
+	for _, one := range all {
+		if one.err == nil {
+			outcomes = append(outcomes, one.outcome)
+		}
+	}
+	return outcomes, failure
+}
+
+// candidate is the prediction for a child alone. Its outcome is nil if the child could not be read or planned.
+type candidate struct {
+	row     *desired.Child
+	outcome *Outcome
+	err     error
+}
+
+// holdBack checks the children in the operator's order, and changes the outcome of those that have to wait. The result of a dry run counts
+// from the moment at which the operator would have it.
+func holdBack(app *v1alpha1.Application, all []candidate) error {
+	states := make([]together.Child, len(all))
+	for i := range all {
+		states[i] = all[i].initialState()
+	}
+	fail := func(i int) { states[i].Stuck, states[i].Invalid = true, all[i].outcome.isInvalid(all[i].err) }
+	for i, one := range all {
+		if one.outcome == nil {
+			continue
+		}
+		wait, followers, err := together.Check(app, one.row.ID, states)
+		for n, later := range all {
+			if later.err != nil && slices.Contains(followers, later.row.ID) {
+				fail(n)
+				wait, followers, err = together.Check(app, one.row.ID, states)
+			}
+		}
+		switch o := one.outcome; {
+		case err != nil:
+			return err
+		case wait != "":
+			states[i].Stuck = true
+			o.Effect, o.Reason, o.After, o.GivenUp = LeftAlone, "it "+wait, o.Before, nil
+		case one.err != nil:
+			fail(i)
+		case !states[i].Stuck:
+			states[i].Live, states[i].Steps = asObject(o.After), nil
+		}
+	}
+	return nil
+}
+
+// initialState returns the child as the operator knows it before its first write.
+func (c candidate) initialState() together.Child {
+	state, o := together.Child{Row: c.row}, c.outcome
+	switch {
+	case o == nil:
+		state.ReadFailed, state.Invalid = true, errors.Is(c.err, ownership.ErrInvalid) || errors.As(c.err, new(*partial.InvalidError))
+	case o.plan != nil:
+		state.Child, state.Conflicts = *reach.Planned(o.Child.Intent, asObject(o.Before), o.plan), o.plan.Conflicts
+	case metav1.IsControlledBy(o.Before, o.Child.App):
+		state.Live, state.Stuck = o.Before, o.Effect == LeftAlone
+	default:
+		state.Foreign, state.Stuck = o.Before, true
+	}
+	return state
+}
+
+// isInvalid reports whether a dry run failed for a reason that only a new spec removes. That excludes the denial by a policy, which names
+// no field, an address or node port that is in use, and a rejection that the operator reports as a conflict.
+func (o *Outcome) isInvalid(err error) bool {
+	var status apierrors.APIStatus
+	if o == nil || !apierrors.IsInvalid(err) || !errors.As(err, &status) || status.Status().Details == nil {
+		return false
+	}
+	causes := status.Status().Details.Causes
+	namesField := func(c metav1.StatusCause) bool { return c.Field != "" }
+	isAllocated := func(c metav1.StatusCause) bool { return strings.HasSuffix(c.Message, " is already allocated") }
+	if !slices.ContainsFunc(causes, namesField) || slices.ContainsFunc(causes, isAllocated) {
+		return false
+	}
+	if o.Before == nil {
+		return true
+	}
+	_, isConflict, _ := plan.ExplainRefusal(o.plan.Steps[len(o.plan.Steps)-1].Intent, o.Before, causes, o.Conflicts)
+	return !isConflict
 }
 
 // formerChildren returns the deletions of the children that have another name in the stored spec.
-func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (outcomes []*Outcome, err error) {
+func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (former []candidate, err error) {
 	for _, object := range children.Objects {
 		if stored == nil || object.Name(stored) == object.Name(app) {
 			continue
 		}
 		live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(stored)})
-		if err == nil && metav1.IsControlledBy(live, stored) {
-			outcomes = append(outcomes, &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live})
+		if err == nil && metav1.IsControlledBy(live, stored) && record.MayBeApplied(live) {
+			outcome := &Outcome{Child: &children.Child{Object: object, App: stored, Live: live}, Effect: Deleted, Before: live}
+			former = append(former, candidate{row: object.Row().Former(live.GetName()), outcome: outcome})
 		} else if err != nil && !apierrors.IsNotFound(err) {
-			return outcomes, err
+			return former, err
 		}
 	}
-	return outcomes, nil
+	return former, nil
 }
 
-func (o *Outcome) forReach() *reach.Child {
-	switch {
-	case o.plan == nil:
+// asObject keeps a nil pointer from becoming an interface that is not nil.
+func asObject(object *unstructured.Unstructured) ownership.Object {
+	if object == nil {
 		return nil
-	case o.Before == nil:
-		return reach.Planned(o.Child.Intent, nil, o.plan)
-	default:
-		return reach.Planned(o.Child.Intent, o.Before, o.plan)
 	}
+	return object
 }
