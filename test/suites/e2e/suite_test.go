@@ -11,12 +11,12 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
-// glance is how often a test looks.
+// glance is the polling interval of this suite.
 const glance = 100 * time.Millisecond
 
 var (
@@ -27,32 +27,14 @@ var (
 	begin cluster.Mark
 )
 
-func TestEndToEnd(t *testing.T) {
-	SetDefaultEventuallyTimeout(harness.Patience)
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyPollingInterval(glance)
-	SetDefaultConsistentlyPollingInterval(glance)
-	RegisterFailHandler(Fail)
-	RunSpecs(t, "End to end")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestEndToEnd(t *testing.T) { suite.Run(t, "End to end") }
 
 var _ = BeforeSuite(func(ctx context.Context) {
+	SetDefaultEventuallyPollingInterval(glance)
+	SetDefaultConsistentlyPollingInterval(glance)
+
+	env = suite.Start(ctx, harness.Options{Controllers: true, Shipped: true, APIServerArgs: []string{suite.EnforceOwnerReferences}})
 	var err error
-	env, err = harness.Start(ctx, harness.Options{
-		Controllers: true,
-		Shipped:     true,
-		// Owner references take rights then that nothing else takes.
-		APIServerArgs: []string{"--enable-admission-plugins=OwnerReferencesPermissionEnforcement"},
-		Output:        GinkgoWriter,
-	})
-	Expect(err).NotTo(HaveOccurred())
-	// Registered here: a failure below must stop the cluster, too.
-	DeferCleanup(func() {
-		env.KillOperator()
-		Expect(env.Stop()).To(Succeed())
-	})
 	watcher, err = client.NewWithWatch(env.Config(), client.Options{Scheme: env.Client.Scheme()})
 	Expect(err).NotTo(HaveOccurred())
 	startOperator(ctx)
@@ -62,13 +44,13 @@ var _ = BeforeEach(func() {
 	begin = mark()
 })
 
-// Whatever a spec is about: the operator has to live, and to write as it promises.
+// These invariants hold for every spec.
 var _ = AfterEach(func() {
 	Expect(env.OperatorFailure()).To(Succeed())
 	expectPoliteWrites(begin)
 })
 
-// AfterSuite sees what came between specs as well.
+// AfterSuite also checks the requests that were sent between specs.
 var _ = AfterSuite(func(ctx SpecContext) {
 	if env == nil {
 		return

@@ -15,16 +15,13 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/format"
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var (
@@ -58,24 +55,14 @@ func long() bool { return os.Getenv("FAULTS") == "all" }
 // one process has it.
 func shipped() bool { return !long() && GinkgoParallelProcess() != 1 }
 
-func TestFaults(t *testing.T) {
-	RegisterFailHandler(Fail)
-	format.UseStringerRepresentation = true // audit events and requests print as lines
-	RunSpecs(t, "Faults")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestFaults(t *testing.T) { suite.Run(t, "Faults") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(harness.Patience)
 	SetDefaultEventuallyPollingInterval(100 * time.Millisecond)
 	SetDefaultConsistentlyPollingInterval(100 * time.Millisecond)
 
+	env = suite.Start(ctx, harness.Options{Shipped: shipped()})
 	var err error
-	env, err = harness.Start(ctx, harness.Options{Shipped: shipped(), Output: GinkgoWriter})
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
 	proxy, err = faultproxy.Start(env.ConfigFor(harness.OperatorUser))
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(proxy.Close()).To(Succeed()) })
@@ -96,40 +83,31 @@ var _ = BeforeEach(func(ctx SpecContext) {
 	begin = now()
 })
 
-// Whatever a spec was about, these hold.
+// These invariants hold for every spec.
 var _ = AfterEach(func() {
 	proxy.Clear()
-	if err := env.OperatorFailure(); err != nil {
-		// A race or a panic: no other spec could come to its end.
-		AbortSuite(err.Error())
-	}
-	forced, err := env.OperatorWrites(begin, cluster.Forced())
-	Expect(err).NotTo(HaveOccurred())
-	Expect(forced).To(BeEmpty())
+	suite.AbortIfOperatorFailed(env)
+	suite.ExpectNoForce(env, begin)
 })
 
 // createNamespace returns a new namespace, which is empty again before the next spec begins.
 func createNamespace(ctx context.Context) string {
 	GinkgoHelper()
-	created, err := env.CreateNamespace(ctx)
-	Expect(err).NotTo(HaveOccurred())
+	created := suite.CreateNamespace(ctx, env)
 	DeferCleanup(removeEverything, created)
 	return created
 }
 
-// removeEverything does what deleting a namespace would do if there were a namespace controller. The Applications go first, lest
-// their children come back.
+// removeEverything deletes the workloads in a namespace and waits until the Applications are gone.
 func removeEverything(ctx SpecContext, namespace string) {
 	list := &v1alpha1.ApplicationList{}
 	applications := func(ctx context.Context) ([]v1alpha1.Application, error) {
 		err := env.Client.List(ctx, list, client.InNamespace(namespace))
 		return list.Items, err
 	}
-	for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
-		Expect(env.Client.DeleteAllOf(ctx, object, client.InNamespace(namespace))).To(Succeed())
-	}
+	suite.DeleteWorkloads(ctx, env, namespace)
 	if CurrentSpecReport().Failed() {
-		// What the operator has lost would stay for ever, and other specs would meet it.
+		// A finalizer that the operator failed to remove would keep the Application, and affect later specs.
 		Expect(applications(ctx)).Error().NotTo(HaveOccurred())
 		for i := range list.Items {
 			Expect(client.IgnoreNotFound(env.MergeYAML(ctx, "janitor", &list.Items[i], "{metadata: {finalizers: null}}"))).To(Succeed())
@@ -157,9 +135,7 @@ func runWith(ctx context.Context, flags ...string) {
 // now marks the end of the audit log.
 func now() cluster.Mark {
 	GinkgoHelper()
-	mark, err := env.Audit().Mark()
-	Expect(err).NotTo(HaveOccurred())
-	return mark
+	return suite.Mark(env)
 }
 
 // requests returns what the operator has asked the API server for in the spec's namespace.

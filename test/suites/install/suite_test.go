@@ -14,8 +14,8 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var (
@@ -24,16 +24,10 @@ var (
 	deploy = filepath.Join("..", "..", "..", "deploy")
 )
 
-func TestInstall(t *testing.T) {
-	SetDefaultEventuallyTimeout(harness.Patience)
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	RegisterFailHandler(Fail)
-	RunSpecs(t, "Install")
-}
+func TestInstall(t *testing.T) { suite.Run(t, "Install") }
 
-var _ = ReportAfterEach(attempts.Report)
-
-// The process that plays the manual's site needs no other cluster until it has other specs.
+// The specs labelled onSite have their own cluster, so the shared one is started on first use. It outlives the spec
+// that starts it, which rules out suite.Start.
 var _ = BeforeEach(func(ctx SpecContext) {
 	if env != nil || slices.Contains(CurrentSpecReport().Labels(), onSite) {
 		return

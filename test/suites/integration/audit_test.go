@@ -17,6 +17,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // fewRejections is how often one object may answer 409 within a story: races happen, hot loops don't.
@@ -25,9 +26,7 @@ const fewRejections = 5
 // now marks the end of the audit log.
 func now() cluster.Mark {
 	GinkgoHelper()
-	mark, err := env.Audit().Mark()
-	Expect(err).NotTo(HaveOccurred())
-	return mark
+	return suite.Mark(env)
 }
 
 // writesSince returns the operator's writes in the spec's namespace, Events left out.
@@ -86,19 +85,20 @@ func openWatches(resource string) (open int) {
 	return open
 }
 
-// expectWellBehavedWrites claims what holds for every request of the operator, in all namespaces.
+// expectWellBehavedWrites adds to suite.ExpectValidWrites the checks that need this suite's small, known set of specs.
 func expectWellBehavedWrites(mark cluster.Mark) {
 	GinkgoHelper()
-	writes, err := env.OperatorWrites(mark)
-	Expect(err).NotTo(HaveOccurred())
 	rejections := map[string]int{}
-	for _, write := range writes {
-		Expect(write.Forced()).To(BeFalse(), "a forced write: %s", write)
-		if write.Verb == "patch" {
-			expectApply(write)
-		} else {
-			Expect(write.Verb).To(Equal("delete"), "neither apply nor delete: %s", write)
-			Expect(write.ObjectRef.Resource).NotTo(BeElementOf("deployments", v1alpha1.Resource), "a delete of something other than a prunable child: %s", write)
+	for _, write := range suite.ExpectValidWrites(env, mark) {
+		switch {
+		case suite.IsApply(write):
+			var body map[string]any
+			Expect(json.Unmarshal([]byte(write.RequestBody()), &body)).To(Succeed(), write.String())
+			expectNoEmptyValues(body, write)
+			expectApplyEntry(write)
+		case write.Verb == "patch" && write.RequestBody() == "":
+			// The request was forbidden, its kind no longer exists, or the operator was killed.
+			Expect(write.Code()).To(Or(BeEquivalentTo(403), BeEquivalentTo(404), BeZero(), BeNumerically(">=", 500)), write.String())
 		}
 		if write.Code() == 409 && write.ResponseStatus.Details != nil && len(write.ResponseStatus.Details.Causes) > 0 {
 			object := fmt.Sprintf("%s %s/%s", write.ObjectRef.Resource, write.ObjectRef.Namespace, write.ObjectRef.Name)
@@ -108,90 +108,19 @@ func expectWellBehavedWrites(mark cluster.Mark) {
 	}
 }
 
-// managers lists, by resource, the managers under which the operator applies, and what of the object each may hold
-// besides its identity.
-var managers = map[string]map[string][]string{
-	"deployments":              {v1alpha1.FieldManager: nil, v1alpha1.FieldManagerHandover: {"spec.replicas"}},
-	"services":                 {v1alpha1.FieldManager: nil},
-	"horizontalpodautoscalers": {v1alpha1.FieldManager: nil},
-	"poddisruptionbudgets":     {v1alpha1.FieldManager: nil},
-	"httproutes":               {v1alpha1.FieldManager: nil},
-	"applications":             {v1alpha1.FieldManagerFinalizer: {"metadata.finalizers"}, v1alpha1.FieldManagerStatus: {}},
-	"applications/status":      {v1alpha1.FieldManagerStatus: {"status", "metadata.resourceVersion"}},
-}
-
-// expectApply claims that a patch was an apply, by the right manager, of nothing but what it may write, or that it changed
-// nothing but who owns what.
-func expectApply(patch cluster.Event) {
+// expectApplyEntry asserts that a successful apply left a managedFields entry with the operation Apply.
+func expectApplyEntry(apply cluster.Event) {
 	GinkgoHelper()
-	resource := patch.ObjectRef.Resource
-	if patch.ObjectRef.Subresource != "" {
-		resource += "/" + patch.ObjectRef.Subresource
-	}
-	manager := patch.FieldManager()
-	Expect(managers[resource]).To(HaveKey(manager), patch.String())
-	if patch.RequestBody() == "" {
-		// The authorizer said no before anybody read it, its kind is gone, or its sender was killed.
-		Expect(patch.Code()).To(Or(BeEquivalentTo(403), BeEquivalentTo(404), BeZero(), BeNumerically(">=", 500)), patch.String())
+	if apply.Code() != 200 && apply.Code() != 201 {
 		return
 	}
-	if strings.HasPrefix(patch.RequestBody(), "[") {
-		expectRecordPatch(patch)
-		return
+	response := &unstructured.Unstructured{}
+	Expect(json.Unmarshal([]byte(apply.ResponseBody()), &response.Object)).To(Succeed())
+	// The other managers release their fields with an empty apply, which removes their entry.
+	if manager := apply.FieldManager(); manager == v1alpha1.FieldManager || manager == v1alpha1.FieldManagerStatus {
+		Expect(response.GetManagedFields()).To(
+			ContainElement(And(HaveField("Manager", manager), HaveField("Operation", metav1.ManagedFieldsOperationApply))), apply.String())
 	}
-
-	body := &unstructured.Unstructured{}
-	// The log does not tell the content type. Only an apply names the kind in its body, and only an apply leaves an
-	// entry with the operation Apply.
-	Expect(json.Unmarshal([]byte(patch.RequestBody()), &body.Object)).To(Succeed(), patch.String())
-	Expect(body.GetAPIVersion()).NotTo(BeEmpty(), "not an apply: %s", patch)
-	Expect(body.GetKind()).NotTo(BeEmpty(), "not an apply: %s", patch)
-	Expect(body.GetManagedFields()).To(BeNil(), "managedFields sent back: %s", patch)
-	expectNothingBut(body.Object, manager, managers[resource][manager], patch)
-	expectNoEmptyValues(body.Object, patch)
-	if _, shares := body.Object["spec"]; shares && manager == v1alpha1.FieldManagerHandover {
-		Expect(body.GetResourceVersion()).NotTo(BeEmpty(), "a value that was read goes with the version that it was read at: %s", patch)
-	}
-
-	if patch.Code() != 200 && patch.Code() != 201 {
-		return
-	}
-	answer := &unstructured.Unstructured{}
-	Expect(json.Unmarshal([]byte(patch.ResponseBody()), &answer.Object)).To(Succeed())
-	entry := ContainElement(And(HaveField("Manager", manager), HaveField("Operation", metav1.ManagedFieldsOperationApply)))
-	switch manager {
-	case v1alpha1.FieldManager, v1alpha1.FieldManagerStatus:
-		Expect(answer.GetManagedFields()).To(entry, patch.String())
-	default:
-		// Whoever applies nothing but the identity lets go of everything.
-	}
-}
-
-// expectNothingBut claims that an apply holds the object's identity, with its version or without, and, if these are limited, nothing but these fields.
-func expectNothingBut(body map[string]any, manager string, fields []string, patch cluster.Event) {
-	GinkgoHelper()
-	if len(fields) == 0 {
-		Expect(body).NotTo(HaveKey("status"), "%s: %s", manager, patch)
-		return
-	}
-	rest := (&unstructured.Unstructured{Object: body}).DeepCopy().Object
-	for _, field := range append([]string{"apiVersion", "kind", "metadata.name", "metadata.namespace", "metadata.uid", "metadata.resourceVersion"}, fields...) {
-		unstructured.RemoveNestedField(rest, strings.Split(field, ".")...)
-	}
-	walk("", rest, func(path string, value any) {
-		Expect(value).To(BeAssignableToTypeOf(map[string]any{}), "%s applies %s: %s", manager, path, patch)
-	})
-}
-
-// expectRecordPatch claims that a JSON patch changes nothing but who owns what of a child, and labels by which tools would know
-// the owner, and only of the version that it was made for.
-func expectRecordPatch(patch cluster.Event) {
-	GinkgoHelper()
-	var operations []struct{ Path string }
-	Expect(json.Unmarshal([]byte(patch.RequestBody()), &operations)).To(Succeed(), patch.String())
-	Expect(operations).To(ContainElement(HaveField("Path", "/metadata/resourceVersion")), "no lock: %s", patch)
-	Expect(operations).To(HaveEach(HaveField("Path", Or(HavePrefix("/metadata/labels/app.kubernetes.io~1"), HavePrefix("/metadata/finalizers"), BeElementOf(
-		"/metadata/managedFields", "/metadata/ownerReferences", "/metadata/resourceVersion")))), patch.String())
 }
 
 // onPurpose are the fields of which a spec of this suite wants the empty value, in a partial object.

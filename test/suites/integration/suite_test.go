@@ -3,21 +3,15 @@
 package integration
 
 import (
-	"context"
 	"testing"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/format"
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var (
@@ -39,64 +33,36 @@ const maxBackoff = 3 * time.Second
 
 var operatorFlags = []string{"--max-backoff=" + maxBackoff.String()}
 
-func TestIntegration(t *testing.T) {
-	RegisterFailHandler(Fail)
-	format.UseStringerRepresentation = true // audit events print as lines
-	RunSpecs(t, "Integration")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestIntegration(t *testing.T) { suite.Run(t, "Integration") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(harness.Patience)
-	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
 	SetDefaultConsistentlyDuration(1500 * time.Millisecond)
-	SetDefaultConsistentlyPollingInterval(50 * time.Millisecond)
+	SetDefaultConsistentlyPollingInterval(suite.PollingInterval)
 
-	var err error
-	env, err = harness.Start(ctx, harness.Options{
+	env = suite.Start(ctx, harness.Options{
 		APIServerArgs: []string{
-			// Owner references take rights then that nothing else takes.
-			"--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
-			// Services may have two IP families.
-			"--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112",
+			suite.EnforceOwnerReferences,
+			"--service-cluster-ip-range=10.96.0.0/16,fd00:10:96::/112", // allows dual-stack Services
 		},
-		Shipped: true, // the suites faults and production watch for races
-		Output:  GinkgoWriter,
+		Shipped: true, // the faults and production suites use the race detector
 	})
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
-	Expect(env.StartOperator(ctx, operatorFlags...)).To(Succeed())
-	DeferCleanup(func() { Expect(env.StopOperator()).To(Succeed()) })
+	suite.StartOperator(ctx, env, operatorFlags...)
+	var err error
 	probe, err = env.NewProbe(ctx)
 	Expect(err).NotTo(HaveOccurred())
 })
 
 var _ = BeforeEach(func(ctx SpecContext) {
-	var err error
-	namespace, err = env.CreateNamespace(ctx)
-	Expect(err).NotTo(HaveOccurred())
+	namespace = suite.CreateNamespace(ctx, env)
 	begin, atRest, mayBeDenied = now(), readPlans(), false
-	DeferCleanup(removeEverything)
+	DeferCleanup(func(ctx SpecContext) { suite.DeleteWorkloads(ctx, env, namespace) })
 })
 
-// Whatever a story was about, these hold.
+// These invariants hold for every spec.
 var _ = AfterEach(func() {
 	expectWellBehavedWrites(begin)
 	if !mayBeDenied {
 		Expect(env.Denied(harness.OperatorUser, begin)).To(BeEmpty())
 	}
-	if err := env.OperatorFailure(); err != nil {
-		// A race or a panic: no other story could come to its end.
-		AbortSuite(err.Error())
-	}
+	suite.AbortIfOperatorFailed(env)
 })
-
-// removeEverything does what deleting the namespace would do if there were a namespace controller. The Applications go
-// first, lest their children come back.
-func removeEverything(ctx context.Context) {
-	for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
-		Expect(env.Client.DeleteAllOf(ctx, object, client.InNamespace(namespace))).To(Succeed())
-	}
-}

@@ -7,17 +7,12 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 var (
@@ -33,18 +28,9 @@ var (
 // has controllers, and it is the one that plays what is Serial.
 const withControllers = Serial
 
-func TestPlugin(t *testing.T) {
-	RegisterFailHandler(Fail)
-	RunSpecs(t, "Plugin")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestPlugin(t *testing.T) { suite.Run(t, "Plugin") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(harness.Patience)
-	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
-
 	var err error
 	pluginPath, err = harness.BuildPlugin(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -56,29 +42,18 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	Expect(os.Setenv("PATH", folder+string(os.PathListSeparator)+path)).To(Succeed())
 	DeferCleanup(os.Setenv, "PATH", path)
 
-	env, err = harness.Start(ctx, harness.Options{
-		Controllers: GinkgoParallelProcess() == 1,
-		Shipped:     true,
-		// As on OpenShift: owner references take rights then that no user has.
-		APIServerArgs: []string{"--enable-admission-plugins=OwnerReferencesPermissionEnforcement"},
-		Output:        GinkgoWriter,
+	env = suite.Start(ctx, harness.Options{
+		Controllers:   GinkgoParallelProcess() == 1,
+		Shipped:       true,
+		APIServerArgs: []string{suite.EnforceOwnerReferences},
 	})
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
-	Expect(env.StartOperator(ctx)).To(Succeed())
-	DeferCleanup(func() { Expect(env.StopOperator()).To(Succeed()) })
+	suite.StartOperator(ctx, env)
 })
 
 var _ = BeforeEach(func(ctx SpecContext) {
-	var err error
-	namespace, err = env.CreateNamespace(ctx)
-	Expect(err).NotTo(HaveOccurred())
+	namespace = suite.CreateNamespace(ctx, env)
 	DeferCleanup(removeEverything)
 })
 
-// removeEverything makes the operator forget the spec's objects sooner than the namespace controller would.
-func removeEverything(ctx context.Context) {
-	for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
-		Expect(env.Client.DeleteAllOf(ctx, object, client.InNamespace(namespace))).To(Succeed())
-	}
-}
+// removeEverything deletes the workloads of the running spec.
+func removeEverything(ctx context.Context) { suite.DeleteWorkloads(ctx, env, namespace) }

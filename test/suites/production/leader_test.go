@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // Both are short, for the sake of the tests' own time, but long enough for a leader on a busy machine to stay one. What is proved
@@ -64,7 +65,7 @@ var _ = Describe("Two replicas", Ordered, func() {
 		looked := time.Now()
 		Eventually(func() string {
 			lease = readLease(ctx)
-			delay, looked = max(delay, time.Since(looked)-2*pollingInterval), time.Now()
+			delay, looked = max(delay, time.Since(looked)-2*suite.PollingInterval), time.Now()
 			return ptr.Deref(lease.Spec.HolderIdentity, "")
 		}).Should(And(Not(BeEmpty()), Not(Equal(from))))
 		return lease.Spec.AcquireTime.Time, 4 * delay

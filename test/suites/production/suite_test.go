@@ -13,38 +13,22 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/format"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/faultproxy"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
-
-// pollingInterval is how often a test looks.
-const pollingInterval = 50 * time.Millisecond
 
 var env *harness.Environment
 
-func TestProduction(t *testing.T) {
-	SetDefaultEventuallyTimeout(harness.Patience)
-	SetDefaultEventuallyPollingInterval(pollingInterval)
-	SetDefaultConsistentlyDuration(1500 * time.Millisecond)
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	RegisterFailHandler(Fail)
-	format.UseStringerRepresentation = true // audit events print as lines
-	RunSpecs(t, "Production")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestProduction(t *testing.T) { suite.Run(t, "Production") }
 
 var _ = BeforeSuite(func(ctx SpecContext) {
-	var err error
-	env, err = harness.Start(ctx, harness.Options{Output: GinkgoWriter})
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
+	SetDefaultConsistentlyDuration(1500 * time.Millisecond)
+	env = suite.Start(ctx, harness.Options{})
 })
 
 // asShipped has the specs of a container run operators without the race detector, which start in a fifth of the time: the operator is
@@ -83,9 +67,7 @@ func startThroughProxy(ctx context.Context, name string, flags ...string) (*clus
 
 func newNamespace(ctx context.Context) string {
 	GinkgoHelper()
-	namespace, err := env.CreateNamespace(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	return namespace
+	return suite.CreateNamespace(ctx, env)
 }
 
 // apply applies an Application as a user does.
@@ -113,9 +95,7 @@ func synced(namespace, name string) func(context.Context) (string, error) {
 
 func mark() cluster.Mark {
 	GinkgoHelper()
-	m, err := env.Audit().Mark()
-	Expect(err).NotTo(HaveOccurred())
-	return m
+	return suite.Mark(env)
 }
 
 // by selects the requests of a replica.

@@ -9,13 +9,12 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
-	"github.com/onsi/gomega/format"
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"mycompany.io/application-operator/test/support/attempts"
 	"mycompany.io/application-operator/test/support/cluster"
 	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
 )
 
 // quiet is longer than the first few retries of a failed reconcile would take.
@@ -23,36 +22,19 @@ const quiet = 3 * time.Second
 
 var env *harness.Environment
 
-func TestUpgrade(t *testing.T) {
-	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(harness.Patience)
-	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
-	RegisterFailHandler(Fail)
-	format.UseStringerRepresentation = true // audit events print as lines
-	RunSpecs(t, "Upgrade")
-}
-
-var _ = ReportAfterEach(attempts.Report)
+func TestUpgrade(t *testing.T) { suite.Run(t, "Upgrade") }
 
 // start starts a cluster for the stories of a container.
 func start(ctx context.Context, o harness.Options) {
 	GinkgoHelper()
-	o.Output, o.Shipped = GinkgoWriter, true
-	var err error
-	env, err = harness.Start(ctx, o)
-	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func() {
-		env.KillOperator()
-		Expect(env.Stop()).To(Succeed())
-	})
+	o.Shipped = true
+	env = suite.Start(ctx, o)
 }
 
 // now marks the end of the audit log.
 func now() cluster.Mark {
 	GinkgoHelper()
-	mark, err := env.Audit().Mark()
-	Expect(err).NotTo(HaveOccurred())
-	return mark
+	return suite.Mark(env)
 }
 
 // eventuallyAtRest waits until the operator has written nothing for a while.
