@@ -10,17 +10,13 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -29,10 +25,22 @@ import (
 // stay an owner of their fields.
 func (o *options) manager() string { return cmp.Or(o.fieldManager, kube.KubectlManager) }
 
+// check returns the reason why a plan must not be carried out. It writes nothing.
+func (b *batch) check(ctx context.Context, p *plan) error {
+	switch {
+	case p.Changes && b.yes:
+		return errors.New("nothing was changed, because the adoption would change values: to accept that, run the command without --yes")
+	case !p.Exists:
+		_, err := p.create(ctx, client.NewDryRunClient(p.Client), b.manager()) // a rejected Application must not leave a consent behind
+		return err
+	}
+	return nil
+}
+
 // adoptAll asks once and carries out the plans. It creates all Applications before it waits, so that they share the timeout. The
 // failure of a single plan is recorded in that plan.
 func (b *batch) adoptAll(ctx context.Context) error {
-	plans := b.matching(func(p *plan) bool { return p.err == nil && !p.complete })
+	plans := b.matching(func(p *plan) bool { return p.Err == nil && !p.Complete })
 	if len(plans) == 0 {
 		return nil
 	}
@@ -41,11 +49,11 @@ func (b *batch) adoptAll(ctx context.Context) error {
 		return errors.New("cancelled, nothing was changed; --yes skips the question")
 	}
 	for _, p := range plans {
-		if !p.exists {
-			p.err = b.start(ctx, p)
+		if !p.Exists {
+			p.Err = b.start(ctx, p)
 		}
 	}
-	if slices.ContainsFunc(plans, func(p *plan) bool { return p.exists }) {
+	if slices.ContainsFunc(plans, func(p *plan) bool { return p.Exists }) {
 		b.say("Waiting for the operator...")
 	}
 	deadline := time.Now().Add(b.timeout)
@@ -54,8 +62,8 @@ func (b *batch) adoptAll(ctx context.Context) error {
 		switch {
 		case b.brief:
 			b.progress(p, n, len(plans), result)
-		case p.err == nil:
-			b.say(p.reference() + ": " + result)
+		case p.Err == nil:
+			b.say(p.Reference() + ": " + result)
 		}
 	}
 	b.sayToolSteps()
@@ -69,8 +77,8 @@ func (b *batch) adoptAll(ctx context.Context) error {
 // saySteps prints the steps that the user confirms.
 func (b *batch) saySteps(plans []*plan) {
 	first := plans[0]
-	objects, owners := strings.Join(references(first.needConsent), " and "), words.Managers(first.formerOwners)
-	applications := "Application " + first.name + " in namespace " + first.client.Namespace
+	objects, owners := strings.Join(references(first.NeedConsent), " and "), words.Managers(first.FormerOwners)
+	applications := "Application " + first.Name + " in namespace " + first.Client.Namespace
 	if len(plans) > 1 {
 		objects, owners = "the Deployments and their Services", "their former owners"
 		applications = "an Application for each Deployment that has none,"
@@ -79,7 +87,7 @@ func (b *batch) saySteps(plans []*plan) {
 	if objects != "" {
 		b.say("- Annotate " + objects + " with " + v1alpha1.AnnotationAdopt + ".")
 	}
-	if slices.ContainsFunc(plans, func(p *plan) bool { return !p.exists }) {
+	if slices.ContainsFunc(plans, func(p *plan) bool { return !p.Exists }) {
 		step := fmt.Sprintf("- Create %s with the field manager %q.", applications, b.manager())
 		if b.fieldManager == "" {
 			step += " If another tool will apply the file, name it with --" + fieldManagerFlag + "."
@@ -98,29 +106,29 @@ func (b *batch) start(ctx context.Context, p *plan) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	created, err := p.create(ctx, p.client, b.manager())
+	created, err := p.create(ctx, p.Client, b.manager())
 	if err == nil {
-		p.application, p.exists, p.needConsent = created, true, nil
-	} else if len(p.needConsent) > 0 {
-		args := slices.Concat([]string{"annotate"}, references(p.needConsent), []string{v1alpha1.AnnotationAdopt + "-"})
-		b.say("The import of " + p.reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
-		b.say("  " + b.factory.Target(p.client.Namespace).Kubectl(args...))
+		p.Application, p.Exists, p.NeedConsent = created, true, nil
+	} else if len(p.NeedConsent) > 0 {
+		args := slices.Concat([]string{"annotate"}, references(p.NeedConsent), []string{v1alpha1.AnnotationAdopt + "-"})
+		b.say("The import of " + p.Reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
+		b.say("  " + b.factory.Target(p.Client.Namespace).Kubectl(args...))
 	}
 	return err
 }
 
 // finish runs the steps that follow the creation, and returns the result as one line. A pending adoption is not a failure.
 func (b *batch) finish(ctx context.Context, p *plan, deadline time.Time) string {
-	if p.err == nil {
-		p.err = adopt.Run(ctx, p.client, p.application, p.needConsent, deadline)
-		p.unfinished = p.err != nil
+	if p.Err == nil {
+		p.Err = adopt.Run(ctx, p.Client, p.Application, p.NeedConsent, deadline)
+		p.unfinished = p.Err != nil
 	}
-	if pending, is := errors.AsType[*adopt.PendingError](p.err); is {
-		p.err = nil
+	if pending, is := errors.AsType[*adopt.PendingError](p.Err); is {
+		p.Err = nil
 		return "pending: " + pending.Error()
 	}
-	if p.err != nil {
-		return "failed: " + p.err.Error()
+	if p.Err != nil {
+		return "failed: " + p.Err.Error()
 	}
 	return "adopted"
 }
@@ -131,8 +139,8 @@ func (b *batch) sayToolSteps() {
 		var tracked []string
 		var plans []*plan
 		for _, p := range b.plans {
-			objects := slices.DeleteFunc(slices.Clone(p.live), func(live *unstructured.Unstructured) bool { return !tool.Tracks(live) })
-			if p.exists && !p.complete && len(objects) > 0 {
+			objects := slices.DeleteFunc(slices.Clone(p.Live), func(live *unstructured.Unstructured) bool { return !tool.Tracks(live) })
+			if p.Exists && !p.Complete && len(objects) > 0 {
 				tracked, plans = append(tracked, references(objects)...), append(plans, p)
 			}
 		}
@@ -158,8 +166,8 @@ func references(objects []*unstructured.Unstructured) []string {
 
 // create annotates the live objects and, unless their specs have changed since the plan, creates the Application.
 func (p *plan) create(ctx context.Context, c client.Client, manager string) (*unstructured.Unstructured, error) {
-	for _, live := range p.needConsent {
-		annotated, err := adopt.Consent(ctx, c, live, p.name)
+	for _, live := range p.NeedConsent {
+		annotated, err := adopt.Consent(ctx, c, live, p.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -167,36 +175,17 @@ func (p *plan) create(ctx context.Context, c client.Client, manager string) (*un
 			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), live.GetName())
 		}
 	}
-	created := p.application.DeepCopy()
+	created := p.Application.DeepCopy()
 	return created, c.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
 }
 
 // sameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
 // substitute: an annotation increments that of a Deployment.
 func (p *plan) sameSpec(a, b *unstructured.Unstructured) bool {
-	if _, sets, _ := unstructured.NestedFieldNoCopy(p.application.Object, "spec", "replicas"); !sets {
+	if _, sets, _ := unstructured.NestedFieldNoCopy(p.Application.Object, "spec", "replicas"); !sets {
 		a, b = a.DeepCopy(), b.DeepCopy()
 		unstructured.RemoveNestedField(a.Object, "spec", "replicas")
 		unstructured.RemoveNestedField(b.Object, "spec", "replicas")
 	}
 	return reflect.DeepEqual(a.Object["spec"], b.Object["spec"])
-}
-
-// manifestOf returns the Application to apply. It has the annotation from which a client-side apply computes the fields to remove,
-// unless it is too large for one.
-func manifestOf(app *v1alpha1.Application, namespace string) (*unstructured.Unstructured, error) {
-	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
-	if err != nil {
-		return nil, err
-	}
-	conversion.DropNulls(content)
-	unstructured.RemoveNestedField(content, "status")
-	unstructured.RemoveNestedField(content, "metadata", "creationTimestamp")
-	application := &unstructured.Unstructured{Object: content}
-	application.SetNamespace(namespace)
-	applied, err := application.MarshalJSON()
-	if annotations := map[string]string{corev1.LastAppliedConfigAnnotation: string(applied)}; validation.ValidateAnnotationsSize(annotations) == nil {
-		application.SetAnnotations(annotations)
-	}
-	return application, err
 }

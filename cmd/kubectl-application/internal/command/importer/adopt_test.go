@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
 )
 
 // TestFailedCreation: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
@@ -51,10 +52,10 @@ func TestFailedCreation(t *testing.T) {
 			live.SetGroupVersionKind(appobject.Deployment.GroupVersionKind())
 			live.SetName("web")
 			live.Object["spec"] = map[string]any{"replicas": int64(3)}
-			p := &plan{
-				source: &source{name: "web"}, client: &kube.Client{WithWatch: cluster, Namespace: "shop"},
-				application: &unstructured.Unstructured{Object: map[string]any{"spec": tc.spec}}, needConsent: []*unstructured.Unstructured{live},
-			}
+			p := &plan{Plan: &importing.Plan{
+				Source: &importing.Source{Name: "web"}, Client: &kube.Client{WithWatch: cluster, Namespace: "shop"},
+				Application: &unstructured.Unstructured{Object: map[string]any{"spec": tc.spec}}, NeedConsent: []*unstructured.Unstructured{live},
+			}}
 			b := &batch{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})}}
 
 			if err := b.start(t.Context(), p); err == nil || !strings.Contains(err.Error(), tc.want) {

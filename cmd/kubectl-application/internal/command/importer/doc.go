@@ -1,3 +1,3 @@
-// Package importer implements "kubectl application import". It converts Deployments and Services to Applications, shows the effect of
-// their adoption, and carries it out.
+// Package importer implements "kubectl application import". It prints the Applications for Deployments and the effect of their
+// adoption, and carries the adoption out.
 package importer

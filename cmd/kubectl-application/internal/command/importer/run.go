@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -17,14 +17,18 @@ import (
 // batch is one run of the command.
 type batch struct {
 	*options
-	// client and dryCreate are nil if there are no dry runs.
-	client    *kube.Client
-	dryCreate defaults.Create
-	plans     []*plan
+	plans []*plan
 	// brief selects one line for each Deployment and a total, instead of the details.
 	brief bool
 	// separator precedes the next YAML document.
 	separator string
+}
+
+// plan is an import with the progress of this run.
+type plan struct {
+	*importing.Plan
+	// unfinished is set if this run leaves steps for a later one.
+	unfinished bool
 }
 
 func (o *options) run(ctx context.Context, args []string) error {
@@ -45,16 +49,17 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
+	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target}
 	if dryRuns {
-		b.client = c
-		if b.dryCreate, err = o.factory.DryCreate(c); err != nil {
+		planner.Client = c
+		if planner.DryCreate, err = o.factory.DryCreate(c); err != nil {
 			return err
 		}
 	}
 	for n, s := range sources {
-		p := &plan{source: s}
-		if p.err == nil {
-			p.err = b.prepare(ctx, p)
+		p := &plan{Plan: planner.Plan(ctx, s)}
+		if p.Err == nil && o.adopt {
+			p.Err = b.check(ctx, p)
 		}
 		b.plans = append(b.plans, p)
 		if err := errors.Join(ctx.Err(), b.show(p, n, len(sources))); err != nil {
@@ -74,38 +79,38 @@ func (b *batch) say(line string) { fmt.Fprintln(b.factory.ErrOut, printable.Text
 
 // progress prints the line about the nth of several Deployments.
 func (b *batch) progress(p *plan, n, total int, text string) {
-	b.say(fmt.Sprintf("[%d/%d] %s: %s", n+1, total, p.reference(), text))
+	b.say(fmt.Sprintf("[%d/%d] %s: %s", n+1, total, p.Reference(), text))
 }
 
 // show prints the Application to standard output, and the result of the dry run to standard error.
 func (b *batch) show(p *plan, n, total int) error {
-	if p.document != nil && (p.err == nil || !b.all) {
-		if _, err := fmt.Fprintf(b.factory.Out, "%s%s", b.separator, p.document); err != nil {
+	if p.Document != nil && (p.Err == nil || !b.all) {
+		if _, err := fmt.Fprintf(b.factory.Out, "%s%s", b.separator, p.Document); err != nil {
 			return err
 		}
 		b.separator = "---\n"
 	}
-	if p.warning != "" {
-		b.say("Warning: " + p.reference() + ": " + p.warning)
+	if p.Warning != "" {
+		b.say("Warning: " + p.Reference() + ": " + p.Warning)
 	}
 	if b.brief {
-		b.progress(p, n, total, p.summary())
+		b.progress(p, n, total, p.Summary())
 	}
-	if !b.brief || p.changes {
-		fmt.Fprint(b.factory.ErrOut, p.details.String())
+	if !b.brief || p.Changes {
+		fmt.Fprint(b.factory.ErrOut, p.Details())
 	}
-	if !b.brief && p.refusal != nil && p.err == nil {
-		b.say(p.refusal.Error() + ".")
+	if !b.brief && p.Refusal != nil && p.Err == nil {
+		b.say(p.Refusal.Error() + ".")
 	}
 	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
-		for _, live := range p.live {
+		for _, live := range p.Live {
 			for _, warning := range tools.Warnings(live) {
 				b.say(warning)
 			}
 		}
 	}
-	if !b.adopt && !b.brief && p.err == nil && p.refusal == nil && len(p.formerOwners) > 0 {
-		b.say("The fields are also owned by " + words.Managers(p.formerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
+	if !b.adopt && !b.brief && p.Err == nil && p.Refusal == nil && len(p.FormerOwners) > 0 {
+		b.say("The fields are also owned by " + words.Managers(p.FormerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
 		b.sayCommands(b.plans)
 	}
 	return nil
@@ -116,11 +121,11 @@ func (b *batch) sayCommands(plans []*plan) {
 	var namespaces []string
 	names := map[string][]string{}
 	for _, p := range plans {
-		namespace := p.client.Namespace
+		namespace := p.Client.Namespace
 		if names[namespace] == nil {
 			namespaces = append(namespaces, namespace)
 		}
-		names[namespace] = append(names[namespace], p.reference())
+		names[namespace] = append(names[namespace], p.Reference())
 	}
 	for _, namespace := range namespaces {
 		b.say("  " + b.factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})...))
@@ -134,19 +139,19 @@ func (b *batch) matching(condition func(*plan) bool) []*plan {
 
 // conclude prints the total, and returns an error if any Deployment failed.
 func (b *batch) conclude() error {
-	failed := b.matching(func(p *plan) bool { return p.err != nil })
+	failed := b.matching(func(p *plan) bool { return p.Err != nil })
 	if !b.brief {
 		var errs []error
 		for _, p := range failed {
 			if len(b.plans) == 1 {
-				return p.err
+				return p.Err
 			}
-			errs = append(errs, fmt.Errorf("%s: %w", p.reference(), p.err))
+			errs = append(errs, fmt.Errorf("%s: %w", p.Reference(), p.Err))
 		}
 		return errors.Join(errs...)
 	}
-	skipped := len(b.matching(func(p *plan) bool { return p.complete }))
-	pending := len(b.matching(func(p *plan) bool { return p.unfinished && p.err == nil }))
+	skipped := len(b.matching(func(p *plan) bool { return p.Complete }))
+	pending := len(b.matching(func(p *plan) bool { return p.unfinished && p.Err == nil }))
 	result := fmt.Sprintf("%d imported", len(b.plans)-len(failed)-skipped)
 	if b.adopt {
 		result = fmt.Sprintf("%d adopted, %d pending", len(b.plans)-len(failed)-skipped-pending, pending)

@@ -1,4 +1,4 @@
-package importer
+package importing
 
 import (
 	"context"
@@ -24,7 +24,7 @@ const orphanNote = "The Deployment and the Service are kept if this Application 
 	"Argo CD must prune in the background for that. Remove this line once you no longer need to go back."
 
 // convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit.
-func (s *source) convert(ctx context.Context, create defaults.Create) (*conversion.Result, error) {
+func (s *Source) convert(ctx context.Context, create defaults.Create) (*conversion.Result, error) {
 	result, err := conversion.FromChildren(appobject.TypesOf(appobject.Deployment), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
 	if err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func (s *source) convert(ctx context.Context, create defaults.Create) (*conversi
 
 // withoutDefaults returns an object without its server defaults. It keeps a replica count of 1: an Application without replicas would
 // leave the count to others.
-func (s *source) withoutDefaults(ctx context.Context, object *unstructured.Unstructured, create defaults.Create) *unstructured.Unstructured {
+func (s *Source) withoutDefaults(ctx context.Context, object *unstructured.Unstructured, create defaults.Create) *unstructured.Unstructured {
 	if object == nil || create == nil {
 		return object
 	}
@@ -55,14 +55,14 @@ func (s *source) withoutDefaults(ctx context.Context, object *unstructured.Unstr
 		err = unstructured.SetNestedField(stripped.Object, replicas, "spec", "replicas")
 	}
 	if err != nil {
-		s.warning = "the Application includes the API server's defaults, because the dry run that finds them failed: " + printable.Line(err.Error(), 1024)
+		s.Warning = "the Application includes the API server's defaults, because the dry run that finds them failed: " + printable.Line(err.Error(), 1024)
 		return object
 	}
 	return stripped
 }
 
 // trackerNotes warn of the tools that would delete the objects.
-func (s *source) trackerNotes() []conversion.Note {
+func (s *Source) trackerNotes() []conversion.Note {
 	var notes []conversion.Note
 	for _, object := range append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...) {
 		if object == nil {
@@ -76,7 +76,7 @@ func (s *source) trackerNotes() []conversion.Note {
 }
 
 // labelNotes announce the labels that the operator adds, for an import without a dry run.
-func (s *source) labelNotes(app *v1alpha1.Application) []conversion.Note {
+func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 	var notes []conversion.Note
 	for n, object := range []*unstructured.Unstructured{s.deployment, s.service} {
 		intent, err := children.Wanted(app, children.Objects[n])
@@ -101,11 +101,11 @@ func addedLabels(before, after *unstructured.Unstructured) labels.Set {
 func formatLabels(set labels.Set) string { return strings.ReplaceAll(set.String(), ",", ", ") }
 
 // fileNotes warn against replacing the manifest of a live Deployment. A file does not show which tool applies it.
-func (s *source) fileNotes() []conversion.Note {
+func (s *Source) fileNotes() []conversion.Note {
 	target := shell.Target{Namespace: s.deployment.GetNamespace()}
 	return []conversion.Note{
 		{Text: fmt.Sprintf("If Deployment %s is already running, do not replace its manifest with this one: Flux, Argo CD or Helm would delete it, "+
-			"and the operator would create a new one. Adopt it first, and follow the printed steps:", s.name)},
-		{Text: target.Kubectl("application", "import", s.reference(), "--adopt")},
+			"and the operator would create a new one. Adopt it first, and follow the printed steps:", s.Name)},
+		{Text: target.Kubectl("application", "import", s.Reference(), "--adopt")},
 	}
 }

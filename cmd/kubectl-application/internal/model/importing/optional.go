@@ -1,4 +1,4 @@
-package importer
+package importing
 
 import (
 	"context"
@@ -15,18 +15,18 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
-// optionalInCluster lists the objects of the optional kinds that an import can bring along.
-func (o *options) optionalInCluster(ctx context.Context, c *kube.Client) (all []*unstructured.Unstructured) {
+// listOptional lists the objects of the optional kinds that an import can bring along.
+func listOptional(ctx context.Context, c *kube.Client) (all []*unstructured.Unstructured, warnings []string) {
 	for _, row := range desired.Table {
 		if row.Import == nil {
 			continue
 		}
 		found, err := c.All(ctx, row.Kind.GroupVersionKind)
 		if all = append(all, found...); err != nil {
-			fmt.Fprintf(o.factory.ErrOut, "Warning: no %s is imported: %v\n", row.Kind.Kind, err)
+			warnings = append(warnings, fmt.Sprintf("no %s is imported: %v", row.Kind.Kind, err))
 		}
 	}
-	return all
+	return all, warnings
 }
 
 // isOptional reports whether an import can bring a manifest along. Only the API server could convert one of another API version.
@@ -36,7 +36,7 @@ func isOptional(object *unstructured.Unstructured) bool {
 }
 
 // tryImport is the Import of an object's row.
-func (s *source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
+func (s *Source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
 	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
 	live := row.Kind.New()
 	deployment.Spec.Template.Labels = labelsAt(s.deployment, "spec", "template", "metadata", "labels")
@@ -47,13 +47,13 @@ func (s *source) tryImport(app *v1alpha1.Application, object *unstructured.Unstr
 }
 
 // has reports whether an object of an optional kind belongs to the Deployment.
-func (s *source) has(object *unstructured.Unstructured) bool {
-	belongs, _ := s.tryImport(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: s.name}}, object)
+func (s *Source) has(object *unstructured.Unstructured) bool {
+	belongs, _ := s.tryImport(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: s.Name}}, object)
 	return belongs
 }
 
 // addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
-func (s *source) addOptional(result *conversion.Result) {
+func (s *Source) addOptional(result *conversion.Result) {
 	s.joined = nil
 	for _, object := range s.optional {
 		app := result.App.DeepCopy()
@@ -61,9 +61,9 @@ func (s *source) addOptional(result *conversion.Result) {
 		switch owner := metav1.GetControllerOf(object); {
 		case !belongs:
 			continue
-		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.name):
+		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.Name):
 			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
-		case object.GetName() != s.name:
+		case object.GetName() != s.Name:
 			obstacle = "its name differs from the Deployment's"
 		}
 		if obstacle == "" {

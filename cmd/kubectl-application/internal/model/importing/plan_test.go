@@ -1,4 +1,4 @@
-package importer
+package importing
 
 import (
 	"encoding/json"
@@ -16,17 +16,17 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
 // adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
-func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.Outcome {
+func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *prediction.Outcome {
 	t.Helper()
 	objects, err := new(manifest.Input).Objects(manifest.Stdin, strings.NewReader(text))
 	if err != nil {
@@ -51,7 +51,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *diff.
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcome := &diff.Outcome{Child: child, Effect: diff.Changed, Before: before}
+	outcome := &prediction.Outcome{Child: child, Effect: prediction.Changed, Before: before}
 	if err := server.ForceApply(v1alpha1.FieldManager, string(encoded(t, child))); err != nil {
 		t.Fatal(err)
 	}
@@ -103,9 +103,9 @@ func encoded(t *testing.T, child *children.Child) []byte {
 	return content
 }
 
-func described(t *testing.T, outcome *diff.Outcome) (string, *plan) {
+func described(t *testing.T, outcome *prediction.Outcome) (string, *Plan) {
 	t.Helper()
-	p := &plan{}
+	p := &Plan{}
 	if err := p.describe(outcome); err != nil {
 		t.Fatal(err)
 	}
@@ -122,7 +122,7 @@ func TestAdoptionChangesNothing(t *testing.T) {
 			}
 			out, p := described(t, outcome)
 			reference := outcome.Child.Reference()
-			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.changes {
+			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.Changes {
 				t.Errorf("output: %s", out)
 			}
 			takeover := transfer.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
@@ -147,16 +147,16 @@ func TestChangesAreDescribed(t *testing.T) {
 		app.Spec.Image, app.Spec.Replicas = "other", nil
 	})
 	out, p := described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.changes {
+	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.Changes {
 		t.Errorf("output: %s", out)
 	}
 	outcome = adopted(t, twoVariables, func(app *v1alpha1.Application) { slices.Reverse(app.Spec.Env) })
 	out, p = described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.changes {
+	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.Changes {
 		t.Errorf("output: %s", out)
 	}
 	outcome.Before = nil
-	if out, p = described(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.changes {
+	if out, p = described(t, outcome); out != "deployment/web does not exist: it would be created.\n" || !p.Changes {
 		t.Errorf("output: %s", out)
 	}
 }

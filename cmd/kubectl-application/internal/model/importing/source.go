@@ -1,4 +1,4 @@
-package importer
+package importing
 
 import (
 	"context"
@@ -12,16 +12,14 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/desired"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
-// source is a Deployment to import, with its Services.
-type source struct {
-	name       string
+// Source is a Deployment to import, with its Services.
+type Source struct {
+	Name       string
 	deployment *unstructured.Unstructured
 	// service becomes part of the Application, and may be nil. others select the same pods.
 	service *unstructured.Unstructured
@@ -30,40 +28,40 @@ type source struct {
 	optional, joined []*unstructured.Unstructured
 	// isScaled is set if an autoscaler controls the replica count.
 	isScaled bool
-	// warning explains why the Application may contain server defaults.
-	warning string
-	// err is the reason why the import failed. It does not stop the import of other Deployments.
-	err error
+	// Warning explains why the Application may contain server defaults.
+	Warning string
+	// Err is the reason why the import failed. It does not stop the import of other Deployments.
+	Err error
 }
 
-func (s *source) reference() string { return "deployment/" + s.name }
+// Reference names the Deployment as TYPE/NAME.
+func (s *Source) Reference() string { return "deployment/" + s.Name }
 
-// sources reads the Deployments that the command line selects.
-func (o *options) sources(ctx context.Context, c *kube.Client, args []string) ([]*source, error) {
-	if len(o.input.Names()) > 0 {
-		return o.fromFiles(ctx, c)
+// Autoscalers lists the autoscalers in a Deployment's namespace.
+type Autoscalers func(deployment *unstructured.Unstructured) []*unstructured.Unstructured
+
+// FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of the namespace.
+// The warnings name the optional kinds that could not be listed.
+func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers Autoscalers) (sources []*Source, warnings []string, err error) {
+	if sources, err = readSources(ctx, c, args); err != nil {
+		return nil, nil, err
 	}
-	sources, err := o.fromCluster(ctx, c, args)
-	if err != nil {
-		return nil, err
-	}
-	inCluster, optional := o.autoscalers(ctx, c), o.optionalInCluster(ctx, c)
+	optional, warnings := listOptional(ctx, c)
 	deployments := sync.OnceValue(func() []*unstructured.Unstructured {
 		all, _ := c.All(ctx, appobject.Deployment.GroupVersionKind()) // without them, a Service with another name is left out
 		return all
 	})
 	for _, s := range sources {
-		if s.err == nil {
+		if s.Err == nil {
 			s.optional = optional
 			s.findRenamedService(deployments)
-			s.deployment, s.isScaled = conversion.WithoutScale(s.deployment, inCluster(s.deployment))
+			s.deployment, s.isScaled = conversion.WithoutScale(s.deployment, autoscalers(s.deployment))
 		}
 	}
-	return sources, err
+	return sources, warnings, nil
 }
 
-// fromCluster reads the named Deployments, one Deployment and a named Service, or all Deployments of the namespace.
-func (o *options) fromCluster(ctx context.Context, c *kube.Client, args []string) ([]*source, error) {
+func readSources(ctx context.Context, c *kube.Client, args []string) ([]*Source, error) {
 	if len(args) == 2 && strings.Contains(args[1], "/") {
 		if second, err := c.Resolve(args[1]); err == nil && second.Kind == appobject.Service.GroupVersionKind() {
 			deployment, err := readDeployment(ctx, c, args[0])
@@ -71,15 +69,15 @@ func (o *options) fromCluster(ctx context.Context, c *kube.Client, args []string
 				return nil, err
 			}
 			service, err := c.Read(ctx, second)
-			return []*source{{name: deployment.GetName(), deployment: deployment, service: service, err: err}}, nil
+			return []*Source{{Name: deployment.GetName(), deployment: deployment, service: service, Err: err}}, nil
 		}
 	}
 	services, err := c.All(ctx, appobject.Service.GroupVersionKind())
 	if err != nil {
 		return nil, err
 	}
-	var sources []*source
-	if o.all {
+	var sources []*Source
+	if len(args) == 0 {
 		deployments, err := c.All(ctx, appobject.Deployment.GroupVersionKind())
 		for _, deployment := range deployments {
 			sources = append(sources, newSource(deployment, services))
@@ -89,8 +87,8 @@ func (o *options) fromCluster(ctx context.Context, c *kube.Client, args []string
 	for _, arg := range args {
 		switch deployment, err := readDeployment(ctx, c, arg); {
 		case err != nil:
-			sources = append(sources, &source{name: arg[strings.LastIndex(arg, "/")+1:], err: err})
-		case !slices.ContainsFunc(sources, func(s *source) bool { return s.err == nil && s.name == deployment.GetName() }):
+			sources = append(sources, &Source{Name: arg[strings.LastIndex(arg, "/")+1:], Err: err})
+		case !slices.ContainsFunc(sources, func(s *Source) bool { return s.Err == nil && s.Name == deployment.GetName() }):
 			sources = append(sources, newSource(deployment, services))
 		}
 	}
@@ -113,100 +111,9 @@ func readDeployment(ctx context.Context, c *kube.Client, arg string) (*unstructu
 	return c.Read(ctx, reference)
 }
 
-// fileObjects are the objects of the files, by their role in an import.
-type fileObjects struct {
-	deployments, services, autoscalers, optional []*unstructured.Unstructured
-}
-
-func (o *options) readFiles() (*fileObjects, error) {
-	f := &fileObjects{}
-	for _, file := range o.input.Names() {
-		objects, err := o.input.Objects(file, o.factory.In)
-		if err != nil {
-			return nil, err
-		}
-		for _, object := range objects {
-			misplaced := object.Place(o.factory.ChosenNamespace())
-			if object.Repeated != nil {
-				oneLine := strings.Join(strings.Fields(object.Repeated.Error()), " ")
-				fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s; the last one counts.\n", object.Origin, oneLine)
-			}
-			switch object.GroupVersionKind() {
-			case appobject.Deployment.GroupVersionKind():
-				if misplaced != nil { // other kinds may be in any namespace: charts also have Services and roles for kube-system
-					return nil, misplaced
-				}
-				f.deployments = append(f.deployments, object.Unstructured)
-			case appobject.Service.GroupVersionKind():
-				f.services = append(f.services, object.Unstructured)
-			default:
-				if object.GetKind() == desired.DeploymentKind.Kind && slices.Contains([]string{"apps", "extensions"}, object.GroupVersionKind().Group) {
-					return nil, fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector", object.Origin, object)
-				}
-				if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales { // a HorizontalPodAutoscaler, or KEDA's ScaledObject
-					f.autoscalers = append(f.autoscalers, object.Unstructured)
-				}
-				if isOptional(object.Unstructured) {
-					f.optional = append(f.optional, object.Unstructured)
-				} else {
-					fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
-				}
-			}
-		}
-	}
-	return f, nil
-}
-
-// fromFiles reads the Deployments in the files. The client may be nil.
-func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*source, error) {
-	f, err := o.readFiles()
-	if err != nil {
-		return nil, err
-	}
-	deployments, services, autoscalers, optional := f.deployments, f.services, f.autoscalers, f.optional
-	if len(deployments) == 0 {
-		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
-	}
-	sources, inCluster := make([]*source, 0, len(deployments)), o.autoscalers(ctx, c)
-	for _, deployment := range deployments {
-		s := newSource(deployment, services)
-		s.optional = optional
-		s.findRenamedService(func() []*unstructured.Unstructured { return deployments })
-		s.deployment, s.isScaled = conversion.WithoutScale(deployment, slices.Concat(autoscalers, inCluster(deployment)))
-		sources = append(sources, s)
-	}
-	for _, object := range optional {
-		if !slices.ContainsFunc(sources, func(s *source) bool { return s.has(object) }) {
-			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s belongs to no imported Deployment.\n", manifest.Object{Unstructured: object})
-		}
-	}
-	for _, service := range services {
-		if !slices.ContainsFunc(sources, func(s *source) bool { return s.service == service || slices.Contains(s.others, service) }) {
-			fmt.Fprintf(o.factory.ErrOut, "Skipped: %s selects the pods of no imported Deployment.\n", manifest.Object{Unstructured: service})
-		}
-	}
-	return sources, nil
-}
-
-// autoscalers returns a function that lists the autoscalers in a Deployment's namespace, once for each namespace. Without a client it
-// finds none.
-func (o *options) autoscalers(ctx context.Context, c *kube.Client) func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
-	listed := map[string][]*unstructured.Unstructured{}
-	return func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
-		if c == nil {
-			return nil
-		}
-		scoped := c.Around(deployment)
-		if _, known := listed[scoped.Namespace]; !known {
-			listed[scoped.Namespace] = o.factory.Autoscalers(ctx, scoped)
-		}
-		return listed[scoped.Namespace]
-	}
-}
-
 // newSource finds the Services that select a Deployment's pods. The one with the Deployment's name joins the Application.
-func newSource(deployment *unstructured.Unstructured, services []*unstructured.Unstructured) *source {
-	s := &source{name: deployment.GetName(), deployment: deployment}
+func newSource(deployment *unstructured.Unstructured, services []*unstructured.Unstructured) *Source {
+	s := &Source{Name: deployment.GetName(), deployment: deployment}
 	pods := labelsAt(deployment, "spec", "template", "metadata", "labels")
 	for _, service := range services {
 		selector := labelsAt(service, "spec", "selector")
@@ -223,11 +130,11 @@ func newSource(deployment *unstructured.Unstructured, services []*unstructured.U
 }
 
 // findRenamedService lets a Service with another name join the Application if it is the only one of these pods, and selects no others.
-func (s *source) findRenamedService(deployments func() []*unstructured.Unstructured) {
+func (s *Source) findRenamedService(deployments func() []*unstructured.Unstructured) {
 	if s.service != nil || len(s.others) != 1 {
 		return
 	}
-	if owner := metav1.GetControllerOf(s.others[0]); owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.name) {
+	if owner := metav1.GetControllerOf(s.others[0]); owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.Name) {
 		return
 	}
 	selected := 0

@@ -1,0 +1,89 @@
+package importer
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
+)
+
+// sources reads the Deployments that the command line selects. The client is nil for files without a dry run.
+func (o *options) sources(ctx context.Context, c *kube.Client, args []string) ([]*importing.Source, error) {
+	if len(o.input.Names()) > 0 {
+		return o.fromFiles(ctx, c)
+	}
+	sources, warnings, err := importing.FromCluster(ctx, c, args, o.autoscalers(ctx, c))
+	for _, warning := range warnings {
+		fmt.Fprintln(o.factory.ErrOut, "Warning: "+warning)
+	}
+	return sources, err
+}
+
+func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.Source, error) {
+	manifests := &importing.Manifests{}
+	for _, file := range o.input.Names() {
+		objects, err := o.input.Objects(file, o.factory.In)
+		if err != nil {
+			return nil, err
+		}
+		for _, object := range objects {
+			if err := o.add(manifests, object); err != nil {
+				return nil, err
+			}
+		}
+	}
+	sources := manifests.Sources(o.autoscalers(ctx, c))
+	if len(sources) == 0 {
+		return nil, fmt.Errorf("there is no Deployment of apps/v1 in %s", strings.Join(o.input.Names(), ", "))
+	}
+	optional, services := manifests.Unused(sources)
+	for _, object := range optional {
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s belongs to no imported Deployment.\n", manifest.Object{Unstructured: object})
+	}
+	for _, service := range services {
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s selects the pods of no imported Deployment.\n", manifest.Object{Unstructured: service})
+	}
+	return sources, nil
+}
+
+// add checks one object of a file, and adds it to the manifests.
+func (o *options) add(manifests *importing.Manifests, object manifest.Object) error {
+	misplaced := object.Place(o.factory.ChosenNamespace())
+	if object.Repeated != nil {
+		oneLine := strings.Join(strings.Fields(object.Repeated.Error()), " ")
+		fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s; the last one counts.\n", object.Origin, oneLine)
+	}
+	switch kind, deployment := object.GroupVersionKind(), appobject.Deployment.GroupVersionKind(); {
+	case kind == deployment && misplaced != nil: // other kinds may be in any namespace: charts also have Services and roles for kube-system
+		return misplaced
+	case kind != deployment && kind.Kind == deployment.Kind && slices.Contains([]string{"apps", "extensions"}, kind.Group):
+		return fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector", object.Origin, object)
+	}
+	if !manifests.Add(object.Unstructured) {
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
+	}
+	return nil
+}
+
+// autoscalers returns a function that lists the autoscalers in a Deployment's namespace, once for each namespace. Without a client it
+// finds none.
+func (o *options) autoscalers(ctx context.Context, c *kube.Client) importing.Autoscalers {
+	listed := map[string][]*unstructured.Unstructured{}
+	return func(deployment *unstructured.Unstructured) []*unstructured.Unstructured {
+		if c == nil {
+			return nil
+		}
+		scoped := c.Around(deployment)
+		if _, known := listed[scoped.Namespace]; !known {
+			listed[scoped.Namespace] = o.factory.Autoscalers(ctx, scoped)
+		}
+		return listed[scoped.Namespace]
+	}
+}
