@@ -6,7 +6,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
@@ -27,7 +26,7 @@ func troubles(pods []corev1.Pod, events map[string]string) []Trouble {
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range pods {
 		word, container := state.OfPod(&pods[i])
-		if hasEnded(&pods[i]) || state.Colour(word) != cli.Red && events[pods[i].Name] == "" {
+		if hasEnded(&pods[i]) || state.SeverityOf(word) != state.Failing && events[pods[i].Name] == "" {
 			continue
 		}
 		at := slices.IndexFunc(all, func(t Trouble) bool { return t.Reason == word })

@@ -128,8 +128,8 @@ func (r *Report) Service() string {
 	return strings.Join(parts, ", ")
 }
 
-// ServiceColour returns the colour of Service.
-func (r *Report) ServiceColour() int { return state.Colour(r.Reachable.Reason) }
+// ServiceSeverity rates Service.
+func (r *Report) ServiceSeverity() state.Severity { return state.SeverityOf(r.Reachable.Reason) }
 
 // Unreachable returns why the Service does not lead to the pods, if it does not.
 func (r *Report) Unreachable() string {
@@ -188,4 +188,35 @@ func (r *Report) trouble() int {
 		return 1
 	}
 	return 0
+}
+
+// Cause returns the most important message.
+func (r *Report) Cause() string {
+	if !r.InSync {
+		return r.Message
+	}
+	return cmp.Or(r.Waiting, r.Unreachable(), r.warning(), r.Message)
+}
+
+// SyncedSeverity rates Synced.
+func (r *Report) SyncedSeverity() state.Severity {
+	if r.InSync && r.Synced != v1alpha1.ReasonPaused {
+		return state.Healthy
+	}
+	return state.SeverityOf(r.Synced)
+}
+
+// Problem returns the Cause of an Application that needs attention, and nothing for another.
+func (r *Report) Problem() string {
+	if r.trouble() == 0 && r.Synced != v1alpha1.ReasonPaused {
+		return ""
+	}
+	return r.Cause()
+}
+
+func (r *Report) warning() string {
+	if len(r.Warnings) == 0 {
+		return ""
+	}
+	return r.Warnings[0].Message
 }

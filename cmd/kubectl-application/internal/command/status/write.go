@@ -1,14 +1,12 @@
 package status
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
 	"time"
 
-	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -26,8 +24,8 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	facts := [][]table.Cell{
 		{{Text: "  Phase"}, {Text: string(r.Phase)}},
 		{{Text: "  Image"}, {Text: r.Images()}},
-		{{Text: "  Pods"}, {Text: strings.TrimSpace(r.Ready + " ready, " + r.Rollout), Colour: state.Colour(r.Rollout)}},
-		{{Text: "  Synced"}, {Text: synced, Colour: r.Colour()}},
+		{{Text: "  Pods"}, {Text: strings.TrimSpace(r.Ready + " ready, " + r.Rollout), Colour: table.Colour(state.SeverityOf(r.Rollout))}},
+		{{Text: "  Synced"}, {Text: synced, Colour: table.Colour(r.SyncedSeverity())}},
 	}
 	switch {
 	case r.unreadable:
@@ -36,7 +34,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 		facts[2] = table.Row("  Pods", "no Deployment")
 	}
 	if service := r.Service(); service != "" {
-		facts = append(facts, []table.Cell{{Text: "  Service"}, {Text: service, Colour: r.ServiceColour()}})
+		facts = append(facts, []table.Cell{{Text: "  Service"}, {Text: service, Colour: table.Colour(r.ServiceSeverity())}})
 	}
 	if err := table.Write(out, terminal, facts...); err != nil {
 		return err
@@ -118,7 +116,7 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 	rows := [][]table.Cell{row("NAMESPACE", table.Row("NAME", "PHASE", "READY", "SYNCED", "CONFLICTS", "SINCE"), "IMAGE", "MESSAGE")}
 	for _, r := range reports {
 		cells := table.Row(r.Name, string(r.Phase), r.Ready, r.Synced, strconv.Itoa(len(r.Conflicts)), "")
-		cells[2].Colour, cells[3].Colour = state.Colour(r.Rollout), r.Colour()
+		cells[2].Colour, cells[3].Colour = table.Colour(state.SeverityOf(r.Rollout)), table.Colour(r.SyncedSeverity())
 		if r.Since != nil {
 			cells[5].Text = table.Age(now, r.Since.Time)
 		}
@@ -131,35 +129,4 @@ func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns 
 		return nil
 	}
 	return writeNext(out, terminal, look)
-}
-
-// Cause returns the most important message.
-func (r *Report) Cause() string {
-	if !r.InSync {
-		return r.Message
-	}
-	return cmp.Or(r.Waiting, r.Unreachable(), r.warning(), r.Message)
-}
-
-// Colour returns the colour of the word about what is synced.
-func (r *Report) Colour() int {
-	if r.InSync && r.Synced != v1alpha1.ReasonPaused {
-		return cli.Green
-	}
-	return state.Colour(r.Synced)
-}
-
-// Problem returns the Cause of an Application that needs attention, and nothing for another.
-func (r *Report) Problem() string {
-	if r.trouble() == 0 && r.Synced != v1alpha1.ReasonPaused {
-		return ""
-	}
-	return r.Cause()
-}
-
-func (r *Report) warning() string {
-	if len(r.Warnings) == 0 {
-		return ""
-	}
-	return r.Warnings[0].Message
 }

@@ -15,7 +15,6 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -27,8 +26,8 @@ type Row struct {
 	// Contested is how many fields are, or nothing where none can be.
 	Contested string
 	Created   time.Time
-	// Colour is that of the status.
-	Colour   int
+	// Severity rates the status.
+	Severity state.Severity
 	Children []Row
 }
 
@@ -42,7 +41,7 @@ func Of(found *state.State, contested []conflicts.Conflict) Row {
 		Name:      "Application/" + app.Name,
 		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
 		Status:    applicationStatus(app),
-		Colour:    state.Colour(state.OfSynced(app)),
+		Severity:  state.SeverityOf(state.OfSynced(app)),
 		Contested: strconv.Itoa(len(contested)),
 		Created:   app.CreationTimestamp.Time,
 		Children:  slices.Concat(deploymentRow(found, contested), serviceRow(found, contested), observedRows(found, contested)),
@@ -84,7 +83,7 @@ func deploymentRow(found *state.State, contested []conflicts.Conflict) []Row {
 		Name:      "Deployment/" + deployment.Name,
 		Ready:     fmt.Sprintf("%d/%d", deployment.Status.ReadyReplicas, ptr.Deref(deployment.Spec.Replicas, 1)),
 		Status:    strange(found.App, deployment, state.OfDeployment(deployment)),
-		Colour:    state.Colour(state.OfDeployment(deployment)),
+		Severity:  state.SeverityOf(state.OfDeployment(deployment)),
 		Contested: count(contested, "Deployment"),
 		Created:   deployment.CreationTimestamp.Time,
 		Children:  replicaSetRows(found),
@@ -109,7 +108,7 @@ func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 		row.Status += ", at " + address
 	}
 	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue && !state.IsOfRoute(reachable) {
-		row.Status, row.Colour = row.Status+", "+reachable.Reason, state.Colour(reachable.Reason)
+		row.Status, row.Severity = row.Status+", "+reachable.Reason, state.SeverityOf(reachable.Reason)
 	}
 	return []Row{row}
 }
@@ -129,7 +128,7 @@ func observedRows(found *state.State, contested []conflicts.Conflict) (rows []Ro
 		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: count(contested, kind), Created: child.Live.GetCreationTimestamp().Time}
 		if o.Warning != "" {
 			problem, _, _ := strings.Cut(o.Warning, ":")
-			row.Status, row.Colour = row.Status+", "+cmp.Or(o.Unreachable, problem), cli.Yellow
+			row.Status, row.Severity = row.Status+", "+cmp.Or(o.Unreachable, problem), state.Notice
 		}
 		row.Status = strange(found.App, child.Live, row.Status)
 		rows = append(rows, row)
@@ -225,10 +224,10 @@ func podRow(pod *corev1.Pod) Row {
 	}
 	word, _ := state.OfPod(pod)
 	return Row{
-		Name:    "Pod/" + pod.Name,
-		Ready:   fmt.Sprintf("%d/%d", ready, len(pod.Spec.Containers)),
-		Status:  word,
-		Colour:  state.Colour(word),
-		Created: pod.CreationTimestamp.Time,
+		Name:     "Pod/" + pod.Name,
+		Ready:    fmt.Sprintf("%d/%d", ready, len(pod.Spec.Containers)),
+		Status:   word,
+		Severity: state.SeverityOf(word),
+		Created:  pod.CreationTimestamp.Time,
 	}
 }

@@ -20,7 +20,7 @@ func write(out io.Writer, terminal cli.Terminal, now time.Time, roots ...Row) er
 // flatten adds the row, whose name follows lead, and those beneath it, whose names follow indent and a branch.
 func flatten(lines [][]table.Cell, now time.Time, r Row, lead, indent string) [][]table.Cell {
 	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Contested, table.Age(now, r.Created))
-	cells[2].Colour = r.Colour
+	cells[2].Colour = table.Colour(r.Severity)
 	if r.Contested != "" && r.Contested != "0" {
 		cells[3].Colour = cli.Red
 	}

@@ -15,7 +15,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/revision"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
@@ -102,7 +101,7 @@ func podFailures(s *state.State) (failures []podFailure) {
 func failureOf(pod *corev1.Pod) (reason, detail string) {
 	reason, container := state.OfPod(pod)
 	switch {
-	case state.Colour(reason) != cli.Red:
+	case state.SeverityOf(reason) != state.Failing:
 		return "", ""
 	case container == nil:
 		return reason, cmp.Or(state.Unschedulable(pod), pod.Status.Message)

@@ -62,7 +62,7 @@ var (
 	script string
 )
 
-var parsed = template.Must(template.New("page").Funcs(template.FuncMap{"text": printable.Text, "tone": tone, "colour": state.Colour}).Parse(source))
+var parsed = template.Must(template.New("page").Funcs(template.FuncMap{"text": printable.Text, "tone": tone, "severity": state.SeverityOf}).Parse(source))
 
 // Write renders the page. Everything in it that stems from objects is escaped, and can be seen.
 func Write(out io.Writer, page Page) error {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
@@ -88,9 +88,9 @@ func (view) Next(a Application) []string {
 	return []string{strings.ToUpper(why[:1]) + why[1:], a.Report.Next.Command}
 }
 
-// tone returns the class of a colour.
-func tone(colour int) string {
-	return map[int]string{cli.Green: "good", cli.Yellow: "passing", cli.Red: "bad"}[colour]
+// tone returns the CSS class of a severity.
+func tone(severity state.Severity) string {
+	return map[state.Severity]string{state.Healthy: "good", state.Notice: "passing", state.Failing: "bad"}[severity]
 }
 
 // Leaf is one line of a tree, and how deep it is in it.

@@ -12,6 +12,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 const (
@@ -28,6 +29,11 @@ type Cell struct {
 	Colour int
 	// Tail: where there is no room, the end of the text tells more than its beginning, as that of a path does.
 	Tail bool
+}
+
+// Colour returns the colour of a severity.
+func Colour(severity state.Severity) int {
+	return map[state.Severity]int{state.Healthy: cli.Green, state.Notice: cli.Yellow, state.Failing: cli.Red}[severity]
 }
 
 // Row returns a row of plain cells.

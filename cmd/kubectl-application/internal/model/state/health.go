@@ -11,10 +11,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-// What a Deployment may be said to be.
+// The states of a Deployment.
 const (
 	Available    = "Available"
 	NotAvailable = "not available"
@@ -26,7 +25,7 @@ const (
 	notSeen = "not seen by the operator yet"
 )
 
-// OfDeployment returns the most telling word about a Deployment.
+// OfDeployment summarizes the state of a Deployment.
 func OfDeployment(deployment *appsv1.Deployment) string {
 	status := func(conditionType appsv1.DeploymentConditionType) corev1.ConditionStatus {
 		for _, condition := range deployment.Status.Conditions {
@@ -90,7 +89,7 @@ func Reachable(app *v1alpha1.Application) *metav1.Condition {
 	return nil
 }
 
-// OfSynced returns what the operator has reported about the objects: the reason of the condition Synced.
+// OfSynced returns the reason of the condition Synced, and says if it is missing or outdated.
 func OfSynced(app *v1alpha1.Application) string {
 	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	switch {
@@ -102,18 +101,6 @@ func OfSynced(app *v1alpha1.Application) string {
 		return synced.Reason + " (of an older spec)"
 	}
 	return synced.Reason
-}
-
-// Colour returns the colour of a word: green where all is well, yellow for what passes by itself, and red for all else.
-func Colour(word string) int {
-	switch word {
-	case Available, "Running", "Succeeded", v1alpha1.ReasonSynced, v1alpha1.ReasonReachable:
-		return cli.Green
-	case RollingOut, Paused, Terminating, "Pending", "ContainerCreating", "PodInitializing", notSeen, v1alpha1.ReasonPaused,
-		v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldsMutated, v1alpha1.ReasonLoadBalancerPending, v1alpha1.ReasonRoutePending:
-		return cli.Yellow
-	}
-	return cli.Red
 }
 
 // IsOfRoute reports whether the condition Reachable, which may be nil, has a reason of the route.
