@@ -1,4 +1,4 @@
-// Package tree is the command that shows an Application with all that came of it at one glance.
+// Package tree implements "kubectl application tree".
 package tree
 
 import (
@@ -12,6 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/treeview"
 )
 
 const long = `Show an Application, its Deployment and Service, and the ReplicaSets and Pods of the Deployment: how many pods are ready, the state, and
@@ -53,15 +55,15 @@ func show(ctx context.Context, q *cli.Question, c *kube.Client, args []string) e
 		err = state.ReadAllPods(ctx, c, all)
 	}
 	state.ReadEndpoints(ctx, c, all...)
-	roots := make([]Row, 0, len(all))
+	roots := make([]tree.Row, 0, len(all))
 	for _, found := range all {
 		contested, contestedErr := conflicts.Of(found)
 		err = errors.Join(err, contestedErr)
-		root := Of(found, contested)
+		root := tree.Of(found, contested)
 		if q.AllNamespaces {
 			root.Name += " in " + found.App.Namespace
 		}
 		roots = append(roots, root)
 	}
-	return errors.Join(write(q.Factory.Out, q.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
+	return errors.Join(treeview.Print(q.Factory.Out, q.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
 }

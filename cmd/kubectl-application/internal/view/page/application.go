@@ -2,10 +2,10 @@ package page
 
 import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 

@@ -14,12 +14,12 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 	"sigs.k8s.io/yaml"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 

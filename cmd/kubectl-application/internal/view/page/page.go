@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 

@@ -1,3 +1,4 @@
+// Package status derives the report on an Application: whether it is in sync, why its pods do not run, and the next command to run.
 package status
 
 import (
@@ -20,7 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Report is how one Application is.
+// Report is the status of one Application.
 type Report struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -51,12 +52,13 @@ type Report struct {
 	Events    []Event              `json:"events,omitempty"`
 	Next      *Next                `json:"next,omitempty"`
 
-	// unreadable: it is not known whether there is a Deployment.
-	unreadable bool
-	hasNewer   bool
+	// Unreadable is set if the Deployment could not be read.
+	Unreadable bool `json:"-"`
+
+	hasNewer bool
 }
 
-// List returns how Applications are, those that need somebody first, and what could not be found out.
+// List returns the reports on Applications, problems first. The error names the parts that are unknown.
 func List(target func(namespace string) shell.Target, states []*state.State, redact bool) ([]*Report, error) {
 	reports := make([]*Report, 0, len(states))
 	failed := state.Err(states...)
@@ -72,12 +74,12 @@ func List(target func(namespace string) shell.Target, states []*state.State, red
 	return reports, failed
 }
 
-// New returns how an Application is of which this is contested.
+// New returns the report on an Application that has the given conflicts.
 func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *Report {
 	r := &Report{
 		Namespace: s.App.Namespace, Name: s.App.Name, Image: s.App.Spec.Image,
 		Phase: s.App.Status.Phase, Synced: state.OfSynced(s.App), Conflicts: contested,
-		unreadable: s.Unreadable[appobject.Deployment] != nil, hasNewer: s.HasNewer,
+		Unreadable: s.Unreadable[appobject.Deployment] != nil, hasNewer: s.HasNewer,
 	}
 	if synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced); synced != nil {
 		r.Message, r.Since = synced.Message, &synced.LastTransitionTime

@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Next is what helps most.
+// Next is the most useful next step.
 type Next struct {
 	// Why continues "Next:".
 	Why     string `json:"why"`

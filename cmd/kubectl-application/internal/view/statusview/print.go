@@ -1,4 +1,5 @@
-package status
+// Package statusview prints the reports of package status.
+package statusview
 
 import (
 	"fmt"
@@ -10,12 +11,56 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
+// wide is the format that adds columns to the list.
+const wide = "wide"
+
+// Formats are the values of --output.
+var Formats = []string{wide, "json", "yaml"}
+
+// list is the document that --output=json and yaml print.
+//
+//apisurface:json status
+type list struct {
+	Items []*status.Report `json:"items"`
+}
+
+// Printer prints reports.
+type Printer struct {
+	Out      io.Writer
+	Terminal cli.Terminal
+	// Format is one of Formats, or empty.
+	Format string
+	// Namespaces adds a column for the namespace to a list.
+	Namespaces bool
+	// Target returns the target of the commands for a namespace.
+	Target func(namespace string) shell.Target
+	Now    time.Time
+}
+
+// Print prints the reports as a list or, with details, the only report in full.
+func (p *Printer) Print(reports []*status.Report, details bool) error {
+	switch {
+	case p.Format != "" && p.Format != wide:
+		return encode.Write(p.Out, p.Format, list{Items: reports})
+	case details:
+		return writeOne(p.Out, p.Terminal, reports[0], p.Now)
+	case len(reports) == 0:
+		return nil
+	}
+	first := reports[0]
+	look := &status.Next{Why: "look at " + first.Name, Command: p.Target(first.Namespace).Kubectl("application", "status", first.Name)}
+	return writeList(p.Out, p.Terminal, reports, listColumns{namespaces: p.Namespaces, wide: p.Format == wide}, look, p.Now)
+}
+
 // writeOne prints one Application as a screen.
-func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) error {
+func writeOne(out io.Writer, terminal cli.Terminal, r *status.Report, now time.Time) error {
 	fmt.Fprint(out, table.Wrap(terminal, 0, fmt.Sprintf("Application %s in namespace %s", r.Name, r.Namespace)))
 	synced := r.Synced
 	if r.Since != nil {
@@ -28,7 +73,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 		{{Text: "  Synced"}, {Text: synced, Colour: table.Colour(r.SyncedSeverity())}},
 	}
 	switch {
-	case r.unreadable:
+	case r.Unreadable:
 		facts[2] = table.Row("  Pods", "not readable")
 	case r.Rollout == "":
 		facts[2] = table.Row("  Pods", "no Deployment")
@@ -71,7 +116,7 @@ func writeOne(out io.Writer, terminal cli.Terminal, r *Report, now time.Time) er
 	return writeNext(out, terminal, r.Next)
 }
 
-func writeEvents(out io.Writer, terminal cli.Terminal, events []Event, now time.Time) error {
+func writeEvents(out io.Writer, terminal cli.Terminal, events []status.Event, now time.Time) error {
 	if len(events) == 0 {
 		return nil
 	}
@@ -90,7 +135,7 @@ func writeEvents(out io.Writer, terminal cli.Terminal, events []Event, now time.
 	return table.Write(out, terminal, rows...)
 }
 
-func writeNext(out io.Writer, terminal cli.Terminal, next *Next) error {
+func writeNext(out io.Writer, terminal cli.Terminal, next *status.Next) error {
 	if next == nil {
 		_, err := fmt.Fprintln(out, "\nThere is nothing to do.")
 		return err
@@ -99,11 +144,11 @@ func writeNext(out io.Writer, terminal cli.Terminal, next *Next) error {
 	return err
 }
 
-// listColumns are the columns that are not always there.
+// listColumns are the optional columns of a list.
 type listColumns struct{ namespaces, wide bool }
 
 // writeList prints a line for each Application, and how to look at the first one if that needs somebody.
-func writeList(out io.Writer, terminal cli.Terminal, reports []*Report, columns listColumns, look *Next, now time.Time) error {
+func writeList(out io.Writer, terminal cli.Terminal, reports []*status.Report, columns listColumns, look *status.Next, now time.Time) error {
 	row := func(namespace string, cells []table.Cell, image, message string) []table.Cell {
 		if columns.namespaces {
 			cells = append(table.Row(namespace), cells...)

@@ -1,3 +1,4 @@
+// Package tree arranges an Application, its children, and their ReplicaSets and pods as a tree of rows.
 package tree
 
 import (
@@ -34,7 +35,7 @@ type Row struct {
 // revisionAnnotation is where the Deployment controller counts its ReplicaSets.
 const revisionAnnotation = "deployment.kubernetes.io/revision"
 
-// Of returns an Application with all that came of it, and of which this is contested.
+// Of returns the tree of an Application that has the given conflicts.
 func Of(found *state.State, contested []conflicts.Conflict) Row {
 	app := found.App
 	return Row{

@@ -1,15 +1,17 @@
-package tree
+// Package treeview prints the trees of package tree.
+package treeview
 
 import (
 	"io"
 	"time"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// write prints the rows as a table, of which the first column is a tree.
-func write(out io.Writer, terminal cli.Terminal, now time.Time, roots ...Row) error {
+// Print prints the rows as a table, of which the first column is a tree.
+func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Row) error {
 	lines := [][]table.Cell{table.Row("NAME", "READY", "STATUS", "CONFLICTS", "AGE")}
 	for _, root := range roots {
 		lines = flatten(lines, now, root, "", "")
@@ -18,7 +20,7 @@ func write(out io.Writer, terminal cli.Terminal, now time.Time, roots ...Row) er
 }
 
 // flatten adds the row, whose name follows lead, and those beneath it, whose names follow indent and a branch.
-func flatten(lines [][]table.Cell, now time.Time, r Row, lead, indent string) [][]table.Cell {
+func flatten(lines [][]table.Cell, now time.Time, r tree.Row, lead, indent string) [][]table.Cell {
 	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Contested, table.Age(now, r.Created))
 	cells[2].Colour = table.Colour(r.Severity)
 	if r.Contested != "" && r.Contested != "0" {

@@ -1,4 +1,4 @@
-package tree
+package treeview
 
 import (
 	"bytes"
@@ -18,6 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
 	"mycompany.io/application-operator/test/support/golden"
 )
 
@@ -53,7 +54,7 @@ func TestTree(t *testing.T) {
 				found.Unreadable[appobject.ID(strings.ToLower(kind))] = errors.New("forbidden")
 			}
 			var out bytes.Buffer
-			if err := write(&out, cli.Terminal{}, now, Of(found, w.Conflicts)); err != nil {
+			if err := Print(&out, cli.Terminal{}, now, tree.Of(found, w.Conflicts)); err != nil {
 				t.Fatal(err)
 			}
 			golden.Check(t, strings.TrimSuffix(filepath.Base(file), ".input.yaml")+".txt", out.String())

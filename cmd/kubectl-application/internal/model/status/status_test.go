@@ -1,7 +1,6 @@
 package status
 
 import (
-	"bytes"
 	"errors"
 	"strings"
 	"testing"
@@ -15,62 +14,19 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/ownership"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/fixture"
-	"mycompany.io/application-operator/test/support/golden"
 )
-
-var moment = fixture.Start.Truncate(time.Second)
-
-// world returns an Application that has rolled out, after a change.
-func world(change func(*state.State)) *state.State {
-	app := fixture.App()
-	app.Status = v1alpha1.ApplicationStatus{
-		ObservedGeneration: app.Generation, Phase: v1alpha1.PhaseRunning, Selector: "app=web",
-		Conditions: []metav1.Condition{{
-			Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonSynced, ObservedGeneration: app.Generation,
-			Message: "Deployment web and Service web match the spec", LastTransitionTime: metav1.Time{Time: moment.Add(-time.Hour)},
-		}},
-	}
-	s := &state.State{App: app, Deployment: fixture.Deployment()}
-	if change != nil {
-		change(s)
-	}
-	return s
-}
-
-func notSynced(reason, message string) func(*state.State) {
-	return func(s *state.State) {
-		synced := &s.App.Status.Conditions[0]
-		synced.Status, synced.Reason, synced.Message = metav1.ConditionFalse, reason, message
-	}
-}
 
 func stalled(s *state.State, reason string) {
 	s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
 		Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, Reason: reason, ObservedGeneration: s.App.Generation,
 	})
-}
-
-func waiting(reason string, ended bool) func(*state.State) {
-	return func(s *state.State) {
-		s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 1))
-		for _, name := range []string{"web-b", "web-a"} {
-			status := corev1.ContainerStatus{Name: "app", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: "it says why"}}}
-			if ended {
-				status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1}
-			}
-			s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}}})
-		}
-	}
 }
 
 // pod returns a pod of that phase whose containers are in these states, and were never ready.
@@ -94,13 +50,6 @@ var (
 	running = []corev1.ContainerState{{Running: &corev1.ContainerStateRunning{}}}
 )
 
-func contested(n int) []conflicts.Conflict {
-	return []conflicts.Conflict{
-		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Wanted: int64(3), Live: int64(5), Owners: []conflicts.Owner{{Manager: "kubectl", Operation: "Update", Subresource: "scale"}}},
-		{Kind: "Deployment", Name: "web", Field: `.spec.template.spec.containers[name="app"].image`, Wanted: "nginx:1.29", Live: "nginx:1.30", Owners: []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update", Since: &metav1.Time{Time: moment.Add(-time.Minute)}}}},
-	}[:n]
-}
-
 // TestNext: what is in the way comes first, with the one command that helps.
 func TestNext(t *testing.T) {
 	foreign := func(selector string) func(*state.State) {
@@ -114,7 +63,7 @@ func TestNext(t *testing.T) {
 				t.Fatal(err)
 			}
 			s.Children = []*children.Child{{Object: appobject.Deployment, App: s.App, Intent: intent, Live: &unstructured.Unstructured{Object: content}}}
-			notSynced(v1alpha1.ReasonResourceExists, "exists")(s)
+			statustest.NotSynced(v1alpha1.ReasonResourceExists, "exists")(s)
 		}
 	}
 	going := func(s *state.State) {
@@ -122,7 +71,7 @@ func TestNext(t *testing.T) {
 		s.App.UID = "app"
 		live := s.Children[0].Live
 		live.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(s.App, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))})
-		live.SetDeletionTimestamp(&metav1.Time{Time: moment})
+		live.SetDeletionTimestamp(&metav1.Time{Time: statustest.Now})
 	}
 	const application = "applications.application.mycompany.io/web"
 	for want, tc := range map[string]struct {
@@ -130,18 +79,18 @@ func TestNext(t *testing.T) {
 		contested int
 	}{
 		"": {},
-		"kubectl wait --for=delete " + application:                                           {change: func(s *state.State) { s.App.DeletionTimestamp = &metav1.Time{Time: moment} }},
-		"kubectl application resolve web":                                                    {change: notSynced(v1alpha1.ReasonFieldConflict, ""), contested: 1},
+		"kubectl wait --for=delete " + application:                                           {change: func(s *state.State) { s.App.DeletionTimestamp = &metav1.Time{Time: statustest.Now} }},
+		"kubectl application resolve web":                                                    {change: statustest.NotSynced(v1alpha1.ReasonFieldConflict, ""), contested: 1},
 		"kubectl annotate deployment/web application.mycompany.io/adopt=web":                 {change: foreign("web")},
 		"kubectl wait --for=delete deployment/web":                                           {change: going},
 		"kubectl patch " + application + ` --type=merge --patch='{"spec":{"paused":false}}'`: {change: func(s *state.State) { s.App.Spec.Paused = true }},
 		"kubectl wait --for=condition=Ready " + application:                                  {change: func(s *state.State) { s.App.Generation++ }},
-		"kubectl edit " + application:                                                        {change: notSynced(v1alpha1.ReasonInvalid, ""), contested: 1},
-		"kubectl application diff web":                                                       {change: notSynced(v1alpha1.ReasonForbidden, "")},
-		"kubectl logs pod/web-a --container=app":                                             {change: waiting("CrashLoopBackOff", true)},
-		"kubectl describe pod/web-a":                                                         {change: waiting("ImagePullBackOff", false)},
+		"kubectl edit " + application:                                                        {change: statustest.NotSynced(v1alpha1.ReasonInvalid, ""), contested: 1},
+		"kubectl application diff web":                                                       {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
+		"kubectl logs pod/web-a --container=app":                                             {change: statustest.Waiting("CrashLoopBackOff", true)},
+		"kubectl describe pod/web-a":                                                         {change: statustest.Waiting("ImagePullBackOff", false)},
 		"kubectl rollout status deployment/web":                                              {change: func(s *state.State) { s.Deployment = fixture.Deployment(fixture.Counts(3, 1, 1)) }},
-		"kubectl rollout resume deployment/web":                                              {change: pausedRollout},
+		"kubectl rollout resume deployment/web":                                              {change: statustest.PausedRollout},
 		"kubectl describe pod/waits-after-init":                                              {change: func(s *state.State) { s.Pods = []corev1.Pod{pod("waits-after-init", corev1.PodPending, done, pulling)} }},
 		"kubectl logs pod/web-c --container=app": {change: func(s *state.State) {
 			evicted := pod("evicted", corev1.PodFailed, nil, nil)
@@ -157,7 +106,7 @@ func TestNext(t *testing.T) {
 			s.Pods = []corev1.Pod{pod("evicted", corev1.PodFailed, nil, nil), pod("unschedulable", corev1.PodPending, nil, nil)}
 		}},
 	} {
-		r := New(shell.Target{}, world(tc.change), contested(tc.contested))
+		r := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.contested))
 		got := ""
 		if r.Next != nil {
 			got = r.Next.Command
@@ -174,31 +123,21 @@ func TestNextUnderYield(t *testing.T) {
 		v1alpha1.ReasonForbidden:     "kubectl application diff web",
 		v1alpha1.ReasonFieldConflict: "kubectl application resolve web",
 	} {
-		r := New(shell.Target{}, world(func(s *state.State) {
-			notSynced(reason, "")(s)
+		r := New(shell.Target{}, statustest.State(func(s *state.State) {
+			statustest.NotSynced(reason, "")(s)
 			s.App.Spec.ConflictPolicy = v1alpha1.ConflictYield
 			stalled(s, reason)
-		}), contested(1))
+		}), statustest.Conflicts(1))
 		if r.Next == nil || r.Next.Command != want {
 			t.Errorf("%s: next is %v, want %s", reason, r.Next, want)
 		}
 	}
 }
 
-// pausedRollout: somebody has paused the Deployment while its pods were replaced, and the operator says so.
-func pausedRollout(s *state.State) {
-	s.Deployment = fixture.Deployment(fixture.Counts(4, 1, 3))
-	s.Deployment.Spec.Paused = true
-	s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
-		Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonProgressing, ObservedGeneration: s.App.Generation,
-		Message: `Deployment web is paused by field manager "kubectl-rollout": its rollout continues once its .spec.paused is no longer true`,
-	})
-}
-
 // TestLiveImage: what is held up does not run yet, whatever the spec says.
 func TestLiveImage(t *testing.T) {
 	for live, want := range map[string]string{"registry.example/web:1.4": "registry.example/web:1.4", "old": "old (spec: registry.example/web:1.4)"} {
-		r := New(shell.Target{}, world(func(s *state.State) {
+		r := New(shell.Target{}, statustest.State(func(s *state.State) {
 			s.Deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "envoy"}, {Name: "app", Image: live}}
 		}), nil)
 		if r.Images() != want {
@@ -212,7 +151,7 @@ func TestLiveImage(t *testing.T) {
 func TestWaiting(t *testing.T) {
 	const reason = "Deployment web waits for its pods to become available"
 	for unavailable, want := range map[int32]string{1: reason, 0: ""} {
-		s := world(func(s *state.State) {
+		s := statustest.State(func(s *state.State) {
 			s.App.Status.Conditions = append(s.App.Status.Conditions, metav1.Condition{
 				Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Message: reason, ObservedGeneration: s.App.Generation,
 			})
@@ -225,8 +164,8 @@ func TestWaiting(t *testing.T) {
 }
 
 func TestPausedBySpec(t *testing.T) {
-	r := New(shell.Target{}, world(func(s *state.State) {
-		pausedRollout(s)
+	r := New(shell.Target{}, statustest.State(func(s *state.State) {
+		statustest.PausedRollout(s)
 		s.App.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"paused": true}}`)}
 		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated // so that the child need not be as applied
 		child, err := children.New(s.App, appobject.Deployment, applied(t, nil))
@@ -265,7 +204,7 @@ func TestInSync(t *testing.T) {
 		want      bool
 	}{
 		"in sync":                          {want: true},
-		"not":                              {change: notSynced(v1alpha1.ReasonForbidden, "")},
+		"not":                              {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
 		"contested since the last report":  {contested: 1},
 		"left to others, as policy has it": {change: yields, contested: 1, want: true},
 		"left to nobody, who scaled to 0":  {change: func(s *state.State) { yields(s); stalls(s) }, contested: 1},
@@ -276,7 +215,7 @@ func TestInSync(t *testing.T) {
 		"the Deployment is another's":      {change: instead(foreign)},
 		"of an older spec":                 {change: func(s *state.State) { s.App.Generation++ }},
 	} {
-		if got := New(shell.Target{}, world(tc.change), contested(tc.contested)); got.InSync != tc.want || (got.Next == nil) != tc.want {
+		if got := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.contested)); got.InSync != tc.want || (got.Next == nil) != tc.want {
 			t.Errorf("%s: %t, next %v", name, got.InSync, got.Next)
 		}
 	}
@@ -286,7 +225,7 @@ func TestInSync(t *testing.T) {
 func TestNewerField(t *testing.T) {
 	live := applied(t, func(container map[string]any) { delete(container, "ports") })
 	for field, want := range map[string]bool{"port": false, "future": true} {
-		app := world(nil).App
+		app := statustest.State(nil).App
 		app.Spec.Expose = ""
 		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
 		if err != nil {
@@ -326,77 +265,14 @@ func applied(t *testing.T, change func(container map[string]any)) *unstructured.
 	return live
 }
 
-func TestPrinted(t *testing.T) {
-	fine := New(shell.Target{Namespace: "shop"}, world(nil), nil)
-	torn := New(shell.Target{Namespace: "shop"}, world(notSynced(v1alpha1.ReasonFieldConflict,
-		`Deployment web was not updated: .spec.replicas is owned by "kubectl" (Update, subresource scale); .spec.template.spec.containers[name="app"].image is owned by "kubectl-set" (Update)`)), contested(2))
-	torn.Name, torn.LiveImage = "torn", "nginx:1.30"
-	torn.Events = []Event{
-		{Last: metav1.Time{Time: moment.Add(-time.Minute)}, Type: "Warning", Reason: "FieldConflict", Object: "application/web", Message: "Deployment web was not updated", Count: 2},
-		{Last: metav1.Time{Time: moment.Add(-time.Hour)}, Type: "Normal", Reason: "RolledOut", Object: "application/web", Message: "rolled out", Count: 1},
-	}
-	behind := New(shell.Target{Namespace: "shop"}, world(func(s *state.State) { s.Children = []*children.Child{{Intent: &ownership.Intent{}}} }), nil)
-	unread := New(shell.Target{Namespace: "shop"}, world(func(s *state.State) {
-		s.Deployment, s.Unreadable = nil, map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
-	}), nil)
-	broken := New(shell.Target{Namespace: "shop"}, world(waiting("ImagePullBackOff", false)), nil)
-	broken.Pods = append(broken.Pods, Trouble{Reason: "CrashLoopBackOff", Message: "it says more", Count: 1})
-	unseen := New(shell.Target{Namespace: "shop"}, world(func(s *state.State) { s.App.Generation++ }), nil)
-	paused := New(shell.Target{Namespace: "shop"}, world(pausedRollout), nil)
-	for name, write := range map[string]func(*bytes.Buffer) error{
-		"unseen": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, unseen, moment) },
-		"paused": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, paused, moment) },
-		"fine":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, fine, moment) },
-		"torn":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, torn, moment) },
-		"narrow": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{Width: 80}, torn, moment) },
-		"behind": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{Colour: true}, behind, moment) },
-		"unread": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, unread, moment) },
-		"broken": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{Colour: true}, broken, moment) },
-		"list": func(out *bytes.Buffer) error {
-			return writeList(out, cli.Terminal{}, []*Report{torn, broken, fine}, listColumns{namespaces: true, wide: true}, &Next{Why: "look at torn", Command: "kubectl …"}, moment)
-		},
-	} {
-		var out bytes.Buffer
-		if err := write(&out); err != nil {
-			t.Fatal(err)
-		}
-		golden.Check(t, name, out.String())
-	}
-}
-
-// TestP2NothingRawInStatus: whatever objects say, each text is what it looks like.
-func TestP2NothingRawInStatus(t *testing.T) {
-	for _, odd := range []string{"\x1b[2J", "a\nb", "\u202e", "\u009b31m"} {
-		r := New(shell.Target{}, world(notSynced(odd, odd)), contested(2))
-		r.Name, r.Image, r.LiveImage, r.Phase, r.Ready, r.Rollout = odd, odd, odd, v1alpha1.ApplicationPhase(odd), odd, odd
-		r.Events = []Event{{Reason: odd, Object: odd, Message: odd}}
-		r.Waiting = odd
-		r.Pods = []Trouble{{Reason: odd, Message: odd}}
-		var out bytes.Buffer
-		for _, write := range []func() error{
-			func() error { return writeOne(&out, cli.Terminal{}, r, moment) },
-			func() error {
-				return writeList(&out, cli.Terminal{}, []*Report{r}, listColumns{true, true}, r.Next, moment)
-			},
-		} {
-			if err := write(); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if shown := encode.Lines(out.String()); shown != out.String() {
-			t.Errorf("%q: not everything can be seen:\n%s", odd, shown)
-		}
-	}
-}
-
 func TestEvent(t *testing.T) {
 	about := corev1.ObjectReference{Kind: "Deployment", Name: "web"}
 	for name, event := range map[string]corev1.Event{
-		"an old one":     {InvolvedObject: about, LastTimestamp: metav1.Time{Time: moment}, Count: 3},
-		"a series":       {InvolvedObject: about, EventTime: metav1.MicroTime{Time: moment.Add(-time.Hour)}, Series: &corev1.EventSeries{Count: 3, LastObservedTime: metav1.MicroTime{Time: moment}}},
-		"one of its own": {InvolvedObject: about, EventTime: metav1.MicroTime{Time: moment}},
+		"an old one":     {InvolvedObject: about, LastTimestamp: metav1.Time{Time: statustest.Now}, Count: 3},
+		"a series":       {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now.Add(-time.Hour)}, Series: &corev1.EventSeries{Count: 3, LastObservedTime: metav1.MicroTime{Time: statustest.Now}}},
+		"one of its own": {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now}},
 	} {
-		want := Event{Last: metav1.Time{Time: moment}, Object: "deployment/web", Count: 3}
+		want := Event{Last: metav1.Time{Time: statustest.Now}, Object: "deployment/web", Count: 3}
 		if strings.HasPrefix(name, "one") {
 			want.Count = 1
 		}

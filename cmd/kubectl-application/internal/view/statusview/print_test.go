@@ -1,0 +1,89 @@
+package statusview
+
+import (
+	"bytes"
+	"errors"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status/statustest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+	"mycompany.io/application-operator/test/support/golden"
+)
+
+func TestPrinted(t *testing.T) {
+	fine := status.New(shell.Target{Namespace: "shop"}, statustest.State(nil), nil)
+	torn := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.NotSynced(v1alpha1.ReasonFieldConflict,
+		`Deployment web was not updated: .spec.replicas is owned by "kubectl" (Update, subresource scale); .spec.template.spec.containers[name="app"].image is owned by "kubectl-set" (Update)`)), statustest.Conflicts(2))
+	torn.Name, torn.LiveImage = "torn", "nginx:1.30"
+	torn.Events = []status.Event{
+		{Last: metav1.Time{Time: statustest.Now.Add(-time.Minute)}, Type: "Warning", Reason: "FieldConflict", Object: "application/web", Message: "Deployment web was not updated", Count: 2},
+		{Last: metav1.Time{Time: statustest.Now.Add(-time.Hour)}, Type: "Normal", Reason: "RolledOut", Object: "application/web", Message: "rolled out", Count: 1},
+	}
+	behind := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) { s.Children = []*children.Child{{Intent: &ownership.Intent{}}} }), nil)
+	unread := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) {
+		s.Deployment, s.Unreadable = nil, map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
+	}), nil)
+	broken := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.Waiting("ImagePullBackOff", false)), nil)
+	broken.Pods = append(broken.Pods, status.Trouble{Reason: "CrashLoopBackOff", Message: "it says more", Count: 1})
+	unseen := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) { s.App.Generation++ }), nil)
+	paused := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.PausedRollout), nil)
+	for name, write := range map[string]func(*bytes.Buffer) error{
+		"unseen": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, unseen, statustest.Now) },
+		"paused": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, paused, statustest.Now) },
+		"fine":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, fine, statustest.Now) },
+		"torn":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, torn, statustest.Now) },
+		"narrow": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{Width: 80}, torn, statustest.Now) },
+		"behind": func(out *bytes.Buffer) error {
+			return writeOne(out, cli.Terminal{Colour: true}, behind, statustest.Now)
+		},
+		"unread": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, unread, statustest.Now) },
+		"broken": func(out *bytes.Buffer) error {
+			return writeOne(out, cli.Terminal{Colour: true}, broken, statustest.Now)
+		},
+		"list": func(out *bytes.Buffer) error {
+			return writeList(out, cli.Terminal{}, []*status.Report{torn, broken, fine}, listColumns{namespaces: true, wide: true}, &status.Next{Why: "look at torn", Command: "kubectl …"}, statustest.Now)
+		},
+	} {
+		var out bytes.Buffer
+		if err := write(&out); err != nil {
+			t.Fatal(err)
+		}
+		golden.Check(t, name, out.String())
+	}
+}
+
+// TestP2NothingRawInStatus: whatever objects say, each text is what it looks like.
+func TestP2NothingRawInStatus(t *testing.T) {
+	for _, odd := range []string{"\x1b[2J", "a\nb", "\u202e", "\u009b31m"} {
+		r := status.New(shell.Target{}, statustest.State(statustest.NotSynced(odd, odd)), statustest.Conflicts(2))
+		r.Name, r.Image, r.LiveImage, r.Phase, r.Ready, r.Rollout = odd, odd, odd, v1alpha1.ApplicationPhase(odd), odd, odd
+		r.Events = []status.Event{{Reason: odd, Object: odd, Message: odd}}
+		r.Waiting = odd
+		r.Pods = []status.Trouble{{Reason: odd, Message: odd}}
+		var out bytes.Buffer
+		for _, write := range []func() error{
+			func() error { return writeOne(&out, cli.Terminal{}, r, statustest.Now) },
+			func() error {
+				return writeList(&out, cli.Terminal{}, []*status.Report{r}, listColumns{true, true}, r.Next, statustest.Now)
+			},
+		} {
+			if err := write(); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if shown := encode.Lines(out.String()); shown != out.String() {
+			t.Errorf("%q: not everything can be seen:\n%s", odd, shown)
+		}
+	}
+}
