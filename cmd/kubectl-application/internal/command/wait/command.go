@@ -16,6 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rolloutview"
 )
 
 // defaultTimeout exceeds the default progress deadline of a Deployment, so that a stuck rollout is reported as such.
@@ -116,6 +118,10 @@ func (w *waiter) addFile(c *kube.Client, file string) error {
 
 // add replaces an earlier target of the same name, because the last of several manifests is the one in effect after kubectl apply.
 func (w *waiter) add(c *kube.Client, name, image string) {
-	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool { return t.name == name && t.client.Namespace == c.Namespace })
-	w.targets = append(w.targets, &target{client: c, name: name, release: release{image: image, allowYielded: w.allowYielded, allowUnreachable: w.allowUnreachable}})
+	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool { return t.Name == name && t.client.Namespace == c.Namespace })
+	w.targets = append(w.targets, &target{
+		Progress: &rolloutview.Progress{Out: w.factory.Out, Namespace: c.Namespace, Name: name},
+		client:   c,
+		release:  rollout.Release{Image: image, AllowYielded: w.allowYielded, AllowUnreachable: w.allowUnreachable},
+	})
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -14,11 +13,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/rollout"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/rolloutview"
 )
 
 const (
@@ -34,21 +34,16 @@ var watchedKinds = []schema.GroupVersionKind{
 
 // target is an Application that has not rolled out yet.
 type target struct {
-	client  *kube.Client
-	name    string
-	release release
-	// progress is the last progress message.
-	progress string
-}
+	*rolloutview.Progress
 
-func (t *target) String() string {
-	return printable.Text(fmt.Sprintf("Application %s/%s", t.client.Namespace, t.name))
+	client  *kube.Client
+	release rollout.Release
 }
 
 type waiter struct {
 	*options
 	targets []*target
-	// printed has the keys of the warnings and pod failures, each of which is printed once.
+	// printed has the keys of the warnings, each of which is printed once.
 	printed map[string]bool
 }
 
@@ -93,20 +88,20 @@ func (w *waiter) checkAll(ctx context.Context, timedOut bool) error {
 	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool {
 		v, pods, err := w.check(ctx, t)
 		switch {
-		case err != nil && (t.release.uid == "" || timedOut):
+		case err != nil && (t.release.UID == "" || timedOut):
 			unknown = append(unknown, fmt.Errorf("cannot determine the state of %s: %w", t, err))
 		case err != nil:
 			if ctx.Err() == nil && w.isNew("retry"+t.String()) {
 				fmt.Fprintf(w.factory.ErrOut, "Warning: cannot read %s, retrying: %v\n", t, err)
 			}
-		case v.outcome == failed:
-			failures = append(failures, w.failure(t, v, pods))
-		case v.outcome == pending && timedOut:
-			failures = append(failures, w.failure(t, fail(fmt.Sprintf("timed out after %s: %s", w.timeout, v.message)), pods))
+		case v.Outcome == rollout.Failed:
+			failures = append(failures, t.Failure(w.factory.Target(t.Namespace), v, pods))
+		case v.Outcome == rollout.Pending && timedOut:
+			failures = append(failures, t.Failure(w.factory.Target(t.Namespace), v.TimedOut(w.timeout), pods))
 		default:
-			w.printProgress(t, v, pods)
+			t.Print(v, pods)
 		}
-		return v.outcome == succeeded
+		return v.Outcome == rollout.Succeeded
 	})
 	if len(failures) > 0 {
 		return &cli.ExitError{Code: cli.ExitFound, Err: errors.Join(append(failures, unknown...)...)}
@@ -115,62 +110,38 @@ func (w *waiter) checkAll(ctx context.Context, timedOut bool) error {
 }
 
 // check reads and judges an Application. The first read fixes the awaited release.
-func (w *waiter) check(ctx context.Context, t *target) (verdict, []podFailure, error) {
+func (w *waiter) check(ctx context.Context, t *target) (rollout.Verdict, []rollout.PodFailure, error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	s, err := state.Read(ctx, t.client, t.name)
+	s, err := state.Read(ctx, t.client, t.Name)
 	switch {
-	case t.release.uid != "" && apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse):
-		return judge(t.release, observation{}), nil, nil
+	case t.release.UID != "" && apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse):
+		return rollout.Judge(t.release, nil), nil, nil
 	case err != nil:
-		return verdict{}, nil, err
-	case t.release.uid == "":
-		t.name, t.release.uid, t.release.image = s.App.Name, s.App.UID, cmp.Or(t.release.image, s.App.Spec.Image)
+		return rollout.Verdict{}, nil, err
+	case t.release.UID == "":
+		t.Name, t.release.UID, t.release.Image = s.App.Name, s.App.UID, cmp.Or(t.release.Image, s.App.Spec.Image)
 	}
 	for object, err := range s.Unreadable {
 		if !apierrors.IsForbidden(err) {
-			return verdict{}, nil, err
+			return rollout.Verdict{}, nil, err
 		}
 		if w.isNew(string(object)) {
 			fmt.Fprintf(w.factory.ErrOut, "Warning: relying on the status of the Application for its %s: %v\n", object.GroupVersionKind().Kind, err)
 		}
 	}
-	v := judge(t.release, observe(s))
-	if v.outcome == succeeded || s.App.Spec.Image != t.release.image {
+	v := rollout.Judge(t.release, s)
+	if v.Outcome == rollout.Succeeded || s.App.Spec.Image != t.release.Image {
 		return v, nil, nil
 	}
 	if err := s.ReadPods(ctx, t.client); apierrors.IsForbidden(err) && w.isNew("pods") {
 		fmt.Fprintf(w.factory.ErrOut, "Warning: pod failures may not be shown: %v\n", err)
 	}
-	return v, podFailures(s), nil
+	return v, rollout.PodFailures(s), nil
 }
 
 func (w *waiter) isNew(key string) bool {
 	isNew := !w.printed[key]
 	w.printed[key] = true
 	return isNew
-}
-
-func (w *waiter) printProgress(t *target, v verdict, pods []podFailure) {
-	if v.message != t.progress {
-		t.progress = v.message
-		fmt.Fprintf(w.factory.Out, "%s: %s\n", t, printable.Text(v.message))
-	}
-	for _, pod := range pods {
-		if w.isNew(t.String() + pod.key) {
-			fmt.Fprintf(w.factory.Out, "%s: %s\n", t, printable.Text(pod.message))
-		}
-	}
-}
-
-// failure returns the cause with the current pod failures, and one command.
-func (w *waiter) failure(t *target, v verdict, pods []podFailure) error {
-	lines := []string{fmt.Sprintf("%s has not rolled out: %s", t, printable.Text(v.message))}
-	for _, pod := range pods {
-		lines = append(lines, printable.Text(pod.message))
-	}
-	if v.next == nil {
-		v.next = []string{"application", "status", t.name}
-	}
-	return fmt.Errorf("%s\nNext, run:\n  %s", strings.Join(lines, "\n"), w.factory.Target(t.client.Namespace).Kubectl(v.next...))
 }

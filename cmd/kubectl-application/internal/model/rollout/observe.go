@@ -1,4 +1,4 @@
-package wait
+package rollout
 
 import (
 	"cmp"
@@ -9,9 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/applyconfigs/printable"
@@ -38,7 +38,7 @@ func observe(s *state.State) observation {
 	synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced)
 	o.statusOutdated = synced != nil && synced.Reason == v1alpha1.ReasonResourceExists && !isNameTaken
 
-	image := imagePath(s.App).String()
+	image := desired.ImagePath(s.App).String()
 	var owners []managedfields.Manager
 	for _, reported := range s.App.Status.Conflicts {
 		if live, isKnown := conflicts[reported.Kind]; isKnown {
@@ -57,10 +57,6 @@ func observe(s *state.State) observation {
 	return o
 }
 
-func imagePath(app *v1alpha1.Application) fieldpath.Path {
-	return fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", app.ContainerName()), "image")
-}
-
 func imageOf(pod *corev1.PodSpec, app *v1alpha1.Application) string {
 	for i := range pod.Containers {
 		if pod.Containers[i].Name == app.ContainerName() {
@@ -70,15 +66,15 @@ func imageOf(pod *corev1.PodSpec, app *v1alpha1.Application) string {
 	return ""
 }
 
-// podFailure is one reason why pods do not run.
-type podFailure struct {
-	// key is the same for all pods of a ReplicaSet that fail for this reason.
-	key     string
-	message string
+// PodFailure is one reason why pods do not run.
+type PodFailure struct {
+	// Key is the same for all pods of a ReplicaSet that fail for this reason.
+	Key     string
+	Message string
 }
 
-// podFailures returns the failures of the pods of the current generation, with the first pod for each reason.
-func podFailures(s *state.State) (failures []podFailure) {
+// PodFailures returns the failures of the pods of the current generation, with the first pod for each reason.
+func PodFailures(s *state.State) (failures []PodFailure) {
 	if synced := currentCondition(s.App, v1alpha1.ConditionSynced); s.Deployment == nil || synced == nil || synced.Status != metav1.ConditionTrue {
 		return nil
 	}
@@ -91,8 +87,8 @@ func podFailures(s *state.State) (failures []podFailure) {
 		}
 		reason, detail := failureOf(pod)
 		key := pod.GenerateName + reason
-		if isCurrent && reason != "" && !slices.ContainsFunc(failures, func(f podFailure) bool { return f.key == key }) {
-			failures = append(failures, podFailure{key: key, message: strings.TrimSuffix(fmt.Sprintf("pod %s: %s: %s", pod.Name, reason, detail), ": ")})
+		if isCurrent && reason != "" && !slices.ContainsFunc(failures, func(f PodFailure) bool { return f.Key == key }) {
+			failures = append(failures, PodFailure{Key: key, Message: strings.TrimSuffix(fmt.Sprintf("pod %s: %s: %s", pod.Name, reason, detail), ": ")})
 		}
 	}
 	return failures

@@ -1,4 +1,4 @@
-package wait
+package rollout
 
 import (
 	"strings"
@@ -84,35 +84,35 @@ func TestJudge(t *testing.T) {
 	for name, c := range map[string]struct {
 		changes      []change
 		allowYielded bool
-		want         outcome
+		want         Outcome
 		// text is part of the message or of the next command.
 		text string
 	}{
-		"rolled out":                         {want: succeeded, text: "generation 2 has rolled out with image a:2"},
-		"zero replicas":                      {changes: []change{scaledToZero}, want: succeeded, text: "0 of 0"},
-		"unreadable Deployment":              {changes: []change{func(o *observation) { o.deployment = nil }}, want: succeeded, text: "rolled out"},
+		"rolled out":                         {want: Succeeded, text: "generation 2 has rolled out with image a:2"},
+		"zero replicas":                      {changes: []change{scaledToZero}, want: Succeeded, text: "0 of 0"},
+		"unreadable Deployment":              {changes: []change{func(o *observation) { o.deployment = nil }}, want: Succeeded, text: "rolled out"},
 		"no status yet":                      {changes: []change{func(o *observation) { o.app.Status.Conditions = nil }}, text: "observe generation 2"},
 		"Ready for an earlier generation":    {changes: []change{newGeneration}, text: "observe generation 3"},
 		"Stalled for an earlier generation":  {changes: []change{conflict, newGeneration}, text: "observe generation 3"},
 		"Ready lags behind the Deployment":   {changes: []change{scaledUp}, text: "1 of 3"},
 		"in progress":                        {changes: []change{progressing}, text: "the cause"},
 		"forbidden write, which is retried":  {changes: []change{notReady(v1alpha1.ReasonForbidden)}, text: "the cause"},
-		"invalid":                            {changes: []change{notReady(v1alpha1.ReasonInvalid)}, want: failed, text: "Invalid: the cause"},
-		"conflict":                           {changes: []change{conflict}, want: failed, text: "the cause application resolve web"},
+		"invalid":                            {changes: []change{notReady(v1alpha1.ReasonInvalid)}, want: Failed, text: "Invalid: the cause"},
+		"conflict":                           {changes: []change{conflict}, want: Failed, text: "the cause application resolve web"},
 		"conflict that was just resolved":    {changes: []change{conflict, func(o *observation) { o.statusOutdated = true }}, text: "update the status"},
-		"conflict that is not reported yet":  {changes: []change{hotfix}, allowYielded: true, want: failed, text: "owned by kubectl-set"},
-		"name taken":                         {changes: []change{stalled(v1alpha1.ReasonResourceExists)}, want: failed, text: "ResourceExists"},
-		"yielded image":                      {changes: []change{hotfix, yield}, want: failed, text: "application take web"},
-		"yielded image, allowed":             {changes: []change{hotfix, yield}, allowYielded: true, want: succeeded, text: "yielded to kubectl-set"},
-		"superseded":                         {changes: []change{func(o *observation) { o.app.Spec.Image = "a:3" }}, want: failed, text: "spec.image is a:3"},
-		"deleted":                            {changes: []change{func(o *observation) { o.app = nil }}, want: failed, text: "deleted"},
-		"deleted and created again":          {changes: []change{func(o *observation) { o.app.UID = "2" }}, want: failed, text: "deleted"},
-		"paused before the apply":            {changes: []change{paused, unsynced, progressing}, want: failed, text: "spec.paused"},
-		"paused after the rollout":           {changes: []change{paused}, want: succeeded, text: "rolled out"},
-		"paused Deployment":                  {changes: []change{pausedRollout, oldPods, progressing}, want: failed, text: "rollout resume"},
-		"Deployment paused by the spec":      {changes: []change{pausedRollout, oldPods, operatorOwns("paused")}, want: failed, text: "/spec/deployment/spec/paused"},
+		"conflict that is not reported yet":  {changes: []change{hotfix}, allowYielded: true, want: Failed, text: "owned by kubectl-set"},
+		"name taken":                         {changes: []change{stalled(v1alpha1.ReasonResourceExists)}, want: Failed, text: "ResourceExists"},
+		"yielded image":                      {changes: []change{hotfix, yield}, want: Failed, text: "application take web"},
+		"yielded image, allowed":             {changes: []change{hotfix, yield}, allowYielded: true, want: Succeeded, text: "yielded to kubectl-set"},
+		"superseded":                         {changes: []change{func(o *observation) { o.app.Spec.Image = "a:3" }}, want: Failed, text: "spec.image is a:3"},
+		"deleted":                            {changes: []change{func(o *observation) { o.app = nil }}, want: Failed, text: "deleted"},
+		"deleted and created again":          {changes: []change{func(o *observation) { o.app.UID = "2" }}, want: Failed, text: "deleted"},
+		"paused before the apply":            {changes: []change{paused, unsynced, progressing}, want: Failed, text: "spec.paused"},
+		"paused after the rollout":           {changes: []change{paused}, want: Succeeded, text: "rolled out"},
+		"paused Deployment":                  {changes: []change{pausedRollout, oldPods, progressing}, want: Failed, text: "rollout resume"},
+		"Deployment paused by the spec":      {changes: []change{pausedRollout, oldPods, operatorOwns("paused")}, want: Failed, text: "/spec/deployment/spec/paused"},
 		"paused Deployment that only scales": {changes: []change{pausedRollout, scaledUp, progressing}, text: "1 of 3"},
-		"deadline of this generation":        {changes: []change{deadlineExpired(time.Second)}, want: failed, text: "ProgressDeadlineExceeded"},
+		"deadline of this generation":        {changes: []change{deadlineExpired(time.Second)}, want: Failed, text: "ProgressDeadlineExceeded"},
 		"deadline before the spec change":    {changes: []change{deadlineExpired(-time.Minute)}, text: "ignoring"},
 		"deadline in the same second":        {changes: []change{deadlineExpired(0)}, text: "ignoring"},
 		"deadline before a delayed apply":    {changes: []change{deadlineExpired(time.Minute), operatorOwns("replicas")}, text: "ignoring"},
@@ -122,8 +122,8 @@ func TestJudge(t *testing.T) {
 			for _, change := range c.changes {
 				change(&o)
 			}
-			v := judge(release{uid: "1", image: "a:2", allowYielded: c.allowYielded}, o)
-			if v.outcome != c.want || !strings.Contains(v.message+" "+strings.Join(v.next, " "), c.text) {
+			v := judge(Release{UID: "1", Image: "a:2", AllowYielded: c.allowYielded}, o)
+			if v.Outcome != c.want || !strings.Contains(v.Message+" "+strings.Join(v.Next, " "), c.text) {
 				t.Errorf("got %+v, want outcome %d with %q", v, c.want, c.text)
 			}
 		})

@@ -1,4 +1,5 @@
-package wait
+// Package rollout decides whether a release of an Application has rolled out, has failed, or is still in progress.
+package rollout
 
 import (
 	"cmp"
@@ -14,20 +15,23 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // requiredConditions must all be True for the current generation. An absent condition other than Ready does not apply to the Application.
 var requiredConditions = []string{v1alpha1.ConditionReady, v1alpha1.ConditionReachable}
 
-// release identifies the awaited rollout.
-type release struct {
-	uid          types.UID
-	image        string
-	allowYielded bool
-	// allowUnreachable skips the condition Reachable.
-	allowUnreachable bool
+// Release identifies the awaited rollout.
+type Release struct {
+	UID   types.UID
+	Image string
+	// AllowYielded accepts an image that is yielded to another manager.
+	AllowYielded bool
+	// AllowUnreachable skips the condition Reachable.
+	AllowUnreachable bool
 }
 
 // observation is the state of an Application at one read.
@@ -42,63 +46,77 @@ type observation struct {
 	statusOutdated bool
 }
 
-type outcome int
+// Outcome says whether a release has ended, and how.
+type Outcome int
 
+// The outcomes.
 const (
-	pending outcome = iota
-	succeeded
-	failed
+	Pending Outcome = iota
+	Succeeded
+	Failed
 )
 
-// verdict is the state of a release. The message is not escaped yet.
-type verdict struct {
-	outcome outcome
-	message string
-	// next has the kubectl arguments of the next step after a failure. Without them, that step is the status command.
-	next []string
+// Verdict is the state of a release. The message is not escaped yet.
+type Verdict struct {
+	Outcome Outcome
+	Message string
+	// Next has the kubectl arguments of the next step after a failure. Without them, that step is the status command.
+	Next []string
 }
 
-func fail(message string, next ...string) verdict {
-	return verdict{outcome: failed, message: message, next: next}
+func fail(message string, next ...string) Verdict {
+	return Verdict{Outcome: Failed, Message: message, Next: next}
 }
 
-// judge decides whether a release has succeeded, has failed, or is still in progress.
-func judge(r release, o observation) verdict {
+// Judge decides whether a release has succeeded, has failed, or is still in progress. The state is nil if the Application no longer exists.
+func Judge(r Release, s *state.State) Verdict {
+	if s == nil {
+		return judge(r, observation{})
+	}
+	return judge(r, observe(s))
+}
+
+// TimedOut turns a pending verdict into a failure.
+func (v Verdict) TimedOut(timeout time.Duration) Verdict {
+	return fail(fmt.Sprintf("timed out after %s: %s", timeout, v.Message))
+}
+
+func judge(r Release, o observation) Verdict {
 	app := o.app
 	switch {
-	case app == nil || app.UID != r.uid || app.DeletionTimestamp != nil:
+	case app == nil || app.UID != r.UID || app.DeletionTimestamp != nil:
 		return fail("the Application was deleted", "get", "applications."+v1alpha1.GroupName)
-	case app.Spec.Image != r.image:
-		return fail(fmt.Sprintf("image %s is superseded: spec.image is %s", r.image, app.Spec.Image))
+	case app.Spec.Image != r.Image:
+		return fail(fmt.Sprintf("image %s is superseded: spec.image is %s", r.Image, app.Spec.Image))
 	case currentCondition(app, v1alpha1.ConditionReady) == nil:
-		return verdict{message: fmt.Sprintf("waiting for the operator to observe generation %d", app.Generation)}
+		return Verdict{Message: fmt.Sprintf("waiting for the operator to observe generation %d", app.Generation)}
 	case o.statusOutdated:
-		return verdict{message: "waiting for the operator to update the status"}
+		return Verdict{Message: "waiting for the operator to update the status"}
 	}
-	if v := obstacle(r, o); v.outcome == failed {
+	if v := obstacle(r, o); v.Outcome == Failed {
 		return v
 	}
 	for _, conditionType := range requiredConditions {
 		c := meta.FindStatusCondition(app.Status.Conditions, conditionType)
 		switch {
-		case c == nil, conditionType == v1alpha1.ConditionReachable && r.allowUnreachable, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
+		case c == nil, conditionType == v1alpha1.ConditionReachable && r.AllowUnreachable, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
 		case c.Reason == v1alpha1.ReasonProgressDeadlineExceeded:
-			return verdict{message: "ignoring a progress deadline that expired before this generation" + counts(o.deployment)}
+			return Verdict{Message: "ignoring a progress deadline that expired before this generation" + counts(o.deployment)}
 		default:
-			return verdict{message: c.Message + counts(o.deployment)}
+			return Verdict{Message: c.Message + counts(o.deployment)}
 		}
 	}
 	switch {
 	case o.deployment != nil && !isComplete(o.deployment): // the status lags behind the Deployment
-		return verdict{message: "waiting for the rollout of Deployment " + app.Name + counts(o.deployment)}
+		return Verdict{Message: "waiting for the rollout of Deployment " + app.Name + counts(o.deployment)}
 	case o.imageOwners != "":
-		return verdict{outcome: succeeded, message: fmt.Sprintf("generation %d has rolled out, except for its image, which is yielded to %s", app.Generation, o.imageOwners)}
+		return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out, except for its image, which is yielded to %s", app.Generation, o.imageOwners)}
 	}
-	return verdict{outcome: succeeded, message: fmt.Sprintf("generation %d has rolled out with image %s%s", app.Generation, r.image, counts(o.deployment))}
+	return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out with image %s%s", app.Generation, r.Image, counts(o.deployment))}
 }
 
 // obstacle returns a failure if the current generation cannot roll out without an action of a user.
-func obstacle(r release, o observation) verdict {
+func obstacle(r Release, o observation) Verdict {
 	app := o.app
 	ready, stalled := currentCondition(app, v1alpha1.ConditionReady), currentCondition(app, v1alpha1.ConditionStalled)
 	isStalled, yields := stalled != nil && stalled.Status == metav1.ConditionTrue, app.Spec.ConflictPolicy == v1alpha1.ConflictYield
@@ -115,15 +133,15 @@ func obstacle(r release, o observation) verdict {
 		return fail(ready.Reason+": "+ready.Message, "edit", spec.Reference(app.Name))
 	case o.imageOwners != "" && !yields:
 		return fail(fmt.Sprintf("%s: the image of Deployment %s is owned by %s", v1alpha1.ReasonFieldConflict, app.Name, o.imageOwners), resolve...)
-	case o.imageOwners != "" && !r.allowYielded:
+	case o.imageOwners != "" && !r.AllowYielded:
 		return fail(fmt.Sprintf("the image is yielded to %s, so Deployment %s %s (--allow-yielded accepts that)", o.imageOwners, app.Name, liveImage(o)),
-			"application", "take", app.Name, "--field="+imagePath(app).String())
+			"application", "take", app.Name, "--field="+desired.ImagePath(app).String())
 	case o.deployment != nil && isHeldByPause(o.deployment):
 		return fail(fmt.Sprintf("the rollout of Deployment %s is paused", app.Name), resume(o)...)
 	case isStalled && !deadlinePredatesGeneration(o):
 		return fail(stalled.Reason + ": " + stalled.Message)
 	}
-	return verdict{}
+	return Verdict{}
 }
 
 func currentCondition(app *v1alpha1.Application, conditionType string) *metav1.Condition {
