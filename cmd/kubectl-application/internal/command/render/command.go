@@ -1,3 +1,4 @@
+// Package render implements "kubectl application render".
 package render
 
 import (
@@ -12,14 +13,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/manifestview"
 )
-
-const (
-	formatYAML = "yaml"
-	formatJSON = "json"
-)
-
-var formats = []string{formatYAML, formatJSON}
 
 type options struct {
 	factory *cli.Factory
@@ -30,7 +26,7 @@ type options struct {
 
 // NewCommand returns "kubectl application render".
 func NewCommand(f *cli.Factory) *cobra.Command {
-	o := &options{factory: f, format: formatYAML}
+	o := &options{factory: f, format: manifestview.YAML}
 	cmd := &cobra.Command{
 		Use:   "render -f FILE",
 		Short: "Show what the operator applies for an Application, without a cluster",
@@ -57,9 +53,9 @@ its owner.`,
 	}
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
-	flags.StringVarP(&o.format, "output", "o", o.format, "How to print: "+strings.Join(formats, ", ")+".")
+	flags.StringVarP(&o.format, "output", "o", o.format, "How to print: "+strings.Join(manifestview.Formats, ", ")+".")
 	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables. The output cannot be applied then.")
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(formats, cobra.ShellCompDirectiveNoFileComp)))
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(manifestview.Formats, cobra.ShellCompDirectiveNoFileComp)))
 	return cmd
 }
 
@@ -67,10 +63,10 @@ func (o *options) run() error {
 	switch {
 	case len(o.input.Names()) == 0:
 		return errors.New("no file: name one with --filename, or - for the standard input")
-	case !slices.Contains(formats, o.format):
-		return fmt.Errorf("--output=%s: must be one of %s", o.format, strings.Join(formats, ", "))
+	case !slices.Contains(manifestview.Formats, o.format):
+		return fmt.Errorf("--output=%s: must be one of %s", o.format, strings.Join(manifestview.Formats, ", "))
 	}
-	w := &writer{out: o.factory.Out, format: o.format, redact: o.redact}
+	p := &manifestview.Printer{Out: o.factory.Out, Format: o.format, Redact: o.redact}
 	for _, file := range o.input.Names() {
 		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
@@ -81,14 +77,14 @@ func (o *options) run() error {
 		}
 		for i := range read.Applications {
 			app := &read.Applications[i]
-			configs, err := Configurations(app.Application)
+			configs, err := children.Configurations(app.Application)
 			if err != nil {
 				return fmt.Errorf("%s: %w", app.Origin, err)
 			}
-			if err := w.add(app.Application, configs); err != nil {
+			if err := p.Configurations(app.Application, configs); err != nil {
 				return err
 			}
 		}
 	}
-	return w.close()
+	return p.Flush()
 }

@@ -1,21 +1,15 @@
-// Package uninstall is the command that says what would go with the operator, before it goes.
+// Package uninstall implements "kubectl application uninstall".
 package uninstall
 
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	"github.com/spf13/cobra"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/uninstall"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/uninstallview"
 )
 
 const long = `Show what would be lost if you uninstalled the operator now. Deleting its CustomResourceDefinition deletes all Applications of the
@@ -68,41 +62,15 @@ func run(ctx context.Context, f *cli.Factory, check bool) error {
 		return err
 	}
 	c = c.In(f.ChosenNamespace()) // without the flag, all: the definition is the cluster's
-	all, err := state.List(ctx, c, kube.Scope{})
-	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-		err = undefined(ctx, c)
-	}
-	if err != nil {
-		return err
-	}
-	losses := make([]loss, 0, len(all))
-	err = state.Err(all...)
-	for _, s := range all {
-		losses = append(losses, lossOf(s))
-	}
-	abandoned, leftErr := left(ctx, c, all)
-	losses, err = append(losses, abandoned...), errors.Join(err, leftErr)
+	losses, err := uninstall.Find(ctx, c)
 	if err != nil && len(losses) == 0 {
 		return err // rather than to say that nothing is there
 	}
-	if err := errors.Join(write(f.Out, f.Terminal(), f.DeletionTarget(c.Namespace), losses), err); err != nil {
+	if err := errors.Join(uninstallview.Print(f.Out, f.Terminal(), f.DeletionTarget(c.Namespace), losses), err); err != nil {
 		return err
 	}
 	if check && len(losses) > 0 { // also for an Application without children: its spec may be nowhere else
 		return cli.Found()
-	}
-	return nil
-}
-
-// undefined makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
-func undefined(ctx context.Context, c *kube.Client) error {
-	definitions := &metav1.PartialObjectMetadataList{}
-	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
-	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": kube.ApplicationResource.String()}); err != nil {
-		return fmt.Errorf("looking for the definition of Applications: %w", err)
-	}
-	if len(definitions.Items) > 0 {
-		return errors.New("the API server does not list Applications at the moment, although it has their definition: repeat the command")
 	}
 	return nil
 }

@@ -3,6 +3,7 @@ package state
 
 import (
 	"errors"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -99,6 +100,13 @@ func (s *State) Live(object appobject.ID) *unstructured.Unstructured {
 		}
 	}
 	return nil
+}
+
+// Controlled returns the live children that the Application controls.
+func (s *State) Controlled() []*children.Child {
+	return slices.DeleteFunc(slices.Clone(s.Children), func(child *children.Child) bool {
+		return child.Live == nil || !kube.Controls(s.Application, child.Live)
+	})
 }
 
 // convert keeps a child by its Go type as well.

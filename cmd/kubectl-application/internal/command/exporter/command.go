@@ -1,4 +1,4 @@
-// Package exporter is the way back from an Application to plain manifests.
+// Package exporter implements "kubectl application export".
 package exporter
 
 import (
@@ -10,11 +10,10 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/manifestview"
 )
 
 // NewCommand returns "kubectl application export".
@@ -52,37 +51,25 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 		return err
 	}
 	autoscalers := f.Autoscalers(ctx, c)
-	separator := ""
-	for _, child := range s.Children {
-		if child.Live == nil || !kube.Controls(s.Application, child.Live) {
-			continue
-		}
+	p, controlled := &manifestview.Printer{Out: f.Out}, s.Controlled()
+	for _, child := range controlled {
 		child, _ := conversion.WithoutScale(child.Live, autoscalers)
-		document, err := encode.YAML(conversion.Plain(s.App, stated(ctx, f, create, child)).Object)
-		if err != nil {
+		if err := p.Manifest(conversion.Plain(s.App, withoutDefaults(ctx, f, create, child)), conversion.Selected(child)); err != nil {
 			return err
 		}
-		comment := ""
-		if selected := conversion.Selected(child); selected != "" {
-			comment = "# " + printable.Text(selected) + "\n"
-		}
-		if _, err := fmt.Fprintf(f.Out, "%s%s%s", separator, comment, document); err != nil {
-			return err
-		}
-		separator = "---\n"
 	}
 	if err := s.Err(); err != nil {
 		return err // without the commands that follow: not all that runs is in the manifests
 	}
-	if separator == "" {
+	if len(controlled) == 0 {
 		return fmt.Errorf("application %s has neither a Deployment nor a Service", name)
 	}
-	release(f, c.Namespace, s.App.Name)
+	manifestview.OrphanSteps(f.ErrOut, f.DeletionTarget(c.Namespace), s.App.Name)
 	return nil
 }
 
-// stated returns a child without the API server's defaults, or all of it where those are not told.
-func stated(ctx context.Context, f *cli.Factory, create defaults.Create, child *unstructured.Unstructured) *unstructured.Unstructured {
+// withoutDefaults removes the API server's defaults from a child. If the dry run that reveals them fails, it warns and leaves them.
+func withoutDefaults(ctx context.Context, f *cli.Factory, create defaults.Create, child *unstructured.Unstructured) *unstructured.Unstructured {
 	plain, err := defaults.Without(ctx, child, create)
 	if err != nil {
 		fmt.Fprintf(f.ErrOut, "Warning: defaults of the API server are left in %s %s, since it did not tell them in a dry run: %s\n",
@@ -90,15 +77,4 @@ func stated(ctx context.Context, f *cli.Factory, create defaults.Create, child *
 		return child
 	}
 	return plain
-}
-
-// release says how the Application goes without its children. The policy keeps them, with the operator's claims released; the
-// flag does as well if the Application goes before the operator has read the policy.
-func release(f *cli.Factory, namespace, name string) {
-	target, reference := f.DeletionTarget(namespace), kube.ApplicationResource.String()+"/"+name
-	policy := target.Kubectl("patch", reference, "--type=merge", `--patch={"spec":{"deletionPolicy":"Orphan"}}`)
-	remove := target.Kubectl("delete", reference, "--cascade=orphan")
-	fmt.Fprintf(f.ErrOut, "To remove the Application, release the operator's claims, and keep what runs:\n  %s\n  %s\n", policy, remove)
-	fmt.Fprintln(f.ErrOut, "If it comes from Git or a chart, set deletionPolicy: Orphan there instead. "+
-		"Replace it by these manifests only after that has been applied. Argo CD must also prune in the background.")
 }

@@ -3,6 +3,8 @@ package uninstall
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,14 +23,31 @@ import (
 // collector is what a child waits for whose Application is gone.
 const collector = "garbage collector"
 
+// Find returns the losses in the client's namespace, or in all. It returns a partial result together with the error.
+func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
+	all, err := state.List(ctx, c, kube.Scope{})
+	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		err = undefined(ctx, c)
+	}
+	if err != nil {
+		return nil, err
+	}
+	losses := make([]Loss, 0, len(all))
+	for _, s := range all {
+		losses = append(losses, lossOf(s))
+	}
+	abandoned, err := left(ctx, c, all)
+	return append(losses, abandoned...), errors.Join(state.Err(all...), err)
+}
+
 // left returns the children of Applications that are gone. The garbage collector deletes them, but only while it can look up
 // whether their owner exists: without the definition it leaves them.
-func left(ctx context.Context, c *kube.Client, there []*state.State) ([]loss, error) {
+func left(ctx context.Context, c *kube.Client, there []*state.State) ([]Loss, error) {
 	owners := map[types.UID]bool{}
 	for _, s := range there {
 		owners[s.App.UID] = true
 	}
-	found := map[client.ObjectKey]loss{}
+	found := map[client.ObjectKey]Loss{}
 	for _, object := range children.Objects {
 		list := &metav1.PartialObjectMetadataList{}
 		keep := func(page *metav1.PartialObjectMetadataList) error {
@@ -47,17 +66,17 @@ func left(ctx context.Context, c *kube.Client, there []*state.State) ([]loss, er
 			}
 			key := client.ObjectKey{Namespace: child.Namespace, Name: owner.Name}
 			l := found[key]
-			l.namespace, l.name, l.waits = key.Namespace, key.Name, []string{collector}
-			l.children = append(l.children, string(object)+"/"+child.Name)
+			l.Namespace, l.Name, l.Waits = key.Namespace, key.Name, []string{collector}
+			l.Children = append(l.Children, string(object)+"/"+child.Name)
 			found[key] = l
 		}
 	}
-	all := make([]loss, 0, len(found))
+	all := make([]Loss, 0, len(found))
 	for _, l := range found {
 		all = append(all, l)
 	}
-	slices.SortFunc(all, func(a, b loss) int {
-		return cmp.Or(cmp.Compare(a.namespace, b.namespace), cmp.Compare(a.name, b.name))
+	slices.SortFunc(all, func(a, b Loss) int {
+		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	return all, nil
 }
@@ -65,4 +84,17 @@ func left(ctx context.Context, c *kube.Client, there []*state.State) ([]loss, er
 func isApplication(owner *metav1.OwnerReference) bool {
 	group, err := schema.ParseGroupVersion(owner.APIVersion)
 	return err == nil && group.Group == v1alpha1.GroupName && owner.Kind == v1alpha1.Kind
+}
+
+// undefined makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
+func undefined(ctx context.Context, c *kube.Client) error {
+	definitions := &metav1.PartialObjectMetadataList{}
+	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
+	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": kube.ApplicationResource.String()}); err != nil {
+		return fmt.Errorf("looking for the definition of Applications: %w", err)
+	}
+	if len(definitions.Items) > 0 {
+		return errors.New("the API server does not list Applications at the moment, although it has their definition: repeat the command")
+	}
+	return nil
 }

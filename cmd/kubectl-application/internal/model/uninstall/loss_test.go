@@ -1,21 +1,17 @@
 package uninstall
 
 import (
-	"bytes"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
 const uid = types.UID("u-1")
@@ -64,8 +60,8 @@ func TestLoss(t *testing.T) {
 		{"foreign", "u-2", func(*v1alpha1.Application) {}, ""},
 		{"changed", uid, func(app *v1alpha1.Application) { app.Finalizers = []string{v1alpha1.Finalizer} }, "deployment/changed deleted"},
 	} {
-		row := lossOf(application(t, c.name, c.owner, c.change)).row()
-		if got := strings.TrimSpace(row[2].Text + " " + row[3].Text); got != c.want {
+		l := lossOf(application(t, c.name, c.owner, c.change))
+		if got := strings.TrimSpace(strings.Join(l.Children, ", ") + " " + l.Fate()); got != c.want {
 			t.Errorf("%s: %q", c.name, got)
 		}
 	}
@@ -77,42 +73,7 @@ func TestLossOfDeleted(t *testing.T) {
 	l := lossOf(application(t, "web", uid, func(app *v1alpha1.Application) {
 		app.DeletionTimestamp, app.Finalizers = &now, []string{metav1.FinalizerOrphanDependents, "example.com/backup"}
 	}))
-	if !l.kept || l.row()[4].Text != "orphan, example.com/backup" {
+	if !l.Kept || strings.Join(l.Waits, ", ") != "orphan, example.com/backup" {
 		t.Errorf("%+v", l)
-	}
-}
-
-func TestWrite(t *testing.T) {
-	web := loss{namespace: "shop", name: "web", children: []string{"deployment/web", "service/web"}}
-	for want, tc := range map[string]struct {
-		namespace string
-		losses    []loss
-	}{
-		"No Applications or leftover children found.\n": {},
-		"No Applications or leftover children found in namespace shop. Other namespaces may have some, and deleting the\nCustomResourceDefinition would delete them: omit --namespace to look everywhere.\n": {namespace: "shop"},
-		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
-shop        web           deployment/web, service/web   deleted
-
-While the operator still runs, delete the Applications, and keep what they run:
-  kubectl delete applications.application.mycompany.io --all --all-namespaces --cascade=orphan --context=test
-or delete that as well, except what is kept anyway:
-  kubectl delete applications.application.mycompany.io --all --all-namespaces --context=test
-`: {losses: []loss{web}},
-		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
-shop        web           deployment/web, service/web   deleted
-
-While the operator still runs, delete the Applications, and keep what they run:
-  kubectl delete applications.application.mycompany.io --all --cascade=orphan --namespace=shop --context=test
-or delete that as well, except what is kept anyway:
-  kubectl delete applications.application.mycompany.io --all --namespace=shop --context=test
-`: {namespace: "shop", losses: []loss{web}},
-	} {
-		var out bytes.Buffer
-		if err := write(&out, cli.Terminal{}, shell.Target{Namespace: tc.namespace, Flags: []string{"--context=test"}}, tc.losses); err != nil {
-			t.Fatal(err)
-		}
-		if diff := cmp.Diff(want, out.String()); diff != "" {
-			t.Errorf("(-want +got):\n%s", diff)
-		}
 	}
 }

@@ -1,0 +1,31 @@
+package children
+
+import (
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+)
+
+// Configurations returns the apply configurations of an Application, the Deployment first. Without a uid, which an
+// Application has from the API server, they have no owner reference.
+func Configurations(app *v1alpha1.Application) ([]*unstructured.Unstructured, error) {
+	var all []*unstructured.Unstructured
+	for _, object := range Objects {
+		intent, err := Wanted(app, object)
+		if err != nil {
+			return nil, err
+		}
+		if intent == nil {
+			continue
+		}
+		config := intent.Object()
+		if app.UID == "" {
+			unstructured.RemoveNestedField(config.Object, "metadata", "ownerReferences")
+		}
+		if app.Namespace == "" {
+			unstructured.RemoveNestedField(config.Object, "metadata", "namespace")
+		}
+		all = append(all, config)
+	}
+	return all, nil
+}

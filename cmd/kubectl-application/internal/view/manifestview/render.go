@@ -1,0 +1,92 @@
+// Package manifestview prints the children of Applications as manifests, for the commands render and export.
+package manifestview
+
+import (
+	"fmt"
+	"io"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
+)
+
+// withoutOwner explains why children stand alone. The uid of an Application is known only to the API server.
+const withoutOwner = `# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see that, render what
+# "kubectl get applications.application.mycompany.io %s --output=yaml" prints.
+`
+
+// The formats.
+const (
+	YAML = "yaml"
+	JSON = "json"
+)
+
+// Formats are the values of --output.
+var Formats = []string{YAML, JSON}
+
+// Printer prints objects as YAML documents, or as one List in JSON.
+type Printer struct {
+	Out    io.Writer
+	Format string
+	Redact bool
+
+	documents int
+	list      []any
+}
+
+// Configurations prints the apply configurations of an Application.
+func (p *Printer) Configurations(app *v1alpha1.Application, configs []*unstructured.Unstructured) error {
+	for n, config := range configs {
+		comment := ""
+		if app.UID == "" && n == 0 {
+			comment = fmt.Sprintf(withoutOwner, printable.Text(app.Name))
+		}
+		if err := p.print(config, comment); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Manifest prints one object after a note, which may be empty.
+func (p *Printer) Manifest(object *unstructured.Unstructured, note string) error {
+	if note != "" {
+		note = "# " + printable.Text(note) + "\n"
+	}
+	return p.print(object, note)
+}
+
+func (p *Printer) print(object *unstructured.Unstructured, comment string) error {
+	if p.Redact {
+		object = redact.Object(object)
+	}
+	if p.Format == JSON {
+		p.list = append(p.list, object.Object)
+		return nil
+	}
+	document, err := encode.YAML(object.Object)
+	if err != nil {
+		return fmt.Errorf("encoding %s %s: %w", object.GetKind(), object.GetName(), err)
+	}
+	if p.documents++; p.documents > 1 {
+		comment = "---\n" + comment
+	}
+	_, err = fmt.Fprintf(p.Out, "%s%s", comment, document)
+	return err
+}
+
+// Flush prints the List, if the format is JSON.
+func (p *Printer) Flush() error {
+	if p.Format != JSON {
+		return nil
+	}
+	document, err := encode.JSON(map[string]any{"apiVersion": "v1", "kind": "List", "items": p.list})
+	if err != nil {
+		return fmt.Errorf("encoding: %w", err)
+	}
+	_, err = p.Out.Write(document)
+	return err
+}
