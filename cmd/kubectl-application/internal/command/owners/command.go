@@ -1,4 +1,4 @@
-// Package owners is the command that shows who owns which field of an object.
+// Package owners implements "kubectl application owners".
 package owners
 
 import (
@@ -16,7 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/ownersview"
 )
 
 const long = `Show who owns which field.
@@ -60,14 +61,12 @@ type options struct {
 	// now is replaced in tests.
 	now func() time.Time
 
-	object  appobject.ID
-	input   manifest.Input
-	types   []string
-	scope   kube.Scope
-	output  string
-	manager string
-	field   string
-	redact  bool
+	object appobject.ID
+	input  manifest.Input
+	types  []string
+	scope  kube.Scope
+	output string
+	filter owners.Filter
 }
 
 // Outputs of the command, besides YAML with comments.
@@ -102,9 +101,9 @@ func newCommand(o *options) *cobra.Command {
 	flags.Var(&o.object, "object", "The object to show. Without it, all children.")
 	o.input.AddFlags(command, "objects that have their managedFields")
 	flags.StringVarP(&o.output, "output", "o", "", "Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
-	flags.StringVar(&o.manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")
-	flags.StringVar(&o.field, "field", "", "Show only this field and what is in it. Its path is written as the operator prints it.")
-	flags.BoolVar(&o.redact, "redact", false, "Hide values of environment variables and of Secrets. On by default for html.")
+	flags.StringVar(&o.filter.Manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")
+	flags.StringVar(&o.filter.Field, "field", "", "Show only this field and what is in it. Its path is written as the operator prints it.")
+	flags.BoolVar(&o.filter.Redact, "redact", false, "Hide values of environment variables and of Secrets. On by default for html.")
 
 	flags.StringSliceVar(&o.types, "type", nil, "List all objects of these types, as in kubectl get.")
 	flags.BoolVarP(&o.scope.AllNamespaces, "all-namespaces", "A", false, "With --type, list the objects of all namespaces.")
@@ -130,7 +129,7 @@ func (o *options) complete(cmd *cobra.Command, args []string) error {
 	case "", outputJSON, outputYAML, outputTable:
 	case outputHTML:
 		if !cmd.Flags().Changed("redact") {
-			o.redact = true
+			o.filter.Redact = true
 		}
 	default:
 		return fmt.Errorf("--output=%s: must be table, json, yaml or html", o.output)
@@ -153,33 +152,36 @@ func (o *options) complete(cmd *cobra.Command, args []string) error {
 }
 
 func (o *options) run(ctx context.Context, args []string) error {
-	if len(o.types) > 0 {
-		return o.list(ctx)
+	switch {
+	case len(o.types) > 0 && o.output == outputTable:
+		return o.listTable(ctx)
+	case len(o.types) > 0:
+		return o.listData(ctx)
 	}
 	subjects, unread := o.subjects(ctx, args)
 	if len(subjects) == 0 && unread != nil {
 		return unread
 	}
-	subjects, err := o.filter(subjects)
+	subjects, err := o.filter.Apply(subjects)
 	if err == nil {
 		err = o.write(ctx, subjects)
 	}
 	return errors.Join(err, unread)
 }
 
-func (o *options) write(ctx context.Context, subjects []*subject) error {
+func (o *options) write(ctx context.Context, subjects []*owners.Subject) error {
 	switch o.output {
 	case outputJSON, outputYAML:
-		return writeData(o.factory.Out, subjects, o.output)
+		return ownersview.Data(o.factory.Out, subjects, o.output)
 	case outputTable:
-		var rows [][]table.Cell
+		var claims []owners.Claim
 		for _, s := range subjects {
-			rows = append(rows, o.rowsOf(s.object.GetKind(), s.object)...)
+			claims = append(claims, o.filter.Claims(s.Object.GetKind(), s.Object)...)
 		}
-		return o.writeTable(rows)
+		return o.writeTable(claims)
 	case outputHTML:
 		return o.writePage(ctx, subjects)
 	default:
-		return o.writeText(subjects)
+		return ownersview.Text(o.factory.Out, o.factory.Terminal(), o.now(), subjects)
 	}
 }

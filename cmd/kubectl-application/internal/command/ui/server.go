@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
@@ -167,7 +166,7 @@ func (s *server) application(ctx context.Context, c *kube.Client, name string) (
 		return page.Page{}, err
 	}
 	err = found.ReadDetails(ctx, c)
-	p, pageErr := owners.PageOf(s.target(c.Namespace), found, s.redact, s.now())
+	p, pageErr := page.Detail(s.target(c.Namespace), found, s.redact, s.now())
 	p.Up = "All Applications"
 	return p, errors.Join(err, pageErr)
 }

@@ -1,8 +1,13 @@
 package page
 
 import (
+	"errors"
+	"strings"
+	"time"
+
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tree"
@@ -32,4 +37,25 @@ func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
 		}
 	}
 	return Application{Report: report, Contested: contested, Tree: tree.Of(s, found)}, err
+}
+
+// Detail returns the page about an Application with its children. After an error, it has the parts that are known.
+func Detail(target shell.Target, s *state.State, redact bool, now time.Time) (Page, error) {
+	app, err := Of(target, s, redact)
+	p := Page{Title: app.Name + " in " + app.Namespace, Applications: []Application{app}, Redacted: redact, Now: now}
+	for _, child := range owners.Children(s) {
+		if redact {
+			child.Tree.Redact()
+		}
+		p.Objects = append(p.Objects, ObjectOf(child))
+	}
+	return p, errors.Join(s.Err(), err)
+}
+
+// ObjectOf returns the section of a page for one object.
+func ObjectOf(s *owners.Subject) Object {
+	return Object{
+		Name: s.Name(), Namespace: s.Object.GetNamespace(), Reference: strings.ToLower(s.Object.GetKind()) + "/" + s.Object.GetName(),
+		Notes: s.Notes, Tree: s.Tree,
+	}
 }

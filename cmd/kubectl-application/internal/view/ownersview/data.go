@@ -1,9 +1,9 @@
-package owners
+package ownersview
 
 import (
+	"bytes"
+	"fmt"
 	"io"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -11,10 +11,11 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// list is what --output=json and yaml print.
+// list is the document that --output=json and yaml print.
 //
 //apisurface:json owners
 type list struct {
@@ -52,7 +53,8 @@ type owner struct {
 	Time        string `json:"time,omitempty"`
 }
 
-func writeData(out io.Writer, subjects []*subject, format string) error {
+// Data prints the objects as one document in the format json or yaml.
+func Data(out io.Writer, subjects []*owners.Subject, format string) error {
 	l := list{Items: make([]item, 0, len(subjects))}
 	for _, s := range subjects {
 		l.Items = append(l.Items, dataOf(s))
@@ -60,24 +62,47 @@ func writeData(out io.Writer, subjects []*subject, format string) error {
 	return encode.Write(out, format, l)
 }
 
-func dataOf(s *subject) item {
+// Stream prints the same document as Data, item by item, so that a long list needs little memory. It calls each with the function that
+// prints an item. If each fails, the document has the items so far.
+func Stream(out io.Writer, format string, each func(add func(*owners.Subject) error) error) error {
+	open, separator, end := "items:\n", "", ""
+	if format == "json" {
+		open, separator, end = "{\n  \"items\": [\n", ",\n", "\n  ]\n}\n"
+	}
+	lead := open
+	err := each(func(s *owners.Subject) error {
+		var one bytes.Buffer
+		err := Data(&one, []*owners.Subject{s}, format)
+		fmt.Fprint(out, lead, strings.TrimSuffix(strings.TrimPrefix(one.String(), open), end))
+		lead = separator
+		return err
+	})
+	if lead != open {
+		fmt.Fprint(out, end)
+	} else if err == nil {
+		return Data(out, nil, format)
+	}
+	return err
+}
+
+func dataOf(s *owners.Subject) item {
 	data := item{
-		APIVersion: s.object.GetAPIVersion(),
-		Kind:       s.object.GetKind(),
-		Namespace:  s.object.GetNamespace(),
-		Name:       s.object.GetName(),
+		APIVersion: s.Object.GetAPIVersion(),
+		Kind:       s.Object.GetKind(),
+		Namespace:  s.Object.GetNamespace(),
+		Name:       s.Object.GetName(),
 		Fields:     []field{},
 	}
-	s.tree.Root.Walk(func(n *fieldtree.Node) bool {
+	s.Tree.Root.Walk(func(n *fieldtree.Node) bool {
 		if !n.Context && (n.State == fieldtree.Owned || n.State == fieldtree.Unowned) {
-			data.Fields = append(data.Fields, fieldOf(s.tree, n))
+			data.Fields = append(data.Fields, fieldOf(s.Tree, n))
 		}
 		return !n.Whole
 	})
-	for _, claim := range s.tree.Absent {
-		data.Absent = append(data.Absent, field{Path: claim.Path.String(), Owners: []owner{ownerOf(s.tree.Entries[claim.Owner])}})
+	for _, claim := range s.Tree.Absent {
+		data.Absent = append(data.Absent, field{Path: claim.Path.String(), Owners: []owner{ownerOf(s.Tree.Entries[claim.Owner])}})
 	}
-	for _, problem := range s.tree.Problems {
+	for _, problem := range s.Tree.Problems {
 		data.Problems = append(data.Problems, problem.Error())
 	}
 	return data
@@ -111,18 +136,4 @@ func formatTime(t *metav1.Time) string {
 		return ""
 	}
 	return t.UTC().Format(time.RFC3339)
-}
-
-// quoteAll lists texts without repetition.
-func quoteAll(texts []string) string {
-	texts = slices.Clone(texts)
-	slices.Sort(texts)
-	texts = slices.Compact(texts)
-	for i := range texts {
-		texts[i] = strconv.Quote(texts[i])
-	}
-	if len(texts) == 0 {
-		return "none"
-	}
-	return strings.Join(texts, ", ")
 }

@@ -1,0 +1,46 @@
+// Package ownersview prints the owners of fields as annotated YAML, as a table, or as data.
+package ownersview
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
+)
+
+// Text prints the objects as YAML documents, with the owners in comments.
+func Text(out io.Writer, terminal cli.Terminal, now time.Time, subjects []*owners.Subject) error {
+	for i, s := range subjects {
+		if i > 0 {
+			fmt.Fprintln(out, "---")
+		}
+		if err := yamlview.Write(out, s.Tree, yamlview.Title{Heading: s.Heading(), Notes: s.Notes}, terminal, now); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Table prints a row for each claim, optionally with its namespace.
+func Table(out io.Writer, terminal cli.Terminal, now time.Time, claims []owners.Claim, namespaces bool) error {
+	first := 1
+	if namespaces {
+		first = 0
+	}
+	rows := [][]table.Cell{table.Row("NAMESPACE", "OBJECT", "MANAGER", "OPERATION", "AGE", "FIELDS")[first:]}
+	for i := range claims {
+		c := &claims[i]
+		fields := strings.Join(c.Fields, ", ")
+		if more := c.Count - len(c.Fields); more > 0 {
+			fields += fmt.Sprintf(", and %d more", more)
+		}
+		operation := strings.TrimSpace(string(c.Manager.Operation) + " " + c.Manager.Subresource)
+		rows = append(rows, table.Row(c.Namespace, strings.ToLower(c.Kind)+"/"+c.Name, c.Manager.Name, operation, table.Age(now, c.Time), fields)[first:])
+	}
+	return table.Write(out, terminal, rows...)
+}
