@@ -16,11 +16,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/render"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/ui"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/uninstall"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/wait"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -59,9 +59,9 @@ record with your own rights.`,
 	}
 	group("Inspect Applications", status.NewCommand(f), tree.NewCommand(f), ui.NewCommand(f))
 	group("Release", render.NewCommand(f), diff.NewCommand(f), wait.NewCommand(f), rollback.NewCommand(f))
-	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), transfer.NewTransferCommand(f))
+	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), claims.NewTransferCommand(f))
 	group("End the conflicts of an Application",
-		transfer.NewResolveCommand(f), transfer.NewKeepCommand(f), transfer.NewTakeCommand(f), transfer.NewReleaseCommand(f))
+		claims.NewResolveCommand(f), claims.NewKeepCommand(f), claims.NewTakeCommand(f), claims.NewReleaseCommand(f))
 	group("Adopt and leave", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
 	group("Other", newOptionsCommand(), newVersionCommand(f))
 	return root

@@ -14,9 +14,9 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
@@ -34,7 +34,7 @@ func FormerOwners(ctx context.Context, c *kube.Client, child *children.Child) ([
 	if err != nil {
 		return nil, err
 	}
-	return transfer.PlanTakeover(child, defaulted, isSpared).From, nil
+	return claims.PlanTakeover(child, defaulted, isSpared).From, nil
 }
 
 // takeOver removes the former owners' claims on a child, and updates child.Live.
@@ -44,7 +44,7 @@ func takeOver(ctx context.Context, c *kube.Client, child *children.Child) error 
 		return err
 	}
 	for range maxAttempts {
-		takeover := transfer.PlanTakeover(child, defaulted, isSpared)
+		takeover := claims.PlanTakeover(child, defaulted, isSpared)
 		if len(takeover.From) == 0 {
 			return nil
 		}

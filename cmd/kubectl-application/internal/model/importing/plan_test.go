@@ -16,9 +16,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 	"mycompany.io/application-operator/test/support/fieldserver"
@@ -125,7 +125,7 @@ func TestAdoptionChangesNothing(t *testing.T) {
 			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.Changes {
 				t.Errorf("output: %s", out)
 			}
-			takeover := transfer.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
+			takeover := claims.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
 			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(takeover.From, want) {
 				t.Errorf("former owners: %v", takeover.From)
 			}

@@ -1,4 +1,4 @@
-package transfer
+package claims
 
 import (
 	"encoding/json"
