@@ -12,15 +12,19 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/exporter"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/importer"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/owners"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/release"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/render"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/resolve"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/rollback"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/status"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/take"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/transfer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/tree"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/ui"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/uninstall"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/wait"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -59,9 +63,9 @@ record with your own rights.`,
 	}
 	group("Inspect Applications", status.NewCommand(f), tree.NewCommand(f), ui.NewCommand(f))
 	group("Release", render.NewCommand(f), diff.NewCommand(f), wait.NewCommand(f), rollback.NewCommand(f))
-	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), claims.NewTransferCommand(f))
+	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), transfer.NewCommand(f))
 	group("End the conflicts of an Application",
-		claims.NewResolveCommand(f), claims.NewKeepCommand(f), claims.NewTakeCommand(f), claims.NewReleaseCommand(f))
+		resolve.NewCommand(f), keep.NewCommand(f), take.NewCommand(f), release.NewCommand(f))
 	group("Adopt and leave", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
 	group("Other", newOptionsCommand(), newVersionCommand(f))
 	return root

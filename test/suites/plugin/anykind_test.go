@@ -33,6 +33,8 @@ var _ = Describe("Objects of any kind", func() {
 		succeeds(ctx, append(transfer, "--field=.data.a", "--yes")...)
 		Expect(listOwners(ctx, "configmap/web").ownersOf("ConfigMap")).To(And(
 			HaveKeyWithValue(".data.a", []string{"git Apply"}), HaveKeyWithValue(".data.b", []string{"kubectl-create Update"})))
+		Expect(eventsOf(ctx, "FieldTransferred")).To(ConsistOf(
+			HaveField("Note", `admin transferred 1 field of ConfigMap web from "kubectl-create" to "git"`)))
 		Expect(pluginWithInput(ctx, "y\n", transfer...).code).To(BeZero())
 		Expect(succeeds(ctx, transfer...)).To(ContainSubstring("nothing left to transfer"))
 		Expect(data(ctx)).To(Equal(map[string]string{"a": "old", "b": "old", "c": "old"}))

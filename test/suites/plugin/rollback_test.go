@@ -52,6 +52,7 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 
 		Expect(succeeds(ctx, "rollback", "web", "--yes")).To(ContainSubstring(`.spec.image: "a:2" -> "a:1"`))
 		Expect(theApplication(ctx).Spec).To(BeComparableTo(firstSpec))
+		Expect(eventsOf(ctx, "RolledBack")).To(ConsistOf(HaveField("Note", "admin rolled Application web back to revision 1")))
 		Eventually(ctx, theContainer).Should(BeComparableTo(firstContainer))
 		Expect(replicaSets(ctx)).To(HaveLen(2))
 

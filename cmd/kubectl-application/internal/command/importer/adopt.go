@@ -5,20 +5,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
-	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
 // manager returns the field manager that creates Applications. It has to be the one that applies their files later: any other would
@@ -28,10 +26,12 @@ func (o *options) manager() string { return cmp.Or(o.fieldManager, kube.KubectlM
 // check returns the reason why a plan must not be carried out. It writes nothing.
 func (b *batch) check(ctx context.Context, p *plan) error {
 	switch {
-	case p.Changes && b.yes:
+	case p.Changes && b.Yes:
 		return errors.New("nothing was changed, because the adoption would change values: to accept that, run the command without --yes")
 	case !p.Exists:
-		_, err := p.create(ctx, client.NewDryRunClient(p.Client), b.manager()) // a rejected Application must not leave a consent behind
+		// A rejected Application must not leave a consent behind.
+		dryRun := write.New(b.factory, p.Client, cli.WriteOptions{DryRun: cli.DryRunServer})
+		_, err := dryRun.Create(ctx, p.Application, p.NeedConsent, b.manager())
 		return err
 	}
 	return nil
@@ -45,33 +45,47 @@ func (b *batch) adoptAll(ctx context.Context) error {
 		return nil
 	}
 	b.saySteps(plans)
-	if !b.yes && !b.factory.Agrees(ctx) {
-		return errors.New("cancelled, nothing was changed; --yes skips the question")
+	writer, planOf := write.New(b.factory, plans[0].Client, b.WriteOptions), map[*write.Job]*plan{}
+	var deadline time.Time
+	flow := write.Flow{
+		Begin: func(ctx context.Context) {
+			b.createAll(ctx, writer, plans)
+			deadline = time.Now().Add(b.timeout)
+		},
+		Progress: func(label string, job *write.Job) { b.finish(label, planOf[job], job.Err) },
 	}
 	for _, p := range plans {
-		if !p.Exists {
-			p.Err = b.start(ctx, p)
-		}
+		job := &write.Job{Name: p.Reference(), Send: func(ctx context.Context) error {
+			if p.Err != nil {
+				return p.Err
+			}
+			return writer.Adopt(ctx, p.Application, p.NeedConsent, deadline)
+		}}
+		flow.Jobs, planOf[job] = append(flow.Jobs, job), p
 	}
-	if slices.ContainsFunc(plans, func(p *plan) bool { return p.Exists }) {
-		b.say("Waiting for the operator...")
-	}
-	deadline := time.Now().Add(b.timeout)
-	for n, p := range plans {
-		result := b.finish(ctx, p, deadline)
-		switch {
-		case b.brief:
-			b.progress(p, n, len(plans), result)
-		case p.Err == nil:
-			b.say(p.Reference() + ": " + result)
-		}
+	err := writer.Run(ctx, flow)
+	if errors.Is(err, write.ErrCancelled) {
+		return err
 	}
 	b.sayToolSteps()
 	if unfinished := b.matching(func(p *plan) bool { return p.unfinished }); len(unfinished) > 0 {
 		b.say("Until the adoption is finished, a release can conflict with the former owners. To finish it, run:")
 		b.sayCommands(unfinished)
 	}
-	return nil
+	return err
+}
+
+// createAll creates the missing Applications.
+func (b *batch) createAll(ctx context.Context, writer *write.Writer, plans []*plan) {
+	for _, p := range plans {
+		if !p.Exists {
+			p.Err = b.start(ctx, writer, p)
+		}
+		p.unfinished = p.Err == nil
+	}
+	if slices.ContainsFunc(plans, func(p *plan) bool { return p.Exists }) {
+		b.say("Waiting for the operator...")
+	}
 }
 
 // saySteps prints the steps that the user confirms.
@@ -102,11 +116,11 @@ func (b *batch) saySteps(plans []*plan) {
 }
 
 // start gives consent and creates the Application.
-func (b *batch) start(ctx context.Context, p *plan) error {
+func (b *batch) start(ctx context.Context, writer *write.Writer, p *plan) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	created, err := p.create(ctx, p.Client, b.manager())
+	created, err := writer.Create(ctx, p.Application, p.NeedConsent, b.manager())
 	if err == nil {
 		p.Application, p.Exists, p.NeedConsent = created, true, nil
 	} else if len(p.NeedConsent) > 0 {
@@ -117,20 +131,22 @@ func (b *batch) start(ctx context.Context, p *plan) error {
 	return err
 }
 
-// finish runs the steps that follow the creation, and returns the result as one line. A pending adoption is not a failure.
-func (b *batch) finish(ctx context.Context, p *plan, deadline time.Time) string {
-	if p.Err == nil {
-		p.Err = adopt.Run(ctx, p.Client, p.Application, p.NeedConsent, deadline)
-		p.unfinished = p.Err != nil
+// finish records and prints the result of an adoption. A pending adoption is not a failure.
+func (b *batch) finish(label string, p *plan, err error) {
+	result := "adopted"
+	if pending, is := errors.AsType[*write.PendingError](err); is {
+		result = "pending: " + pending.Error()
+	} else if err != nil {
+		p.Err, result = err, "failed: "+err.Error()
+	} else {
+		p.unfinished = false
 	}
-	if pending, is := errors.AsType[*adopt.PendingError](p.Err); is {
-		p.Err = nil
-		return "pending: " + pending.Error()
+	switch {
+	case b.brief:
+		b.say(label + " " + p.Reference() + ": " + result)
+	case p.Err == nil:
+		b.say(p.Reference() + ": " + result)
 	}
-	if p.Err != nil {
-		return "failed: " + p.Err.Error()
-	}
-	return "adopted"
 }
 
 // sayToolSteps prints how to remove the objects from the source of each tool that tracks them.
@@ -162,30 +178,4 @@ func references(objects []*unstructured.Unstructured) []string {
 		names = append(names, strings.ToLower(object.GetKind())+"/"+object.GetName())
 	}
 	return names
-}
-
-// create annotates the live objects and, unless their specs have changed since the plan, creates the Application.
-func (p *plan) create(ctx context.Context, c client.Client, manager string) (*unstructured.Unstructured, error) {
-	for _, live := range p.NeedConsent {
-		annotated, err := adopt.Consent(ctx, c, live, p.Name)
-		if err != nil {
-			return nil, err
-		}
-		if !p.sameSpec(live, annotated) {
-			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created", live.GetKind(), live.GetName())
-		}
-	}
-	created := p.Application.DeepCopy()
-	return created, c.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
-}
-
-// sameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
-// substitute: an annotation increments that of a Deployment.
-func (p *plan) sameSpec(a, b *unstructured.Unstructured) bool {
-	if _, sets, _ := unstructured.NestedFieldNoCopy(p.Application.Object, "spec", "replicas"); !sets {
-		a, b = a.DeepCopy(), b.DeepCopy()
-		unstructured.RemoveNestedField(a.Object, "spec", "replicas")
-		unstructured.RemoveNestedField(b.Object, "spec", "replicas")
-	}
-	return reflect.DeepEqual(a.Object["spec"], b.Object["spec"])
 }

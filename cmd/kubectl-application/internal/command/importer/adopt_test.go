@@ -19,6 +19,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
 // TestFailedCreation: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
@@ -58,7 +59,7 @@ func TestFailedCreation(t *testing.T) {
 			}}
 			b := &batch{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})}}
 
-			if err := b.start(t.Context(), p); err == nil || !strings.Contains(err.Error(), tc.want) {
+			if err := b.start(t.Context(), write.New(b.factory, p.Client, cli.WriteOptions{}), p); err == nil || !strings.Contains(err.Error(), tc.want) {
 				t.Errorf("got %v, want %s", err, tc.want)
 			}
 			if command := "\n  kubectl annotate deployment/web " + v1alpha1.AnnotationAdopt + "- --namespace=shop\n"; !strings.Contains(out.String(), command) {

@@ -8,18 +8,11 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
-)
-
-// Values of --dry-run.
-const (
-	dryRunNone   = "none"
-	dryRunServer = "server"
 )
 
 const fieldManagerFlag = "field-manager"
@@ -28,12 +21,13 @@ const fieldManagerFlag = "field-manager"
 const defaultTimeout = 20 * time.Second
 
 type options struct {
+	// WriteOptions has only --yes: the values of --dry-run differ from those of the other commands.
+	cli.WriteOptions
 	factory *cli.Factory
 	input   manifest.Input
 	all     bool
 	dryRun  string
 	adopt   bool
-	yes     bool
 	timeout time.Duration
 	// fieldManager creates the Application. Empty means kubectl.
 	fieldManager string
@@ -77,14 +71,13 @@ fields: a changed value may conflict, and a removed field stays.`,
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Deployments and their other objects")
 	flags.BoolVar(&o.all, "all", false, "Import all Deployments of the namespace.")
-	flags.StringVar(&o.dryRun, "dry-run", "", "Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
+	cli.AddChoice(cmd, &o.dryRun, "dry-run", "", []string{cli.DryRunServer, cli.DryRunNone},
+		"Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
 	flags.BoolVar(&o.adopt, "adopt", false, "Create the Application, wait until it has adopted the live objects, and take their fields from the former owners.")
 	flags.DurationVar(&o.timeout, "timeout", defaultTimeout, "With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
 	flags.StringVar(&o.fieldManager, fieldManagerFlag, "", "With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
-	flags.BoolVarP(&o.yes, "yes", "y", false, "Do not ask for confirmation.")
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc(fieldManagerFlag, cobra.NoFileCompletions))
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc("timeout", cobra.NoFileCompletions))
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc("dry-run", cobra.FixedCompletions([]string{dryRunServer, dryRunNone}, cobra.ShellCompDirectiveNoFileComp)))
+	o.AddYes(cmd)
+	cli.CompleteNothing(cmd, fieldManagerFlag, "timeout")
 	return cmd
 }
 
@@ -107,15 +100,13 @@ func (o *options) validate(args []string) error {
 		return errors.New("--all cannot be combined with a name or --filename")
 	case !o.all && (len(args) == 0) == (len(o.input.Names()) == 0):
 		return errors.New("name either a Deployment, as deployment/NAME, or a file, with --filename; or use --all")
-	case !slices.Contains([]string{"", dryRunNone, dryRunServer}, o.dryRun):
-		return fmt.Errorf("--dry-run=%s: must be server or none", o.dryRun)
 	case o.timeout < 0:
 		return fmt.Errorf("--timeout=%s: must not be negative", o.timeout)
 	case o.adopt && o.dryRun != "":
 		return errors.New("--adopt and --dry-run exclude each other: --adopt shows its plan and asks for confirmation")
 	case o.fieldManager != "" && !o.adopt:
 		return fmt.Errorf("--%s requires --adopt", fieldManagerFlag)
-	case o.adopt && !o.yes && slices.Contains(o.input.Names(), manifest.Stdin):
+	case o.adopt && !o.Yes && slices.Contains(o.input.Names(), manifest.Stdin):
 		return errors.New("--adopt reads the confirmation from the standard input: write the manifests to a file, or add --yes")
 	}
 	return nil

@@ -36,7 +36,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	fromCluster := len(o.input.Names()) == 0
-	dryRuns := o.dryRun != dryRunNone && (fromCluster || o.dryRun == dryRunServer || o.adopt)
+	dryRuns := o.dryRun != cli.DryRunNone && (fromCluster || o.dryRun == cli.DryRunServer || o.adopt)
 	var c *kube.Client
 	var err error
 	if fromCluster || dryRuns {

@@ -1,7 +1,6 @@
 package claims
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -25,26 +24,40 @@ var (
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
 
-// isOperator selects the managers whose claims are the operator's.
-func isOperator(m managedfields.Manager) bool { return m == operator || m == handover }
+// IsOperator selects the managers whose claims are the operator's.
+func IsOperator(m managedfields.Manager) bool { return m == operator || m == handover }
 
-func isOther(m managedfields.Manager) bool { return !isOperator(m) }
+func isOther(m managedfields.Manager) bool { return !IsOperator(m) }
 
 // Change is one patch: of the managedFields of an object, or of the spec of an Application.
 type Change struct {
-	verb   verb
+	Verb   Verb
 	Child  *children.Child
 	Fields []FieldChange
-	// Kept is the change of the spec.
-	Kept *spec.Kept
-	// Patch is empty if there is nothing to do.
-	Patch []byte
+	// ManagedFields are the entries after the patch, and Kept is the edit of the spec. At most one of them is set.
+	ManagedFields []metav1.ManagedFieldsEntry
+	Kept          *spec.Kept
 	// After is the child with the patched managedFields.
 	After *children.Child
+	// FollowsKeep is set if the change moves the claims on kept fields. The keep succeeds without it.
+	FollowsKeep bool
+	// Failed is set once such a change could not be sent.
+	Failed bool
+	// move is set if the change only moves claims.
+	move *claimMove
+}
 
-	// move is set if the change only moves claims. It follows a keep if followsKeep is set, and failed is set if it then could not be sent.
-	move                *claimMove
-	followsKeep, failed bool
+// IsEmpty reports whether there is nothing to send.
+func (c *Change) IsEmpty() bool {
+	return len(c.ManagedFields) == 0 && (c.Kept == nil || len(c.Kept.Steps) == 0)
+}
+
+// MovesTo returns the manager that receives the claims, if the change only moves claims on fields that have the spec's value.
+func (c *Change) MovesTo() (managedfields.Manager, bool) {
+	if c.move == nil {
+		return managedfields.Manager{}, false
+	}
+	return c.move.to, true
 }
 
 // FieldChange is the effect of a Change on one field.
@@ -60,8 +73,8 @@ type FieldChange struct {
 	Beside bool
 }
 
-// sameAs reports whether another change has the same effect, so that the confirmation holds for it, too.
-func (c *Change) sameAs(other *Change) bool {
+// SameAs reports whether another change has the same effect, so that the confirmation holds for it, too.
+func (c *Change) SameAs(other *Change) bool {
 	if c.Kept != nil {
 		return reflect.DeepEqual(c.Kept.Steps, other.Kept.Steps)
 	}
@@ -106,8 +119,8 @@ func begin(child *children.Child) (*ownership.Rewrite, error) {
 }
 
 // end turns a rewrite into a change.
-func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
-	change := &Change{verb: verb, Child: child, Fields: fields, After: child}
+func end(verb Verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
+	change := &Change{Verb: verb, Child: child, Fields: fields, After: child}
 	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
 		return change, nil
 	}
@@ -115,30 +128,12 @@ func end(verb verb, child *children.Child, rewrite *ownership.Rewrite, fields []
 	if err != nil {
 		return nil, err
 	}
-	patch, err := patchOf(child.Live, entries)
-	if errors.Is(err, errLastClaim) {
+	if len(entries) == 0 {
 		return nil, refuse("%s would be left without any recorded owner, which the API server does not accept. "+
 			"Write the desired value to the object instead, for instance with kubectl edit: the operator then shares the field", child.Reference())
 	}
-	if err != nil {
-		return nil, err
-	}
-	change.Patch, change.After = patch, child.WithRecord(entries)
+	change.ManagedFields, change.After = entries, child.WithRecord(entries)
 	return change, nil
-}
-
-// errLastClaim means that no entry of managedFields would be left. The API server ignores such a patch.
-var errLastClaim = errors.New("the object would be left without any owner on record")
-
-// patchOf returns the JSON patch that replaces the managedFields of an object, under an optimistic lock.
-func patchOf(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {
-	if len(entries) == 0 {
-		return nil, errLastClaim
-	}
-	return json.Marshal([]map[string]any{
-		{"op": "test", "path": "/metadata/resourceVersion", "value": live.GetResourceVersion()},
-		{"op": "add", "path": "/metadata/managedFields", "value": entries},
-	})
 }
 
 // field reads a path, and refuses one that nobody could own for itself.

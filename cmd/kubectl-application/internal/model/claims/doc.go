@@ -1,3 +1,3 @@
-// Package transfer has the commands that end conflicts: take, keep, resolve and release. They patch the managedFields of a child, which
-// changes no value, or the spec of the Application, each under an optimistic lock. They never force an apply.
+// Package claims plans how take, keep, resolve, release and transfer change the ownership of fields. A plan edits the managedFields of
+// an object, which changes no value, or the spec of an Application. Package write sends it.
 package claims

@@ -2,14 +2,12 @@ package claims
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/wire"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
@@ -32,15 +30,12 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	for _, c := range ofStatus {
 		kept.Left = append(kept.Left, spec.Left{Object: c.Object, Field: c.Field})
 	}
-	change := &Change{verb: keepVerb, Child: &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}, Kept: kept}
-	if change.After = change.Child; len(kept.Steps) > 0 {
-		change.Patch, err = client.MergeFromWithOptions(s.Application, client.MergeFromWithOptimisticLock{}).Data(kept.Edited)
-	}
-	return change, err
+	application := &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}
+	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
 }
 
-// keepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
-func keepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
+// KeepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
+func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
 	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
 	if err != nil {
 		return nil, err
@@ -61,7 +56,7 @@ func keepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 		answer, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
-		err := c.Patch(ctx, answer, patch, client.FieldOwner(fieldManager), client.DryRunAll)
+		err := c.Patch(ctx, answer, patch, client.FieldOwner(kube.PluginManager), client.DryRunAll)
 		switch {
 		case err == nil:
 			return answer, nil
@@ -77,38 +72,4 @@ func try(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) e
 	return func(object *unstructured.Unstructured) error {
 		return c.Apply(ctx, wire.NewConfiguration(object, object), client.FieldOwner(operator.Name), client.DryRunAll)
 	}
-}
-
-// takeAll plans a Take for each object with selected fields.
-func takeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
-	var changes []*Change
-	for _, object := range children.Objects {
-		child, err := s.Child(object)
-		if err != nil {
-			return nil, err
-		}
-		contested, err := selection.Contested(child)
-		switch {
-		case err != nil:
-			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
-		case !selection.Includes(object), len(contested) == 0 && selection.Fields == nil && !isFormer(child, selection):
-			continue
-		}
-		change, err := Take(child, selection)
-		if err != nil {
-			return nil, err
-		}
-		changes = append(changes, change)
-	}
-	ofStatus, err := takeStatus(s, selection)
-	if ofStatus != nil {
-		changes = append(changes, ofStatus)
-	}
-	return changes, err
-}
-
-// isFormer reports whether a child has a former owner from whom all is to be taken.
-func isFormer(child *children.Child, selection *children.Selection) bool {
-	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
-		slices.ContainsFunc(record(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }

@@ -7,6 +7,7 @@ import (
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
 )
 
 // TestMet: a conflict that only an apply meets is one for as long as the report of it holds.
@@ -27,11 +28,11 @@ func TestMet(t *testing.T) {
 		"with another policy": {change: func(c *children.Child) { c.App.Spec.ConflictPolicy = v1alpha1.ConflictYield }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t).force("other", "spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}}")
+			w := childtest.New(t).Overwrite("other", "spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}}")
 			if tc.spec == "" {
 				tc.spec = requests
 			}
-			child := w.child(tc.spec)
+			child := w.Child(tc.spec)
 			child.App.Status = v1alpha1.ApplicationStatus{
 				Conditions: []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, ObservedGeneration: child.App.Generation}},
 				Conflicts:  []v1alpha1.FieldConflict{{Kind: "Deployment", Name: "web", Field: limit, Manager: "other", Operation: metav1.ManagedFieldsOperationApply}},
@@ -47,10 +48,10 @@ func TestMet(t *testing.T) {
 				return
 			}
 			taken, err := Take(child, &children.Selection{})
-			w.do(taken, err)
-			is(t, "the limit", w.state(limit), `64Mi: "application-operator" (Apply)`)
-			w.reconcile(requests)
-			is(t, "the limit, once applied", w.state(limit), "<nil>: nobody")
+			sendTo(t, w)(taken, err)
+			is(t, "the limit", valueAndOwners(t, w, limit), `64Mi: "application-operator" (Apply)`)
+			w.Reconcile(requests)
+			is(t, "the limit, once applied", valueAndOwners(t, w, limit), "<nil>: nobody")
 		})
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -23,6 +24,22 @@ type Recipient struct {
 	// Operation chooses between the entries of that name, or the kind of a new one. Empty means the one that there is,
 	// else Apply.
 	Operation metav1.ManagedFieldsOperationType
+}
+
+// ReleaseAll plans a Release of the fields that a selection names.
+func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
+	for object, fields := range selection.Fields {
+		child, err := s.Child(object)
+		if err != nil {
+			return nil, err
+		}
+		change, err := Release(child, fields, to)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, change)
+	}
+	return changes, nil
 }
 
 // Release plans how the operator gives up fields without a change of their values.
@@ -40,7 +57,7 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 	}
 	managed := record(child)
 	owned := managed.Fields(operator).Union(managed.Fields(handover))
-	recipient, err := to.manager(managed)
+	recipient, err := to.Manager(managed)
 	if err != nil {
 		return nil, err
 	}
@@ -70,11 +87,11 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 		}
 		if !wanted {
 			// What the spec still wants of the list items around the field stays the operator's.
-			change.From = rewrite.Drop(claim.Difference(child.Intent.Fields()), isOperator)
+			change.From = rewrite.Drop(claim.Difference(child.Intent.Fields()), IsOperator)
 		}
 		changes = append(changes, change)
 	}
-	return end(releaseVerb, child, rewrite, changes)
+	return end(VerbRelease, child, rewrite, changes)
 }
 
 // claimOn returns what has to be owned for a field to stay: the field itself, and each list item around it with its keys,
@@ -96,8 +113,8 @@ func claimOn(path fieldpath.Path, owned *fieldpath.Set) *fieldpath.Set {
 	return claim
 }
 
-// manager returns the manager that the recipient is or becomes, or nil for no recipient.
-func (r *Recipient) manager(managed managedfields.Entries) (*managedfields.Manager, error) {
+// Manager returns the manager that the recipient is or becomes, or nil for no recipient.
+func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manager, error) {
 	if r == nil {
 		return nil, nil
 	}

@@ -16,9 +16,9 @@ var removable = []fieldpath.Path{
 	fieldpath.MakePathOrDie("spec"), fieldpath.MakePathOrDie("metadata", "labels"), fieldpath.MakePathOrDie("metadata", "annotations"),
 }
 
-// takeToRemove plans "take --remove": the operator becomes the only owner of fields that the spec does not have, so its next apply removes
+// TakeToRemove plans "take --remove": the operator becomes the only owner of fields that the spec does not have, so its next apply removes
 // them.
-func takeToRemove(s *state.State, selection *children.Selection) ([]*Change, error) {
+func TakeToRemove(s *state.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
 	for object, fields := range selection.Fields {
 		if !object.IsChild() {
@@ -61,5 +61,5 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 		rewrite.Add(part, operator, child.Object.GroupVersionKind().GroupVersion().String(), now())
 		changes = append(changes, FieldChange{Path: path, From: from, To: &operator, Live: child.LiveAt(path)})
 	}
-	return end(takeVerb, child, rewrite, changes)
+	return end(VerbTake, child, rewrite, changes)
 }

@@ -1,12 +1,16 @@
 package claims
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
@@ -15,19 +19,45 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// knownManager refuses the name of a manager that owns nothing: to find nothing of its own would look like success.
-func knownManager(s *state.State, name string) error {
+// CheckManager checks the value of --manager. A manager that owns no field gets a warning, because "import --adopt", "keep" or an earlier
+// run may have taken its fields already. It is an error if the name looks wrong, since success would then hide the remaining claims.
+func CheckManager(s *state.State, selection *children.Selection) (warning string, err error) {
+	name := selection.Manager
 	if name == "" {
-		return nil
+		return "", nil
 	}
-	contested, err := conflicts.Of(s)
+	conflicting, err := conflicts.Of(s)
 	if err != nil {
-		return err
+		return "", err
 	}
-	var known []string
-	for i := range contested {
-		for _, owner := range contested[i].Owners {
-			known = append(known, owner.Manager) // of a wiped record, or of the status
+	known := otherManagers(s, conflicting)
+	if slices.Contains(known, name) {
+		return "", nil
+	}
+	quoted := make([]string, 0, len(known))
+	for _, other := range known {
+		quoted = append(quoted, fmt.Sprintf("%q", other))
+	}
+	message := fmt.Sprintf("no manager %q owns anything of the objects of Application %s: the other managers there are %s",
+		name, s.App.Name, cmp.Or(strings.Join(quoted, ", "), "none"))
+	suggestion := words.DidYouMean(name, known)
+	if !isDroppedByPlugin(name) && (suggestion != "" || len(conflicting) > 0) {
+		return "", refuse("%s%s", message, suggestion)
+	}
+	return message, nil
+}
+
+// isDroppedByPlugin reports whether a name is that of a manager whose claims "keep" and "rollback" drop without being asked to.
+func isDroppedByPlugin(name string) bool {
+	manager := managedfields.Manager{Name: name, Operation: metav1.ManagedFieldsOperationUpdate}
+	return manager.IsOneTime() || name == v1alpha1.FieldManagerKept
+}
+
+// otherManagers returns the sorted names of the managers of an Application's objects, without the operator.
+func otherManagers(s *state.State, conflicting []conflicts.Conflict) (names []string) {
+	for i := range conflicting {
+		for _, owner := range conflicting[i].Owners {
+			names = append(names, owner.Manager) // of cleared managedFields, or of the status
 		}
 	}
 	for _, child := range s.Children {
@@ -36,26 +66,16 @@ func knownManager(s *state.State, name string) error {
 		}
 		for _, entry := range record(child) {
 			if isOther(entry.Manager) {
-				known = append(known, entry.Name)
+				names = append(names, entry.Name)
 			}
 		}
 	}
-	if slices.Contains(known, name) {
-		return nil
-	}
-	slices.Sort(known)
-	names := make([]string, 0, len(known))
-	for _, other := range slices.Compact(known) {
-		names = append(names, fmt.Sprintf("%q", other))
-	}
-	if len(names) == 0 {
-		names = []string{"none"}
-	}
-	return refuse("no manager %q owns anything of the objects of Application %s: the other managers there are %s%s", name, s.App.Name, strings.Join(names, ", "), words.DidYouMean(name, known))
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
-// knownFields refuses fields that are neither there nor wanted.
-func knownFields(s *state.State, selection *children.Selection) error {
+// CheckFields refuses fields that are neither there nor wanted.
+func CheckFields(s *state.State, selection *children.Selection) error {
 	for object, fields := range selection.Fields {
 		if !object.IsChild() {
 			continue

@@ -7,21 +7,14 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestKnown: what is misspelt is no success without anything to do.
-func TestKnown(t *testing.T) {
-	w := newWorld(t).force("helm", theirs)
-	s := &state.State{App: w.application(ourSpec), Application: &unstructured.Unstructured{}, Children: []*children.Child{w.child(ourSpec)}}
-	for name, want := range map[string]string{
-		"": "", "helm": "",
-		"hlem": `no manager "hlem" owns anything of the objects of Application web: the other managers there are "helm"; did you mean helm?`,
-	} {
-		if err := knownManager(s, name); (err == nil) != (want == "") || err != nil && err.Error() != want {
-			t.Errorf("%q: %v", name, err)
-		}
-	}
+// TestCheckFields: a misspelt field is an error, and not a success without any work.
+func TestCheckFields(t *testing.T) {
+	w := childtest.New(t).Overwrite("helm", theirs)
+	s := &state.State{App: w.Application(ourSpec), Application: &unstructured.Unstructured{}, Children: []*children.Child{w.Child(ourSpec)}}
 	for field, want := range map[string]string{
 		image: "", replicas: "", app + ".imagePullPolicy": "",
 		".spec.template.spec.containers[name=app].image": "",
@@ -30,8 +23,31 @@ func TestKnown(t *testing.T) {
 		app + ".imag":                                    "did you mean " + image + "?",
 		".spec.paused":                                   "deployment/web has no field .spec.paused, and the Application wants none",
 	} {
-		if err := knownFields(s, of(field)); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if err := CheckFields(s, childtest.Select(field)); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", field, err)
 		}
+	}
+}
+
+func TestCheckManager(t *testing.T) {
+	const sharing, conflicting = "spec: {replicas: 3}", theirs
+	const none = ` owns anything of the objects of Application web: the other managers there are "helm"`
+	for name, tc := range map[string]struct{ helm, manager, warning, err string }{
+		"no manager":                             {helm: conflicting},
+		"an owner":                               {helm: conflicting, manager: "helm"},
+		"a misspelt owner":                       {helm: sharing, manager: "hlem", err: `no manager "hlem"` + none + "; did you mean helm?"},
+		"a former owner":                         {helm: sharing, manager: "terraform", warning: `no manager "terraform"` + none},
+		"an unknown name beside a conflict":      {helm: conflicting, manager: "terraform", err: `no manager "terraform"` + none},
+		"a kubectl command beside a conflict":    {helm: conflicting, manager: "kubectl-edit", warning: `no manager "kubectl-edit"` + none},
+		"the manager of hotfixes, a second time": {helm: conflicting, manager: "application-kept", warning: `no manager "application-kept"` + none},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := childtest.StateOf(t, childtest.New(t).Overwrite("helm", tc.helm).Child(ourSpec))
+			warning, err := CheckManager(s, &children.Selection{Manager: tc.manager})
+			is(t, "the warning", warning, tc.warning)
+			if (err == nil) != (tc.err == "") || err != nil && err.Error() != tc.err {
+				t.Errorf("got the error %v, want %q", err, tc.err)
+			}
+		})
 	}
 }

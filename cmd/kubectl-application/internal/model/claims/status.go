@@ -41,5 +41,5 @@ func takeStatus(s *state.State, selection *children.Selection) (*Change, error) 
 		from := rewrite.Drop(fieldpath.NewSet(c.Path), func(m managedfields.Manager) bool { return m == c.Owners[0].Identity() })
 		changes = append(changes, FieldChange{Path: c.Path, From: from, Live: c.Live})
 	}
-	return end(takeVerb, &children.Child{Object: appobject.Status, App: s.App, Live: s.Application}, rewrite, changes)
+	return end(VerbTake, &children.Child{Object: appobject.Status, App: s.App, Live: s.Application}, rewrite, changes)
 }

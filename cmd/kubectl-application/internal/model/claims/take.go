@@ -10,6 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -50,7 +51,7 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 			return nil, err
 		}
 	}
-	return end(takeVerb, child, rewrite, t.changes)
+	return end(VerbTake, child, rewrite, t.changes)
 }
 
 // taking is the state of one Take.
@@ -228,4 +229,38 @@ func wantFirst(child *children.Child, path fieldpath.Path) string {
 		return "no field of the Application's spec is about it, and it stays with those who own it"
 	}
 	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
+}
+
+// TakeAll plans a Take for each object with selected fields.
+func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
+	var changes []*Change
+	for _, object := range children.Objects {
+		child, err := s.Child(object)
+		if err != nil {
+			return nil, err
+		}
+		contested, err := selection.Contested(child)
+		switch {
+		case err != nil:
+			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
+		case !selection.Includes(object), len(contested) == 0 && selection.Fields == nil && !isFormer(child, selection):
+			continue
+		}
+		change, err := Take(child, selection)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, change)
+	}
+	ofStatus, err := takeStatus(s, selection)
+	if ofStatus != nil {
+		changes = append(changes, ofStatus)
+	}
+	return changes, err
+}
+
+// isFormer reports whether a child has a former owner from whom all is to be taken.
+func isFormer(child *children.Child, selection *children.Selection) bool {
+	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
+		slices.ContainsFunc(record(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }

@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
@@ -35,7 +36,7 @@ func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 		}
 	}
 	for _, entry := range managed {
-		if !isOperator(entry.Manager) && !spare(entry.Manager) && sharesField(entry.Fields, t.fields) {
+		if !IsOperator(entry.Manager) && !spare(entry.Manager) && sharesField(entry.Fields, t.fields) {
 			t.From = append(t.From, entry.Manager)
 		}
 	}
@@ -43,18 +44,14 @@ func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 	return t
 }
 
-// Patch returns the JSON patch of managedFields. It fails on the server if the child has changed since it was read.
-func (t *Takeover) Patch() ([]byte, error) {
+// ManagedFields returns the entries of the child after the takeover.
+func (t *Takeover) ManagedFields() ([]metav1.ManagedFieldsEntry, error) {
 	rewrite, err := begin(t.child)
 	if err != nil {
 		return nil, err
 	}
 	rewrite.Drop(t.fields, func(m managedfields.Manager) bool { return slices.Contains(t.From, m) })
-	entries, err := rewrite.Entries()
-	if err != nil {
-		return nil, err
-	}
-	return patchOf(t.child.Live, entries)
+	return rewrite.Entries()
 }
 
 // matchingFields returns the fields that have the same value in both objects, and the maps and list items that both objects have.

@@ -1,7 +1,6 @@
 package claims
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -49,14 +48,9 @@ func TestPlanTakeover(t *testing.T) {
 				t.Fatal(err)
 			}
 			takeover := PlanTakeover(child, deployment("args: [spec], env: [{name: EMPTY}]"), func(m managedfields.Manager) bool { return m.Name == "spared" })
-			patch, err := takeover.Patch()
+			entries, err := takeover.ManagedFields()
 			if err != nil {
 				t.Fatal(err)
-			}
-			var operations []struct{ Value json.RawMessage }
-			var entries []metav1.ManagedFieldsEntry
-			if json.Unmarshal(patch, &operations) != nil || json.Unmarshal(operations[len(operations)-1].Value, &entries) != nil {
-				t.Fatalf("patch: %s", patch)
 			}
 			got, want := "", ""
 			if len(entries) > 1 {

@@ -17,13 +17,13 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
@@ -142,13 +142,13 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	} else if err != nil {
 		return err
 	}
-	all, err := adopt.Children(ctx, p.Client, application)
+	all, err := takeover.Children(ctx, p.Client, application)
 	if err != nil {
 		return err
 	}
 	hasConsent := func(child *children.Child) bool { return child.Live != nil && adoption.Consents(child.Live, child.App) }
 	deployment := all[0]
-	if p.Exists = adopt.IsAdopted(deployment) || hasConsent(deployment); !p.Exists {
+	if p.Exists = takeover.IsAdopted(deployment) || hasConsent(deployment); !p.Exists {
 		return nil
 	}
 	if application.GetDeletionTimestamp() != nil {
@@ -169,7 +169,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	for _, child := range all {
 		switch {
 		case child.Live == nil:
-		case !adopt.IsAdopted(child) && !hasConsent(child):
+		case !takeover.IsAdopted(child) && !hasConsent(child):
 			err = p.preview(ctx, application, child.Object)
 		case child.Hindrance() != "":
 			p.refuse(child)
@@ -200,7 +200,7 @@ func (p *Plan) preview(ctx context.Context, application *unstructured.Unstructur
 		if live, err = appobject.Read(ctx, p.Client, application, object); err != nil && !apierrors.IsNotFound(err) {
 			return nil, err
 		}
-		return children.New(app, object, adopt.WithConsent(live, app))
+		return children.New(app, object, takeover.WithConsent(live, app))
 	})
 	if err != nil || outcome == nil {
 		return err
@@ -214,7 +214,7 @@ func (p *Plan) preview(ctx context.Context, application *unstructured.Unstructur
 
 // addLive adds an existing child and its former owners to the plan.
 func (p *Plan) addLive(ctx context.Context, child *children.Child, live *unstructured.Unstructured) error {
-	owners, err := adopt.FormerOwners(ctx, p.Client, child)
+	owners, err := takeover.FormerOwners(ctx, p.Client, child)
 	p.Live = append(p.Live, live)
 	p.FormerOwners = slices.Compact(slices.SortedFunc(slices.Values(append(owners, p.FormerOwners...)), managedfields.Compare))
 	return err

@@ -15,12 +15,12 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/adopt"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
 	"mycompany.io/application-operator/test/support/fieldserver"
 	"mycompany.io/application-operator/test/support/manifests"
 )
@@ -47,7 +47,7 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *predi
 	if err != nil {
 		t.Fatal(err)
 	}
-	child, err := children.New(result.App, appobject.Deployment, adopt.WithConsent(before, result.App))
+	child, err := children.New(result.App, appobject.Deployment, takeover.WithConsent(before, result.App))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -125,9 +125,9 @@ func TestAdoptionChangesNothing(t *testing.T) {
 			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.Changes {
 				t.Errorf("output: %s", out)
 			}
-			takeover := claims.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
-			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(takeover.From, want) {
-				t.Errorf("former owners: %v", takeover.From)
+			planned := claims.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
+			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(planned.From, want) {
+				t.Errorf("former owners: %v", planned.From)
 			}
 		})
 	}

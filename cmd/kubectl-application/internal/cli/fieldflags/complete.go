@@ -1,0 +1,56 @@
+package fieldflags
+
+import (
+	"context"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/suggest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// objects are those that the line is about.
+func (f *Flags) objects() []appobject.ID {
+	if f.Object != "" {
+		return []appobject.ID{f.Object}
+	}
+	return children.Objects
+}
+
+// conflictingFields offers the conflicting fields of the Application that the line names.
+func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
+	if len(args) == 0 {
+		return nil, nil
+	}
+	s, err := state.Read(ctx, c, args[0])
+	if err != nil {
+		return nil, err
+	}
+	conflicting, err := conflicts.Of(s)
+	var fields []string
+	for i := range conflicting {
+		if slices.Contains(f.objects(), conflicting[i].Object) {
+			fields = append(fields, conflicting[i].Field)
+		}
+	}
+	return fields, err
+}
+
+// CompleteManagers offers the managers of the objects, but for the operator: nothing can be taken from it, or given to it.
+func (f *Flags) CompleteManagers() cobra.CompletionFunc {
+	all := suggest.Managers(f.factory, f.objects)
+	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
+		names, directive := all(cmd, args, toComplete)
+		return slices.DeleteFunc(names, func(name string) bool { return claims.IsOperator(managedfields.Applier(name)) }), directive
+	}
+}
+
+// CompleteFields offers all fields of the selected objects.
+func (f *Flags) CompleteFields() cobra.CompletionFunc { return suggest.Fields(f.factory, f.objects) }

@@ -1,0 +1,130 @@
+// Package fieldflags holds the flags by which take, keep and release select fields of an Application's objects.
+package fieldflags
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+)
+
+// Flags holds the values of the flags.
+type Flags struct {
+	// Object is the value of --object, or empty.
+	Object  appobject.ID
+	Fields  []string
+	All     bool
+	Manager string
+
+	factory *cli.Factory
+}
+
+// New returns flags whose completions read the factory's cluster.
+func New(factory *cli.Factory) *Flags { return &Flags{factory: factory} }
+
+// AddField adds --field, with its completion, and --object.
+func (f *Flags) AddField(cmd *cobra.Command, complete cobra.CompletionFunc) {
+	cmd.Flags().StringArrayVar(&f.Fields, "field", nil,
+		`Path of the field, as "kubectl application owners" and "conflicts" print it. May be given several times.`)
+	cmd.Flags().Var(objectFlag{&f.Object}, "object",
+		"The object that has the field. Required for fields of the Application's status, and if several children have such a field.")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("field", complete))
+	cli.CompleteChoices(cmd, "object", objectNames)
+}
+
+// AddConflicts adds all flags that select conflicts: --field, --object, --all and --manager.
+func (f *Flags) AddConflicts(cmd *cobra.Command) {
+	f.AddField(cmd, f.factory.CompleteFrom(f.conflictingFields))
+	cmd.Flags().BoolVar(&f.All, "all", false,
+		"All conflicting fields. Cannot be combined with --field. With --manager, take also takes that manager's other fields.")
+	cmd.Flags().StringVar(&f.Manager, "manager", "", "Only the fields of this field manager.")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", f.CompleteManagers()))
+}
+
+// Require fails unless a flag selects fields.
+func (f *Flags) Require() error {
+	if len(f.Fields) == 0 && !f.All && f.Manager == "" {
+		return errors.New("no field: name one with --field or, for keep and take, select all conflicts with --all")
+	}
+	return nil
+}
+
+// Selection checks the flags, and returns the fields that they select.
+func (f *Flags) Selection() (*children.Selection, error) {
+	selection := &children.Selection{Object: f.Object, Manager: f.Manager, Former: f.All && f.Manager != ""}
+	switch {
+	case len(f.Fields) == 0:
+		return selection, nil
+	case f.All:
+		return nil, errors.New("--field and --all exclude each other")
+	}
+	for i, field := range f.Fields {
+		if field != "" && !strings.HasPrefix(field, ".") {
+			f.Fields[i] = "." + field // kubectl explain omits the first dot
+		}
+	}
+	object, err := f.which()
+	selection.Fields = map[appobject.ID][]string{object: f.Fields}
+	return selection, err
+}
+
+// which returns the object that the flags mean.
+func (f *Flags) which() (appobject.ID, error) {
+	if f.Object != "" {
+		return f.Object, nil
+	}
+	var fitting []appobject.ID
+	var reason error
+	for _, object := range children.Objects {
+		if object.Row().IsOptional() && len(fitting) > 0 {
+			break
+		}
+		err := f.fits(object)
+		if err == nil {
+			fitting = append(fitting, object)
+		}
+		if !object.Row().IsOptional() { // five similar errors would not help
+			reason = errors.Join(reason, err)
+		}
+	}
+	switch len(fitting) {
+	case 0:
+		return "", fmt.Errorf("no child of an Application has such a field: %w", reason)
+	case 1:
+		return fitting[0], nil
+	}
+	return "", errors.New("both a Deployment and a Service have such a field: choose one with --object")
+}
+
+func (f *Flags) fits(object appobject.ID) error {
+	for _, path := range f.Fields {
+		if _, err := appobject.ParsePath(object, path); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// objectNames are the values of --object: the children, and the status.
+var objectNames = appobject.Names(append(slices.Clone(appobject.Children), appobject.Status)...)
+
+// objectFlag limits an appobject.ID to objectNames.
+type objectFlag struct{ *appobject.ID }
+
+// Set implements pflag.Value.
+func (f objectFlag) Set(value string) error {
+	if !slices.Contains(objectNames, value) {
+		return fmt.Errorf("must be one of %s", strings.Join(objectNames, ", "))
+	}
+	return f.ID.Set(value)
+}
+
+// Type implements pflag.Value.
+func (objectFlag) Type() string { return strings.Join(objectNames, "|") }

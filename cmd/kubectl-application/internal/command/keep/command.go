@@ -1,0 +1,79 @@
+// Package keep implements "kubectl application keep", which copies the live values of conflicting fields into the spec.
+package keep
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/fieldflags"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/claimview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
+)
+
+type options struct {
+	cli.WriteOptions
+	factory  *cli.Factory
+	selected *fieldflags.Flags
+	unset    bool
+	redact   bool
+}
+
+// NewCommand returns "kubectl application keep".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f, selected: fieldflags.New(f)}
+	cmd := &cobra.Command{
+		Use:   "keep NAME (--all | --manager MANAGER | --field PATH)",
+		Short: "Copy the live values of conflicting fields into the spec",
+		Long: `Copy the live values of conflicting fields into the spec of the Application. If it comes from a file or from Git, change it there, too.
+
+The claim that a kubectl command left on these fields is dropped, so that the next release goes out. If Argo CD or Flux tracks the
+Application, the claim moves to the manager application-kept instead, which protects the value until it is in Git. Any other manager keeps
+its claim: take the field if that manager has stopped writing it, and otherwise set conflictPolicy Yield.
+
+With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec and left to their owners. A field
+without another owner would lose its value, so it is rejected: see "kubectl application release".
+
+The command prints its plan and asks first. Each patch fails if its object has changed since. An Event records who ran the command.`,
+		Example: `  # Keep the live values of all conflicting fields
+  kubectl application keep web --all
+
+  # Leave the number of pods to others from now on
+  kubectl application keep web --field=.spec.replicas --unset`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: f.CompleteNames,
+		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
+	}
+	o.selected.AddConflicts(cmd)
+	cmd.Flags().BoolVar(&o.unset, "unset", false, "Remove the fields from the spec, instead of setting them to the live values.")
+	o.AddYes(cmd)
+	o.AddDryRun(cmd)
+	cli.AddRedact(cmd, &o.redact)
+	return cmd
+}
+
+func (o *options) run(ctx context.Context, name string) error {
+	if err := o.selected.Require(); err != nil {
+		return err
+	}
+	selection, err := o.selected.Selection()
+	if err != nil {
+		return err
+	}
+	c, err := o.factory.Client()
+	if err != nil {
+		return err
+	}
+	plan := func(ctx context.Context, c *kube.Client, s *state.State) ([]*claims.Change, error) {
+		if err := claims.CheckFields(s, selection); err != nil {
+			return nil, err
+		}
+		return claims.KeepAll(ctx, c, s, selection, o.unset)
+	}
+	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
+	return write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view).Run(ctx, name)
+}

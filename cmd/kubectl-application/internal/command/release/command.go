@@ -1,0 +1,84 @@
+// Package release implements "kubectl application release", which gives a field of the operator to another manager.
+package release
+
+import (
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/fieldflags"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/claimview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
+)
+
+type options struct {
+	cli.WriteOptions
+	factory       *cli.Factory
+	selected      *fieldflags.Flags
+	to, operation string
+	redact        bool
+}
+
+// NewCommand returns "kubectl application release".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f, selected: fieldflags.New(f)}
+	cmd := &cobra.Command{
+		Use:   "release NAME --field PATH [--to MANAGER]",
+		Short: "Give a field that the operator owns to another manager, without changing its value",
+		Long: `Give a field of the Deployment or the Service, which the operator owns, to another manager. The value does not change.
+
+The operator would immediately take back a field that the spec sets. So name the new manager with --to: both share the field until you
+remove it from the spec, and the value stays. The command for that is printed. A field that is no longer in the spec, but that the
+operator still owns because it is paused, blocked or down, is released at once.
+
+This is one patch of metadata.managedFields, which fails if the object has changed in the meantime. The command shows what will happen,
+and asks before it does it. An Event on the Application records who did it.`,
+		Example: `  # Let the GitOps tool decide about the number of pods from now on
+  kubectl application release web --field=.spec.replicas --to=argocd-controller`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: f.CompleteNames,
+		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
+	}
+	o.selected.AddField(cmd, o.selected.CompleteFields())
+	cmd.Flags().StringVar(&o.to, "to", "", "The field manager that is to own the field.")
+	utilruntime.Must(cmd.RegisterFlagCompletionFunc("to", o.selected.CompleteManagers()))
+	operations := []string{string(metav1.ManagedFieldsOperationApply), string(metav1.ManagedFieldsOperationUpdate)}
+	cli.AddChoice(cmd, &o.operation, "to-operation", "", operations,
+		"How that manager writes: Apply or Update. Default: as it has written so far, or Apply.")
+	o.AddYes(cmd)
+	o.AddDryRun(cmd)
+	cli.AddRedact(cmd, &o.redact)
+	return cmd
+}
+
+func (o *options) run(ctx context.Context, name string) error {
+	if err := o.selected.Require(); err != nil {
+		return err
+	}
+	selection, err := o.selected.Selection()
+	if err != nil {
+		return err
+	}
+	var recipient *claims.Recipient
+	if o.to != "" {
+		recipient = &claims.Recipient{Name: o.to, Operation: metav1.ManagedFieldsOperationType(o.operation)}
+	} else if o.operation != "" {
+		return errors.New("--to-operation needs --to")
+	}
+	c, err := o.factory.Client()
+	if err != nil {
+		return err
+	}
+	plan := func(_ context.Context, _ *kube.Client, s *state.State) ([]*claims.Change, error) {
+		return claims.ReleaseAll(s, selection, recipient)
+	}
+	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
+	return write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view).Run(ctx, name)
+}

@@ -1,0 +1,54 @@
+// Package resolve implements "kubectl application resolve", which asks for each conflict whether to keep the value or to take the field.
+package resolve
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/claimview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
+)
+
+type options struct {
+	cli.WriteOptions
+	factory *cli.Factory
+	redact  bool
+}
+
+// NewCommand returns "kubectl application resolve".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f}
+	cmd := &cobra.Command{
+		Use:   "resolve NAME",
+		Short: "Decide for each conflict whether to keep the live value or to take the field",
+		Long: `Ask for each conflict of an Application whether to keep the live value or to restore the Application's value. Fields to restore are
+then taken as by "kubectl application take", in one patch per object, and live values are kept as by "kubectl application keep". Nothing
+is changed before the last answer.`,
+		Example: `  # Decide field by field
+  kubectl application resolve web
+
+  # See what would change
+  kubectl application resolve web --dry-run=client`,
+		Args:              cobra.ExactArgs(1),
+		ValidArgsFunction: f.CompleteNames,
+		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
+	}
+	o.AddDryRun(cmd)
+	cli.AddRedact(cmd, &o.redact)
+	return cmd
+}
+
+func (o *options) run(ctx context.Context, name string) error {
+	c, err := o.factory.Client()
+	if err != nil {
+		return err
+	}
+	request := claims.Request{Selection: &children.Selection{}, Changes: (&decisions{options: o}).plan}
+	resolve := write.New(o.factory, c, o.WriteOptions).Claims(request, claimview.Printer{Factory: o.factory, Redact: o.redact})
+	resolve.IsInteractive = true
+	return resolve.Run(ctx, name)
+}

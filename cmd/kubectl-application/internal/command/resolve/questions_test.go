@@ -1,0 +1,49 @@
+package resolve
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+func TestQuestionWarnsOfAutoscaler(t *testing.T) {
+	var out, asked bytes.Buffer
+	o := &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("s\n"), Out: &out, ErrOut: &asked})}
+	if err := (&decisions{options: o}).ask(t.Context(), childtest.StateOf(t, childtest.Scaled(t, managedfields.Autoscaler.Name))); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(asked.String(), "\n"+words.Rescales+"\n[k]eep") {
+		t.Errorf("resolve does not warn:\n%s", asked.String())
+	}
+}
+
+// TestAskedTogether: fields that exclude one wanted field go or stay together, so there is one question about them.
+func TestAskedTogether(t *testing.T) {
+	child := childtest.New(t).Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
+		Child("{image: ours, replicas: 3, livenessProbe: {exec: {command: [x]}}}")
+	var asked bytes.Buffer
+	d := &decisions{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("t\ns\n"), Out: &asked, ErrOut: &asked})}}
+	if err := d.ask(t.Context(), childtest.StateOf(t, child)); err != nil {
+		t.Fatalf("%v:\n%s", err, asked.String())
+	}
+	is(t, "to take", strings.Join(d.take.Fields[appobject.Deployment], " "), childtest.Container+".livenessProbe.exec")
+	is(t, "questions", fmt.Sprint(strings.Count(asked.String(), "[k]eep")), "1")
+	is(t, "fields", fmt.Sprint(strings.Count(asked.String(), ".httpGet.")), "2")
+}
+
+func is(t *testing.T, name, got, want string) {
+	t.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("%s differs (-want +got):\n%s", name, diff)
+	}
+}

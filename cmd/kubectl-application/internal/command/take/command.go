@@ -1,0 +1,114 @@
+// Package take implements "kubectl application take", which takes fields from other managers for the operator.
+package take
+
+import (
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/fieldflags"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/claimview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
+)
+
+type options struct {
+	cli.WriteOptions
+	factory         *cli.Factory
+	selected        *fieldflags.Flags
+	shared          bool
+	remove          bool
+	allApplications bool
+	selector        string
+	redact          bool
+}
+
+// NewCommand returns "kubectl application take".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f, selected: fieldflags.New(f)}
+	cmd := &cobra.Command{
+		Use:   "take (NAME... | --all-applications | -l SELECTOR) (--all | --shared | --manager MANAGER | --field PATH)",
+		Short: "Take fields from other managers, so that the spec's values apply",
+		Long: `Take fields of a child, or of the status, from the managers that own them, so that the operator applies the Application's values
+without a conflict. A field may be a whole map or list.
+
+The fields are removed from the other managers' entries in metadata.managedFields. That patch changes no value, and fails if the object has
+changed since the plan. The operator's next apply sets the values, without force. A manager that keeps writing a field conflicts again: use
+conflictPolicy Yield for it.
+
+The command prints its plan and asks first. An Event records who ran it. For several Applications it prints one line each and asks once;
+after an interruption, run it again.`,
+		Example: `  # Restore the spec's values of all conflicting fields
+  kubectl application take web --all
+
+  # Unblock the next release of every Application in the namespace; no value changes
+  kubectl application take --all-applications --shared
+
+  # Take all fields of a manager that created the objects and no longer writes them
+  kubectl application take web --all --manager=kubectl-client-side-apply
+
+  # Remove a variable that "kubectl rollout undo" has brought back
+  kubectl application take web --remove --field='.spec.template.spec.containers[name="app"].env[name="OLD"]'`,
+		ValidArgsFunction: f.CompleteNames,
+		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
+	}
+	o.selected.AddConflicts(cmd)
+	flags := cmd.Flags()
+	flags.BoolVar(&o.shared, "shared", false,
+		"The fields that already have the spec's value, so that their next change causes no conflict. No value changes.")
+	flags.BoolVar(&o.remove, "remove", false, "Let the operator remove the fields in --field, which the spec does not set.")
+	flags.BoolVar(&o.allApplications, "all-applications", false, "All Applications of the namespace.")
+	cli.AddSelector(cmd, &o.selector, "The Applications with these labels, as in kubectl get.")
+	o.AddYes(cmd)
+	o.AddDryRun(cmd)
+	cli.AddRedact(cmd, &o.redact)
+	return cmd
+}
+
+func (o *options) validate(names []string) error {
+	switch isSelected := o.allApplications || o.selector != ""; {
+	case isSelected == (len(names) > 0):
+		return errors.New("name the Applications, or select them with --all-applications or --selector")
+	case o.shared && (o.selected.All || o.remove):
+		return errors.New("--shared changes no value, so it excludes --all and --remove")
+	case o.remove && (len(o.selected.Fields) == 0 || o.selected.Manager != ""):
+		return errors.New("--remove takes whole fields from all their managers: name them with --field, and omit --manager")
+	case o.shared:
+		return nil
+	}
+	return o.selected.Require()
+}
+
+func (o *options) run(ctx context.Context, names []string) error {
+	if err := o.validate(names); err != nil {
+		return err
+	}
+	selection, err := o.selected.Selection()
+	if err != nil {
+		return err
+	}
+	c, err := o.factory.Client()
+	if err != nil {
+		return err
+	}
+	plan := func(_ context.Context, _ *kube.Client, s *state.State) ([]*claims.Change, error) {
+		switch {
+		case o.shared:
+			return claims.TakeShared(s, selection)
+		case o.remove:
+			return claims.TakeToRemove(s, selection)
+		default:
+			return claims.TakeAll(s, selection)
+		}
+	}
+	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
+	take := write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view)
+	if len(names) == 1 {
+		return take.Run(ctx, names[0])
+	}
+	return take.RunMany(ctx, names, o.selector)
+}

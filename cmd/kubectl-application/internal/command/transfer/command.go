@@ -1,0 +1,131 @@
+// Package transfer implements "kubectl application transfer", which moves fields of any object between two managers.
+package transfer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/claimview"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
+)
+
+type options struct {
+	cli.WriteOptions
+	factory  *cli.Factory
+	from, to string
+	fields   []string
+	input    manifest.Input
+}
+
+// NewCommand returns "kubectl application transfer".
+func NewCommand(f *cli.Factory) *cobra.Command {
+	o := &options{factory: f}
+	cmd := &cobra.Command{
+		Use:   "transfer TYPE/NAME... --from=OLD --to=NEW [--field PATH]",
+		Short: "Move the ownership of fields of any object to another manager",
+		Long: `Move the ownership of fields from one field manager to another, on objects of any kind. No value changes. Without --field, all fields
+of OLD move, except for the status.
+
+The next Server-Side Apply of NEW then decides the values without a conflict, and deletes each transferred field that it omits. Pass NEW's
+manifests with --filename or --kustomize to see which fields those are.
+
+The command prints its plan and asks first. Each object gets one patch of metadata.managedFields, which fails if its owners have changed.`,
+		Example: `  # Let Helm overwrite a value that was edited by hand
+  kubectl application transfer configmap/settings --from=kubectl-edit --to=helm --field=.data.level
+
+  # Hand everything over from client-side apply, and see what Helm would then delete
+  kubectl application transfer deployment/web service/web --from=kubectl-client-side-apply --to=helm -f rendered.yaml`,
+		Args:              cobra.MinimumNArgs(1),
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&o.from, "from", "", "The field manager that gives the fields up.")
+	flags.StringVar(&o.to, "to", "", "The field manager that is to apply them.")
+	flags.StringArrayVar(&o.fields, "field", nil, "Path of a field, which includes everything within it. May be given several times.")
+	cli.CompleteNothing(cmd, "from", "to", "field")
+	o.input.AddFlags(cmd, "the manifests of the new manager")
+	o.AddYes(cmd)
+	o.AddDryRun(cmd)
+	return cmd
+}
+
+// validate checks the flags, and returns the recipient.
+func (o *options) validate() (*managedfields.Manager, error) {
+	switch {
+	case o.from == "" || o.to == "":
+		return nil, errors.New("name both field managers, with --from and --to")
+	case slices.Contains(o.input.Names(), manifest.Stdin) && !o.Yes && !o.IsDryRun():
+		return nil, errors.New("the standard input cannot have both the manifests and the confirmation: use a file, --dry-run=client or --yes")
+	}
+	return (&claims.Recipient{Name: o.to}).Manager(nil)
+}
+
+func (o *options) run(ctx context.Context, args []string) error {
+	to, err := o.validate()
+	if err != nil {
+		return err
+	}
+	manifests, err := o.input.All(o.factory.In)
+	if err != nil {
+		return err
+	}
+	c, err := o.factory.Client()
+	if err != nil {
+		return err
+	}
+	writer := write.New(o.factory, c, o.WriteOptions)
+	var jobs []*write.Job
+	for _, arg := range args {
+		plan := func(ctx context.Context) (*claims.Transfer, error) { return o.plan(ctx, c, arg, *to) }
+		transfer, err := plan(ctx)
+		if err == nil {
+			err = o.preview(c, transfer, manifests)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", arg, err)
+		}
+		jobs = append(jobs, writer.TransferJob(transfer, plan))
+	}
+	return writer.Run(ctx, write.Flow{Jobs: jobs})
+}
+
+func (o *options) plan(ctx context.Context, c *kube.Client, arg string, to managedfields.Manager) (*claims.Transfer, error) {
+	reference, err := c.Resolve(arg)
+	if err != nil {
+		return nil, err
+	}
+	live, err := c.Read(ctx, reference)
+	if err != nil {
+		return nil, err
+	}
+	return claims.PlanTransfer(c, live, o.from, to, o.fields)
+}
+
+func (o *options) preview(c *kube.Client, transfer *claims.Transfer, manifests []manifest.Object) error {
+	view := claimview.Printer{Factory: o.factory}
+	view.PreviewTransfer(c.Reference(transfer.Live), transfer)
+	if transfer.ManagedFields == nil {
+		return nil
+	}
+	n := slices.IndexFunc(manifests, func(object manifest.Object) bool { return transfer.IsOf(object.Unstructured) })
+	if n < 0 {
+		view.WarnWithoutManifest(transfer)
+		return nil
+	}
+	omitted, err := transfer.OmittedBy(c, manifests[n].Unstructured)
+	if err != nil { // it may quote a secret
+		return fmt.Errorf("%s does not fit its kind: check it with kubectl apply --dry-run=server", manifests[n].Origin)
+	}
+	view.WarnOfOmitted(transfer, omitted)
+	return nil
+}

@@ -1,0 +1,168 @@
+// Package childtest gives unit tests an Application's Deployment, whose ownership is tracked by the API server's field manager.
+package childtest
+
+import (
+	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/yaml"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// Specs and paths for tests.
+const (
+	// Spec is the spec that the operator has applied in a new World.
+	Spec = "{image: ours, replicas: 3, env: [{name: A, value: ours}], args: [ours]}"
+	// Theirs is a partial Deployment that conflicts with Spec in the image and the replicas.
+	Theirs = "spec: {replicas: 7, template: {spec: {containers: [{name: app, image: theirs, imagePullPolicy: Always}]}}}"
+
+	Container = `.spec.template.spec.containers[name="app"]`
+	Image     = Container + ".image"
+	Variable  = Container + `.env[name="A"].value`
+	Replicas  = ".spec.replicas"
+)
+
+// Select selects fields of the Deployment.
+func Select(fields ...string) *children.Selection {
+	return &children.Selection{Fields: map[appobject.ID][]string{appobject.Deployment: fields}}
+}
+
+// StateOf returns the state of an Application with one child.
+func StateOf(t *testing.T, child *children.Child) *state.State {
+	t.Helper()
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(child.App)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &state.State{App: child.App, Application: &unstructured.Unstructured{Object: content}, Children: []*children.Child{child}}
+}
+
+// World is an Application's Deployment on a server.
+type World struct {
+	t      *testing.T
+	Server *fieldserver.Server
+}
+
+// New returns a Deployment that the operator has applied.
+func New(t *testing.T) *World {
+	t.Helper()
+	w := &World{t: t, Server: fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())}
+	w.Reconcile(Spec)
+	return w
+}
+
+// Reconcile applies as the operator does, and returns the contested fields.
+func (w *World) Reconcile(spec string) []ownership.Conflict {
+	w.t.Helper()
+	intent, err := children.Wanted(w.Application(spec), appobject.Deployment)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	live, err := w.Server.Live()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	conflicts, err := intent.Conflicts(live)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if err := w.Server.ApplyObject(v1alpha1.FieldManager, intent.Object()); (err != nil) != (len(conflicts) > 0) {
+		w.t.Fatalf("foretold %v, answered %v", conflicts, err)
+	}
+	return conflicts
+}
+
+// Settle plays what the operator does until the child is as the spec wants it, and fails if that is contested.
+func (w *World) Settle(spec string) {
+	w.t.Helper()
+	for range 5 {
+		plan, err := w.Child(spec).Plan()
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		if len(plan.Conflicts) > 0 {
+			w.t.Fatalf("still contested: %v", plan.Conflicts)
+		}
+		if len(plan.Steps) == 0 {
+			return
+		}
+		for _, step := range plan.Steps {
+			if err := w.Server.ApplyObject(step.Manager().Name, step.Object()); err != nil {
+				w.t.Fatal(err)
+			}
+		}
+	}
+	w.t.Fatal("it does not come to rest")
+}
+
+// Overwrite applies a partial Deployment as another manager, with force.
+func (w *World) Overwrite(manager, config string) *World {
+	w.t.Helper()
+	if err := w.Server.ForceApply(manager, config); err != nil {
+		w.t.Fatal(err)
+	}
+	return w
+}
+
+// Update changes the Deployment as another manager.
+func (w *World) Update(manager string, change func(map[string]any)) *World {
+	w.t.Helper()
+	if err := w.Server.Update(manager, change); err != nil {
+		w.t.Fatal(err)
+	}
+	return w
+}
+
+// Child returns the live Deployment as the child of an Application with this spec.
+func (w *World) Child(spec string) *children.Child {
+	w.t.Helper()
+	live, err := w.Server.Live()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	child, err := children.New(w.Application(spec), appobject.Deployment, live)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return child
+}
+
+// Application returns an Application with this spec.
+func (w *World) Application(spec string) *v1alpha1.Application {
+	w.t.Helper()
+	encoded, err := yaml.YAMLToJSON([]byte("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, namespace: shop, uid: u-1, resourceVersion: \"1\"}, spec: " + spec + "}"))
+	object := &unstructured.Unstructured{}
+	if err == nil {
+		err = object.UnmarshalJSON(encoded)
+	}
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	app, err := kube.AsApplication(object)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return app
+}
+
+// Scaled returns the Deployment of a new World after a manager has set 20 replicas through the scale subresource.
+func Scaled(t *testing.T, manager string) *children.Child {
+	t.Helper()
+	child := New(t).Overwrite(manager, "spec: {replicas: 20}").Child(Spec)
+	entries := child.Live.GetManagedFields()
+	for i := range entries {
+		if entries[i].Manager == manager {
+			entries[i].Operation, entries[i].Subresource = managedfields.Autoscaler.Operation, managedfields.Autoscaler.Subresource
+		}
+	}
+	return child.WithRecord(entries)
+}

@@ -1,0 +1,390 @@
+package claims
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+const (
+	ourSpec  = childtest.Spec
+	theirs   = childtest.Theirs
+	app      = childtest.Container
+	image    = childtest.Image
+	variable = childtest.Variable
+	replicas = childtest.Replicas
+)
+
+// sendTo returns a function that stores the managedFields of a planned change.
+func sendTo(t *testing.T, w *childtest.World) func(*Change, error) *Change {
+	return func(change *Change, err error) *Change {
+		t.Helper()
+		if err == nil {
+			err = w.Server.Rewrite(change.After.Live.GetManagedFields())
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		return change
+	}
+}
+
+// valueAndOwners describes a field of the live Deployment.
+func valueAndOwners(t *testing.T, w *childtest.World, path string) string {
+	t.Helper()
+	child := w.Child(ourSpec)
+	parsed, err := appobject.ParsePath(child.Object, path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	value, _, err := child.Intent.LiveValue(child.Live, parsed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var owners []managedfields.Manager
+	for _, owner := range record(child).Owners(parsed) {
+		owners = append(owners, owner.Manager)
+	}
+	if len(owners) == 0 {
+		return fmt.Sprintf("%v: nobody", value)
+	}
+	return fmt.Sprintf("%v: %s", value, words.Managers(owners))
+}
+
+func TestTake(t *testing.T) {
+	t.Run("a contested field", func(t *testing.T) {
+		w := childtest.New(t).Overwrite("helm", theirs)
+		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image}...)))
+		is(t, "who loses", words.Managers(change.Fields[0].From), `"helm" (Apply)`)
+		is(t, "then", valueAndOwners(t, w, image), "theirs: nobody")
+		is(t, "what is left of helm's", valueAndOwners(t, w, app+".imagePullPolicy"), `Always: "helm" (Apply)`)
+		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), `[.spec.replicas ("helm" by Apply)]`)
+	})
+	t.Run("several at once, from all owners", func(t *testing.T) {
+		w := childtest.New(t).Overwrite("helm", theirs).Overwrite("gitops", theirs)
+		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image, replicas}...)))
+		is(t, "who loses", words.Managers(change.Fields[1].From), `"gitops" (Apply) and "helm" (Apply)`)
+		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		is(t, "image", valueAndOwners(t, w, image), `ours: "application-operator" (Apply)`)
+		is(t, "replicas", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+	})
+	t.Run("a count of 0, which would count as scaled to zero if nobody owned it", func(t *testing.T) {
+		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 0}")
+		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
+		is(t, "then", valueAndOwners(t, w, replicas), `0: "application-operator" (Apply)`)
+		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		is(t, "at last", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+	})
+	t.Run("a shared field", func(t *testing.T) {
+		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
+		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
+		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+	})
+	t.Run("the operator's own former name", func(t *testing.T) {
+		w := childtest.New(t).Update("application-operator", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(5) })
+		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
+		is(t, "who loses", words.Managers(change.Fields[0].From), `"application-operator" (Update)`)
+	})
+	t.Run("what is contested, also where the record of owners was wiped", func(t *testing.T) {
+		for name, wipe := range map[string][]metav1.ManagedFieldsEntry{
+			"all of it":       nil,
+			"to a last claim": {{Manager: "x", Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}},
+		} {
+			w := childtest.New(t).Overwrite("helm", theirs)
+			child := w.Child(ourSpec)
+			child.Live.SetManagedFields(wipe)
+			change := sendTo(t, w)(Take(child, &children.Selection{}))
+			if len(change.Fields) == 0 || change.IsEmpty() {
+				t.Errorf("%s: %v", name, change)
+			}
+			w.Settle(ourSpec)
+		}
+	})
+	t.Run("nothing to do", func(t *testing.T) {
+		w := childtest.New(t)
+		change, err := Take(w.Child(ourSpec), childtest.Select([]string{image}...))
+		if err != nil || !change.IsEmpty() {
+			t.Errorf("got %v, %v", change, err)
+		}
+	})
+	t.Run("the hand-over manager keeps what it holds for the operator", func(t *testing.T) {
+		w := childtest.New(t).Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
+		change, err := Take(w.Child(ourSpec), childtest.Select([]string{replicas}...))
+		if err != nil || !change.IsEmpty() {
+			t.Errorf("got %v, %v", change, err)
+		}
+	})
+}
+
+// TestPartial: fields of spec.deployment are taken and released like all others.
+func TestPartial(t *testing.T) {
+	const (
+		with    = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours, args: [ours]}]}}}}}"
+		without = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours}]}}}}}"
+		proxy   = `.spec.template.spec.containers[name="proxy"]`
+	)
+	w := childtest.New(t)
+	w.Reconcile(with)
+	w.Overwrite("injector", "spec: {template: {spec: {containers: [{name: proxy, image: theirs}]}}}")
+	sendTo(t, w)(Take(w.Child(with), childtest.Select([]string{proxy + ".image"}...)))
+	is(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
+	is(t, "taken", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
+
+	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil || !strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
+		t.Errorf("released to nobody: %v", err)
+	}
+	sendTo(t, w)(Release(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
+	is(t, "shared", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
+	is(t, "conflicts", fmt.Sprint(w.Reconcile(without)), "[]")
+	is(t, "released", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
+
+	_, err := Take(w.Child(with), childtest.Select([]string{proxy + ".stdin"}...))
+	if err == nil || !strings.Contains(err.Error(), "set .spec.deployment"+proxy+".stdin of the Application first") {
+		t.Errorf("took what is not wanted: %v", err)
+	}
+}
+
+// TestTakeOfWhatExcludes: the operator wants no value there, but the field has to go for another one.
+func TestTakeOfWhatExcludes(t *testing.T) {
+	valueFrom := app + `.env[name="A"].valueFrom.configMapKeyRef`
+	for _, selection := range []*children.Selection{childtest.Select(valueFrom), childtest.Select(variable), {}, {Manager: "kubectl-edit"}} {
+		w := childtest.New(t).Update("kubectl-edit", func(d map[string]any) {
+			pod := d["spec"].(map[string]any)["template"].(map[string]any)["spec"].(map[string]any)
+			variable := pod["containers"].([]any)[0].(map[string]any)["env"].([]any)[0].(map[string]any)
+			delete(variable, "value")
+			variable["valueFrom"] = map[string]any{"configMapKeyRef": map[string]any{"name": "c", "key": "k"}}
+		})
+		sendTo(t, w)(Take(w.Child(ourSpec), selection))
+		w.Settle(ourSpec)
+		is(t, "the value", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply)`)
+		is(t, "the source", valueAndOwners(t, w, valueFrom), "<nil>: nobody")
+	}
+}
+
+// TestTakeOfRenamedContainer: what keeps the old container has to go as a whole.
+func TestTakeOfRenamedContainer(t *testing.T) {
+	const renamed = "{image: ours, containerName: web, conflictPolicy: Yield}"
+	w := childtest.New(t)
+	w.Reconcile("{image: ours}")
+	w.Overwrite("kubectl-create", "spec: {template: {spec: {containers: [{name: app, image: ours, tty: true}]}}}")
+	if plan, err := w.Child(renamed).Plan(); err != nil || !plan.Blocked {
+		t.Fatalf("not held back: %+v, %v", plan, err)
+	}
+	sendTo(t, w)(Take(w.Child(renamed), &children.Selection{}))
+	w.Settle(renamed)
+	is(t, "the old container", valueAndOwners(t, w, app+".tty"), "<nil>: nobody")
+}
+
+// TestP10TakeOfAWhole: a manager may own a map or a list as such, and not what is in it.
+func TestP10TakeOfAWhole(t *testing.T) {
+	for name, fields := range map[string]string{
+		"a list with keys": `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:env":{}}}}}}}`,
+		"a map":            `{"f:metadata":{"f:annotations":{}}}`,
+	} {
+		const spec = "{image: ours, env: [{name: A, value: ours}], deployment: {metadata: {annotations: {a: b}}}}"
+		w := childtest.New(t)
+		w.Reconcile("{image: ours}")
+		// As the API server records a manifest in which nothing follows the name of the field.
+		if err := w.Server.Rewrite(append(w.Child(spec).Live.GetManagedFields(), metav1.ManagedFieldsEntry{
+			Manager: "blank", Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+		})); err != nil {
+			t.Fatal(err)
+		}
+		if conflicts := w.Reconcile(spec); len(conflicts) != 1 {
+			t.Fatalf("%s: contested: %v", name, conflicts)
+		}
+		sendTo(t, w)(Take(w.Child(spec), &children.Selection{}))
+		w.Settle(spec)
+	}
+	w := childtest.New(t).Overwrite("helm", theirs)
+	change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select(app)))
+	is(t, "taken of the container", words.Path(change.Fields[0].Path), app+".args")
+	is(t, "the image", valueAndOwners(t, w, image), "theirs: nobody")
+	is(t, "replicas", valueAndOwners(t, w, replicas), `7: "helm" (Apply)`)
+}
+
+func TestRelease(t *testing.T) {
+	helm := &Recipient{Name: "helm"}
+	t.Run("what the spec wants is shared, and left when it goes", func(t *testing.T) {
+		w := childtest.New(t)
+		change := sendTo(t, w)(Release(w.Child(ourSpec), []string{variable}, helm))
+		is(t, "who gains", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
+		is(t, "then", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
+		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		w.Reconcile("{image: ours}")
+		is(t, "in the end", valueAndOwners(t, w, variable), `ours: "helm" (Apply)`)
+		is(t, "the rest", valueAndOwners(t, w, app+".args"), "<nil>: nobody")
+	})
+	t.Run("to a manager that updates", func(t *testing.T) {
+		w := childtest.New(t).Update("autoscaler", func(d map[string]any) {
+			d["metadata"].(map[string]any)["annotations"] = map[string]any{"a": "b"}
+		})
+		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "autoscaler"}))
+		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
+	})
+	t.Run("a way to write that was chosen", func(t *testing.T) {
+		w := childtest.New(t)
+		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "x", Operation: metav1.ManagedFieldsOperationUpdate}))
+		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
+	})
+	t.Run("what the spec does not want any more goes at once", func(t *testing.T) {
+		w := childtest.New(t)
+		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas, variable}, nil))
+		is(t, "replicas", valueAndOwners(t, w, replicas), "3: nobody")
+		w.Reconcile("{image: ours}")
+		is(t, "replicas in the end", valueAndOwners(t, w, replicas), "3: nobody")
+		is(t, "the variable in the end", valueAndOwners(t, w, variable), "ours: nobody")
+	})
+	t.Run("and to somebody", func(t *testing.T) {
+		w := childtest.New(t)
+		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
+		is(t, "then", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
+	})
+	t.Run("what the hand-over manager holds", func(t *testing.T) {
+		w := childtest.New(t)
+		w.Reconcile("{image: ours}")
+		w.Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
+		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
+		is(t, "then", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
+	})
+	t.Run("a field that is shared already", func(t *testing.T) {
+		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
+		change, err := Release(w.Child(ourSpec), []string{replicas}, helm)
+		if err != nil || !change.IsEmpty() {
+			t.Errorf("got %v, %v", change, err)
+		}
+	})
+}
+
+func TestRefusals(t *testing.T) {
+	take := func(fields ...string) func(*children.Child) (*Change, error) {
+		return func(c *children.Child) (*Change, error) { return Take(c, childtest.Select(fields...)) }
+	}
+	release := func(to *Recipient, fields ...string) func(*children.Child) (*Change, error) {
+		return func(c *children.Child) (*Change, error) { return Release(c, fields, to) }
+	}
+	for name, tc := range map[string]struct {
+		change func(*children.Child)
+		plan   func(*children.Child) (*Change, error)
+		want   string
+	}{
+		"no path":                  {plan: take("replicas"), want: `nothing can be at "replicas": paths look like .spec.template`},
+		"a key":                    {plan: take(app + ".name"), want: `is the key of a list item`},
+		"one before the first":     {plan: take(".spec.template.spec.containers[-1].image"), want: `no key at "-1].image"`},
+		"one far after the last":   {plan: take(".spec.template.spec.containers[9223372036854775807].image"), want: `use its keys, as in [name="app"]`},
+		"one by its place":         {plan: take(".spec.template.spec.containers[0].env[0].value"), want: `.spec.template.spec.containers[0].env[0].value: an entry of a list cannot be named by its place`},
+		"an unwanted one":          {plan: take(app + ".imagePullPolicy"), want: "the spec does not set " + app + ".imagePullPolicy of deployment/web, so the operator would not own it: set .spec.imagePullPolicy of the Application first"},
+		"one of no short field":    {plan: take(".spec.paused"), want: "set .spec.deployment.spec.paused of the Application first"},
+		"one that is never wanted": {plan: take(".metadata.finalizers"), want: "no field of the Application's spec is about it, and it stays with those who own it"},
+		"no child":                 {change: func(c *children.Child) { c.Live = nil }, plan: take(replicas), want: "there is no deployment/web yet"},
+		"no wish":                  {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
+		"a stranger":               {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
+		"one that goes":            {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Moment}) }, plan: take(replicas), want: "is being deleted"},
+		"replicas to nobody":       {plan: release(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
+		"an image to nobody":       {plan: release(nil, image), want: "since .spec.image cannot be removed from the Application"},
+		"args to nobody":           {plan: release(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
+		"what is shared already, to nobody": {change: func(c *children.Child) {
+			shared := record(c)[0]
+			entries := c.Live.GetManagedFields()
+			for i := range entries {
+				if entries[i].Manager == shared.Name {
+					copied := entries[i]
+					copied.Manager = "sharer"
+					c.Live.SetManagedFields(append(entries, copied))
+				}
+			}
+		}, plan: release(nil, replicas), want: `remove .spec.replicas from the Application, and the operator lets go of it; the value stays, since "sharer" (Apply) owns it as well`},
+		"a label to nobody":  {plan: release(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
+		"what others own":    {plan: release(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
+		"what nobody owns":   {plan: release(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
+		"to the operator":    {plan: release(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
+		"to nobody by name":  {plan: release(&Recipient{}, replicas), want: `"" is not a valid manager name`},
+		"to a name too long": {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
+		"to one of two":      {plan: release(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
+		"to a strange name":  {plan: release(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := childtest.New(t).Overwrite("helm", "spec: {template: {spec: {containers: [{name: app, imagePullPolicy: Always}]}}}").
+				Overwrite("twice", "metadata: {annotations: {a: b}}").
+				Update("twice", func(d map[string]any) { d["metadata"].(map[string]any)["annotations"].(map[string]any)["c"] = "d" })
+			child := w.Child(ourSpec)
+			if tc.change != nil {
+				tc.change(child)
+			}
+			change, err := tc.plan(child)
+			if refusal := (*RefusalError)(nil); !errors.As(err, &refusal) || !strings.Contains(err.Error(), tc.want) {
+				t.Errorf("got %+v, %v\nwant %s", change, err, tc.want)
+			}
+		})
+	}
+}
+
+// FuzzTransfer: whatever stands in managedFields, a transfer has a patch of JSON or a reason, and takes nothing beside the field.
+func FuzzTransfer(f *testing.F) {
+	for _, fields := range []string{
+		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:replicas":{".":{},"f:x":{}}}}`, `{}`, `null`, `{"f:spec":3}`,
+		`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:image":{}},"k:{\"name\":7}":{}}}}}}`,
+	} {
+		f.Add("helm", "Apply", "", "apps/v1", fields, image, "helm")
+		f.Add("application-operator", "Update", "scale", "apps/v1", fields, replicas, "new")
+	}
+	var once sync.Once
+	var base *children.Child
+	f.Fuzz(func(t *testing.T, manager, operation, subresource, version, fields, path, to string) {
+		if !json.Valid([]byte(fields)) {
+			return // an object has come as JSON
+		}
+		once.Do(func() { base = childtest.New(t).Overwrite("gitops", theirs).Child(ourSpec) })
+		child := base.WithRecord(append(base.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
+			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
+			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+		}))
+		taken, takeErr := Take(child, childtest.Select([]string{path}...))
+		given, giveErr := Release(child, []string{path}, &Recipient{Name: to})
+		for change, err := range map[*Change]error{taken: takeErr, given: giveErr} {
+			if err != nil {
+				continue
+			}
+			if _, err := json.Marshal(change.ManagedFields); err != nil {
+				t.Errorf("the planned managedFields cannot be encoded: %v", err)
+			}
+		}
+		if takeErr != nil || taken.IsEmpty() {
+			return
+		}
+		if _, err := managedfields.Parse(child.Live.GetManagedFields()); err != nil {
+			return // it has been made anew
+		}
+		before, after := record(child), record(taken.After)
+		for _, entry := range before {
+			lost := entry.Fields.Difference(after.Fields(entry.Manager))
+			lost.Iterate(func(p fieldpath.Path) {
+				if p.String() != taken.Fields[0].Path.String() {
+					t.Errorf("%s lost %s", entry.Manager, p)
+				}
+			})
+		}
+	})
+}
+
+func is(t *testing.T, what, got, want string) {
+	t.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("%s differs (-want +got):\n%s", what, diff)
+	}
+}

@@ -1,0 +1,85 @@
+package claims
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+)
+
+// StillSharing returns the managers other than kubectl's that own a field which the keep copies into the spec.
+func (p *Plan) StillSharing() (managers []managedfields.Manager) {
+	at := slices.IndexFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && !c.IsEmpty() })
+	if at < 0 {
+		return nil
+	}
+	for _, child := range p.State.Children {
+		if !child.IsManaged() {
+			continue
+		}
+		after, err := child.After(p.Changes[at].Kept.Edited)
+		if err != nil {
+			continue
+		}
+		was, wasErr := matching(child)
+		is, isErr := matching(after)
+		if wasErr != nil || isErr != nil {
+			continue
+		}
+		for _, entry := range record(child) {
+			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) && !entry.Fields.Intersection(is.Difference(was)).Empty() {
+				managers = append(managers, entry.Manager)
+			}
+		}
+	}
+	return managers
+}
+
+// HoldsKeptValues reports whether the manager application-kept protects a value once the plan has been sent.
+func (p *Plan) HoldsKeptValues() bool {
+	return slices.ContainsFunc(p.Changes, func(c *Change) bool {
+		return c.FollowsKeep && !c.Failed && c.move.to == operatorrecord.Kept ||
+			c.Kept != nil && tools.GitOps(p.State.Application) != nil && slices.ContainsFunc(p.State.Children, hasKeptClaims)
+	})
+}
+
+func hasKeptClaims(child *children.Child) bool {
+	return child.Live != nil && !record(child).Fields(operatorrecord.Kept).Empty()
+}
+
+// Remaining returns the fields of a change's child that still conflict after the whole plan, and whether they block its updates.
+func (p *Plan) Remaining(change *Change) (conflicting []ownership.FieldConflict, isBlocked bool) {
+	after := change.After
+	for _, later := range p.Changes {
+		if later.Kept == nil {
+			continue
+		}
+		if edited, err := after.After(later.Kept.Edited); err == nil && edited.Intent != nil {
+			after = edited
+		}
+	}
+	plan, err := after.Plan()
+	if err != nil {
+		return nil, false
+	}
+	return ownership.GroupByField(plan.Conflicts), plan.Blocked
+}
+
+// Leftovers returns the parts that a kubectl command had added, and that a take leaves without an owner.
+func (c *Change) Leftovers() []fieldpath.Path {
+	if c.Verb != VerbTake || c.move != nil || !c.Child.IsManaged() {
+		return nil
+	}
+	dropped := fieldpath.NewSet()
+	for i := range c.Fields {
+		if field := &c.Fields[i]; field.Beside && slices.ContainsFunc(field.From, managedfields.Manager.IsOneTime) {
+			dropped.Insert(field.Path)
+		}
+	}
+	return c.After.PartsOf(dropped, record(c.After).AllFields())
+}

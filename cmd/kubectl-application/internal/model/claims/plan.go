@@ -1,0 +1,69 @@
+package claims
+
+import (
+	"context"
+	"slices"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// Request describes one run of take, keep, resolve or release.
+type Request struct {
+	// Selection limits the fields, and so the objects that must be readable.
+	Selection *children.Selection
+	// Changes plans the changes of an Application, in the order in which they are sent. It is called again if an object changes before
+	// its patch arrives.
+	Changes func(context.Context, *kube.Client, *state.State) ([]*Change, error)
+}
+
+// Plan holds the changes of one Application, and the state on which they are based.
+type Plan struct {
+	State   *state.State
+	Changes []*Change
+}
+
+// Read plans the request for the current state of the named Application.
+func (r Request) Read(ctx context.Context, c *kube.Client, name string) (*Plan, error) {
+	s, err := state.Read(ctx, c, name)
+	if err != nil {
+		return nil, err
+	}
+	return r.Plan(ctx, c, s)
+}
+
+// Plan plans the request for a state that has been read.
+func (r Request) Plan(ctx context.Context, c *kube.Client, s *state.State) (*Plan, error) {
+	for object, err := range s.Unreadable {
+		if r.Selection.Includes(object) {
+			return nil, err
+		}
+	}
+	switch {
+	case s.Invalid != nil:
+		return nil, s.Invalid
+	case !s.App.DeletionTimestamp.IsZero():
+		return nil, refuse("Application %s is being deleted: the operator applies nothing any more", s.App.Name)
+	}
+	changes, err := r.Changes(ctx, c, s)
+	if err != nil {
+		return nil, err
+	}
+	return &Plan{State: s, Changes: changes}, nil
+}
+
+// IsEmpty reports whether there is nothing to send.
+func (p *Plan) IsEmpty() bool {
+	return !slices.ContainsFunc(p.Changes, func(c *Change) bool { return !c.IsEmpty() })
+}
+
+// OnlyFollowsKeep reports whether the spec has the live values already, so that only claims remain to be moved.
+func (p *Plan) OnlyFollowsKeep() bool {
+	return !slices.ContainsFunc(p.Changes, func(c *Change) bool { return !c.IsEmpty() && !c.FollowsKeep })
+}
+
+// LeavesConflicts reports whether a field that should be kept cannot be copied into the spec.
+func (p *Plan) LeavesConflicts() bool {
+	return slices.ContainsFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && len(c.Kept.Left) > 0 })
+}

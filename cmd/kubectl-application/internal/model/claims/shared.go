@@ -1,0 +1,174 @@
+package claims
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	operatorrecord "mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+)
+
+// claimMove takes claims on fields whose live value the spec has, too. It changes no value, now or at the operator's next apply.
+type claimMove struct {
+	from   func(managedfields.Manager) bool
+	to     managedfields.Manager
+	fields *fieldpath.Set
+}
+
+// plan returns the change for a child, or nil if there is no such claim.
+func (m *claimMove) plan(child *children.Child) (*Change, error) {
+	if !child.IsManaged() || len(record(child)) == 0 {
+		return nil, nil
+	}
+	target, err := child.Target()
+	if err != nil {
+		return nil, err
+	}
+	claims, err := operatorrecord.Claims(target, child.Live, m.from, m.fields)
+	if err != nil || len(claims) == 0 {
+		return nil, err
+	}
+	entries, err := operatorrecord.Move(target, child.Live, claims, m.to)
+	if err != nil {
+		return nil, err
+	}
+	change := &Change{Verb: VerbTake, Child: child, ManagedFields: entries, After: child.WithRecord(entries), move: m}
+	fieldsOf(claims.AllFields()).Iterate(func(path fieldpath.Path) {
+		field := FieldChange{Path: path.Copy(), Beside: !child.Wants(path)}
+		for _, claim := range claims {
+			if managedfields.Holds(claim.Fields, path) {
+				field.From = append(field.From, claim.Manager)
+			}
+		}
+		change.Fields = append(change.Fields, field)
+	})
+	return change, nil
+}
+
+// matching returns the fields whose live value the spec has, too.
+func matching(child *children.Child) (*fieldpath.Set, error) {
+	if !child.IsManaged() {
+		return fieldpath.NewSet(), nil
+	}
+	difference, err := child.Intent.Compare(child.Live)
+	if err != nil {
+		return nil, err
+	}
+	return child.Intent.Fields().Difference(difference.Changed).Leaves(), nil
+}
+
+// selectedOf returns the fields of a child that a selection includes.
+func selectedOf(fields *fieldpath.Set, child *children.Child, selection *children.Selection) *fieldpath.Set {
+	if selection.Fields == nil {
+		return fields
+	}
+	var named []fieldpath.Path
+	for _, text := range selection.Fields[child.Object] {
+		if path, err := appobject.ParsePath(child.Object, text); err == nil {
+			named = append(named, path)
+		}
+	}
+	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
+}
+
+// TakeShared plans "take --shared". An autoscaler keeps its claim, because it would write the field again. A kept hotfix loses its
+// protection only if the command names its manager.
+func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
+	from := func(m managedfields.Manager) bool {
+		return !conversion.IsAutoscaler(m) && (selection.Manager == "" && m != operatorrecord.Kept || m.Name == selection.Manager)
+	}
+	var changes []*Change
+	for _, child := range s.Children {
+		if !selection.Includes(child.Object) {
+			continue
+		}
+		fields, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		change, err := (&claimMove{from: from, to: operator, fields: selectedOf(fields, child, selection)}).plan(child)
+		if err != nil {
+			return nil, err
+		}
+		if change != nil {
+			changes = append(changes, change)
+		}
+	}
+	return changes, nil
+}
+
+// afterKeep plans what happens to the one-time claims on the kept fields, which would block their next change. It includes the selected
+// fields that the spec had before, so that repeating an interrupted command finishes it. Earlier are the changes that precede the keep.
+func afterKeep(s *state.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
+	to := operator
+	if tools.GitOps(s.Application) != nil {
+		to = operatorrecord.Kept
+	}
+	from := func(m managedfields.Manager) bool {
+		return (m.IsOneTime() || m == operatorrecord.Kept) && m != to && (selection.Manager == "" || m.Name == selection.Manager)
+	}
+	var changes []*Change
+	for _, child := range s.Children {
+		if !selection.Includes(child.Object) || child.Intent == nil {
+			continue
+		}
+		for _, change := range earlier {
+			if change.Child.Object == child.Object {
+				child = change.After
+			}
+		}
+		before, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		if child, err = child.After(kept.Kept.Edited); err != nil {
+			return nil, err
+		}
+		after, err := matching(child)
+		if err != nil {
+			return nil, err
+		}
+		change, err := (&claimMove{from: from, to: to, fields: after.Difference(before).Union(selectedOf(after, child, selection))}).plan(child)
+		if err != nil {
+			return nil, err
+		}
+		if change != nil {
+			change.FollowsKeep = true
+			changes = append(changes, change)
+		}
+	}
+	return changes, nil
+}
+
+// Replan plans a move of claims again, for the current version of its child and the confirmed spec. It returns nil if no claim is left.
+func (c *Change) Replan(ctx context.Context, client *kube.Client, application *unstructured.Unstructured) (*Change, error) {
+	live, err := appobject.Read(ctx, client, application, c.Child.Object)
+	if err != nil {
+		return nil, err
+	}
+	child, err := children.New(c.Child.App, c.Child.Object, live)
+	if err != nil {
+		return nil, err
+	}
+	return c.move.plan(child)
+}
+
+// Losers returns the managers that lose claims by some changes, sorted.
+func Losers(changes ...*Change) (managers []managedfields.Manager) {
+	for _, change := range changes {
+		for i := range change.Fields {
+			managers = append(managers, change.Fields[i].From...)
+		}
+	}
+	slices.SortFunc(managers, managedfields.Compare)
+	return slices.Compact(managers)
+}

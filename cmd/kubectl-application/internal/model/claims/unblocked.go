@@ -1,0 +1,94 @@
+package claims
+
+import (
+	"slices"
+
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+)
+
+// Unblocked lists the other edits of a child that the operator applies once the plan has ended the child's last conflict. One conflict
+// blocks all later edits of the spec, which may be long forgotten and may replace all pods.
+type Unblocked struct {
+	// Child has the spec and the managedFields after the plan.
+	Child  *children.Child
+	Fields []fieldpath.Path
+}
+
+// Unblocked returns the children whose blocked edits the plan releases.
+func (p *Plan) Unblocked() (all []Unblocked) {
+	for _, child := range p.State.Children {
+		if unblocked := p.unblocked(child); len(unblocked.Fields) > 0 {
+			all = append(all, unblocked)
+		}
+	}
+	return all
+}
+
+func (p *Plan) unblocked(before *children.Child) Unblocked {
+	if !before.IsManaged() || before.App.Spec.Paused {
+		return Unblocked{}
+	}
+	if plan, err := before.Plan(); err != nil || !plan.Blocked {
+		return Unblocked{}
+	}
+	child, settled := before, fieldpath.NewSet()
+	for _, change := range p.Changes { // takes precede the keep
+		var err error
+		switch {
+		case change.Kept != nil:
+			if child, err = child.After(change.Kept.Edited); err != nil || child.Intent == nil {
+				return Unblocked{}
+			}
+		case change.Child.Object == before.Object && change.move == nil:
+			child = change.After
+			for i := range change.Fields {
+				settled.Insert(change.Fields[i].Path)
+			}
+		}
+	}
+	plan, err := child.Plan()
+	if err != nil || plan.Blocked {
+		return Unblocked{}
+	}
+	unblocked := Unblocked{Child: child}
+	fieldsOf(plan.Difference.Changed.Union(dropped(child, plan.Difference.Extra))).Iterate(func(path fieldpath.Path) {
+		if !settled.Has(path) {
+			unblocked.Fields = append(unblocked.Fields, path.Copy())
+		}
+	})
+	return unblocked
+}
+
+// dropped returns those of the fields that nobody has once the operator gives them up. The count of replicas is handed over.
+func dropped(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
+	lost, managed := fieldpath.NewSet(), record(child)
+	extra.Leaves().Iterate(func(path fieldpath.Path) {
+		isShared := slices.ContainsFunc(managed.Owners(path), func(owner managedfields.Entry) bool { return isOther(owner.Manager) })
+		if !isShared && !path.Equals(fieldpath.MakePathOrDie("spec", "replicas")) {
+			lost.Insert(path.Copy())
+		}
+	})
+	return lost
+}
+
+// fieldsOf returns the leaves of a set, and for keys the list items of which nothing else is in it.
+func fieldsOf(set *fieldpath.Set) *fieldpath.Set {
+	fields, items := fieldpath.NewSet(), []fieldpath.Path{}
+	set.Leaves().Iterate(func(path fieldpath.Path) {
+		if ownership.IsKey(path) {
+			items = append(items, path[:len(path)-1].Copy())
+			return
+		}
+		fields.Insert(path.Copy())
+	})
+	for _, item := range items {
+		if !managedfields.Holds(fields, item) {
+			fields.Insert(item)
+		}
+	}
+	return fields
+}

@@ -1,0 +1,48 @@
+package claims
+
+import (
+	"fmt"
+	"strings"
+
+	"mycompany.io/application-operator/applyconfigs/managedfields"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// Verb is the kind of a change, in the words of its Event.
+type Verb struct {
+	Action, Reason string
+	// past is the verb of the Event's note.
+	past string
+}
+
+// The kinds of changes.
+var (
+	VerbTake    = Verb{Action: "Take", Reason: "FieldTaken", past: "took"}
+	VerbRelease = Verb{Action: "Release", Reason: "FieldReleased", past: "released"}
+	VerbKeep    = Verb{Action: "Keep", Reason: "FieldKept", past: "changed"}
+)
+
+// Describe returns a sentence without its subject, for the note of an Event. It has no values, because readers of Events may lack the
+// right to read them.
+func (c *Change) Describe() string {
+	parts := make([]string, 0, len(c.Fields))
+	for i := range c.Fields {
+		field := &c.Fields[i]
+		switch {
+		case len(field.From) == 0 && field.To == nil:
+			// The operator had it, or shared it, already.
+		case c.Verb == VerbTake:
+			parts = append(parts, fmt.Sprintf("%s from %s", words.Path(field.Path), words.Managers(field.From)))
+		case field.To != nil:
+			parts = append(parts, fmt.Sprintf("%s to %s", words.Path(field.Path), words.Managers([]managedfields.Manager{*field.To})))
+		default:
+			parts = append(parts, words.Path(field.Path))
+		}
+	}
+	if c.Kept != nil {
+		for _, step := range c.Kept.Steps {
+			parts = append(parts, words.Path(step.Path))
+		}
+	}
+	return fmt.Sprintf("%s fields of %s %s: %s", c.Verb.past, c.Child.Live.GetKind(), c.Child.Live.GetName(), strings.Join(parts, "; "))
+}

@@ -1,0 +1,73 @@
+package takeover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// Children reads the children that an Application's spec asks for.
+func Children(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) ([]*children.Child, error) {
+	s, err := state.Load(ctx, c, application)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(s.Children, func(child *children.Child) bool { return child.Intent == nil }), errors.Join(s.Err(), s.Invalid)
+}
+
+// IsAdopted reports whether a child exists and its Application controls it.
+func IsAdopted(child *children.Child) bool {
+	return child.Live != nil && metav1.IsControlledBy(child.Live, child.App)
+}
+
+// WithConsent returns a copy of a live object, which may be nil, with the consent annotation.
+func WithConsent(live *unstructured.Unstructured, app *v1alpha1.Application) *unstructured.Unstructured {
+	if live == nil {
+		return nil
+	}
+	annotated := live.DeepCopy()
+	annotations := map[string]string{}
+	maps.Copy(annotations, live.GetAnnotations())
+	annotations[v1alpha1.AnnotationAdopt] = app.Name
+	annotated.SetAnnotations(annotations)
+	return annotated
+}
+
+// WhyPending returns the reason to stop waiting for a child, or nil if the operator may still adopt it.
+func WhyPending(child *children.Child, timedOut bool) error {
+	app := child.App
+	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
+	failed := synced != nil && synced.ObservedGeneration == app.Generation && synced.Status == metav1.ConditionFalse
+	switch {
+	case app.Spec.Paused:
+		return fmt.Errorf("the operator does not adopt %s while the Application is paused", child.Reference())
+	case failed && (timedOut || synced.Reason == v1alpha1.ReasonFieldConflict || synced.Reason == v1alpha1.ReasonInvalid):
+		return fmt.Errorf("the operator has not adopted %s: %s", child.Reference(), synced.Message)
+	case timedOut:
+		return fmt.Errorf("timed out waiting for the operator to adopt %s; check that it is running", child.Reference())
+	}
+	return nil
+}
+
+// SameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
+// substitute: an annotation increments that of a Deployment.
+func SameSpec(application, a, b *unstructured.Unstructured) bool {
+	if _, sets, _ := unstructured.NestedFieldNoCopy(application.Object, "spec", "replicas"); !sets {
+		a, b = a.DeepCopy(), b.DeepCopy()
+		unstructured.RemoveNestedField(a.Object, "spec", "replicas")
+		unstructured.RemoveNestedField(b.Object, "spec", "replicas")
+	}
+	return reflect.DeepEqual(a.Object["spec"], b.Object["spec"])
+}

@@ -1,0 +1,86 @@
+package takeover
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// Restored is the adoption of restored objects by an existing Application.
+type Restored struct {
+	// Unowned are the children that need the consent.
+	Unowned []*unstructured.Unstructured
+	// Steps describe the adoption. There are none if it is finished.
+	Steps []string
+}
+
+// PlanRestored plans the adoption for an Application. Unless the user has named it, its objects must have the operator's labels.
+func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed bool) (*Restored, error) {
+	if err := errors.Join(s.Err(), s.Invalid); err != nil {
+		return nil, err
+	}
+	r := &Restored{}
+	for _, child := range s.Children {
+		switch {
+		case child.Intent == nil, child.Live == nil:
+		case IsAdopted(child):
+			if adoption.Consents(child.Live, s.App) {
+				r.Steps = append(r.Steps, "finish the adoption of "+child.Reference())
+			}
+		case !isNamed && !adoption.LooksRestored(child.Live, s.App) && !adoption.Consents(child.Live, s.App):
+			return nil, fmt.Errorf("%s does not look restored: check it, and then name the Application to adopt it", child.Reference())
+		default:
+			if err := r.add(child); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if len(r.Steps) > 0 && s.Deployment == nil {
+		return r, awaitsDeployment(ctx, c, s)
+	}
+	return r, nil
+}
+
+// add plans the adoption of a child that has no owner.
+func (r *Restored) add(child *children.Child) error {
+	consenting := *child
+	consenting.Live = WithConsent(child.Live, child.App)
+	if hindrance := consenting.Hindrance(); hindrance != "" {
+		return fmt.Errorf("%s %s", child.Reference(), hindrance)
+	}
+	difference, err := child.Intent.Compare(child.Live)
+	if err != nil {
+		return err
+	}
+	effect := "which has the values of the spec"
+	if !difference.Changed.WithPrefix(fieldpath.FieldNameElement("spec")).Empty() {
+		effect = "which differs from the spec: see kubectl application diff"
+	}
+	r.Unowned, r.Steps = append(r.Unowned, child.Live), append(r.Steps, fmt.Sprintf("adopt %s, %s", child.Reference(), effect))
+	return nil
+}
+
+// awaitsDeployment fails if pods were restored without their Deployment. A new one would adopt them, and scale them to its own count.
+func awaitsDeployment(ctx context.Context, c *kube.Client, s *state.State) error {
+	replicaSets := &appsv1.ReplicaSetList{}
+	if err := c.List(ctx, replicaSets, client.InNamespace(c.Namespace), client.MatchingLabels(s.App.Selector().MatchLabels)); err != nil {
+		return err
+	}
+	for i := range replicaSets.Items {
+		if rs := &replicaSets.Items[i]; metav1.GetControllerOf(rs) == nil {
+			return fmt.Errorf("replicaset/%s is restored, but its Deployment is not: restore deployment/%s first", rs.Name, s.App.Name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package claimview
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// prospect names the conflicts or the pause that remain after the whole plan, if there are any.
+func (p Printer) prospect(plan *claims.Plan, change *claims.Change) string {
+	app := change.Child.App
+	if app.Spec.Paused {
+		return "The Application is paused: the operator applies its values once spec.paused is false.\n"
+	}
+	remaining, isBlocked := plan.Remaining(change)
+	if len(remaining) == 0 {
+		return ""
+	}
+	var fields []string
+	for _, field := range remaining {
+		fields = append(fields, printable.Text(field.Field))
+	}
+	effect := "they block its updates"
+	if !isBlocked {
+		effect = "the operator yields them and applies the rest"
+	}
+	command := p.Factory.Target(app.Namespace).Kubectl("application", "conflicts", app.Name)
+	return fmt.Sprintf("These fields of %s will still conflict: %s. Under conflictPolicy %s %s. See:\n  %s\n",
+		change.Child.Reference(), strings.Join(fields, ", "), words.Policy(app), effect, command)
+}
+
+func (p Printer) previewUnblocked(unblocked claims.Unblocked) {
+	out, child := p.Factory.Out, unblocked.Child
+	fmt.Fprintf(out, "The operator then also applies these changes of %s, which the conflict has blocked:\n", child.Reference())
+	for _, path := range unblocked.Fields[:min(len(unblocked.Fields), maxShown)] {
+		then := p.value(path, child.WantedAt(path))
+		if p.hides(path) && child.WantedAt(path) != nil {
+			then = "another"
+		}
+		fmt.Fprintf(out, "  %s: %s -> %s\n", words.Path(path), p.value(path, child.LiveAt(path)), then)
+	}
+	if more := len(unblocked.Fields) - maxShown; more > 0 {
+		fmt.Fprintf(out, "  and %d more\n", more)
+	}
+}
+
+// warnOfControllers precedes the question. Keeping the value of a manager that goes on writing ends the conflict only until its next write.
+func (p Printer) warnOfControllers(plan *claims.Plan) {
+	app, managers := plan.State.App, plan.StillSharing()
+	if len(managers) == 0 {
+		return
+	}
+	target := p.Factory.Target(app.Namespace)
+	fmt.Fprintf(p.Factory.Out, "The kept fields stay shared with %s, so the next change on either side conflicts again.\n", words.Managers(managers))
+	if app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
+		fmt.Fprintf(p.Factory.Out, "If that manager keeps writing them, do not keep the values, but yield the fields:\n  %s\n", conflicts.YieldCommand(target, app.Name))
+	}
+	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n", target.Kubectl("application", "take", app.Name, "--shared"))
+}
+
+// maxNamedValues is how many changed values a summary names.
+const maxNamedValues = 3
+
+// Summary returns the plan of a take in one line.
+func (Printer) Summary(plan *claims.Plan) string {
+	if plan.IsEmpty() {
+		return "nothing to take"
+	}
+	count := 0
+	var values []string
+	for _, change := range plan.Changes {
+		for i := range change.Fields {
+			field := &change.Fields[i]
+			count++
+			if !field.Beside && !reflect.DeepEqual(field.Live, field.Wanted) {
+				values = append(values, words.Path(field.Path))
+			}
+		}
+	}
+	if more := len(values) - maxNamedValues; more > 0 {
+		values = append(values[:maxNamedValues], fmt.Sprintf("%d more", more))
+	}
+	if len(plan.Unblocked()) > 0 {
+		values = append(values, "the edits that the conflict has blocked")
+	}
+	effect := "no value changes"
+	if len(values) > 0 {
+		effect = "the operator then applies " + strings.Join(values, ", ")
+	}
+	return fmt.Sprintf("take %s from %s; %s", words.Count(count, "field"), words.Managers(claims.Losers(plan.Changes...)), effect)
+}

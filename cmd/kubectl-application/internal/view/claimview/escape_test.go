@@ -1,0 +1,112 @@
+package claimview
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
+)
+
+const attributes = ".spec.template.spec.volumes[name=\"data\"].csi.volumeAttributes"
+
+// attributed is the spec of a Deployment with a key and a value that may be anything.
+func attributed(t *testing.T, key, value string) string {
+	t.Helper()
+	encoded, err := json.Marshal(map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
+		map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{key: value}}},
+	}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return encode.EscapeYAML(string(encoded))
+}
+
+func chooseContext(t *testing.T, f *cli.Factory, name string) {
+	t.Helper()
+	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
+	f.AddFlags(flags)
+	if err := flags.Set("context", name); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func expectTransfer(t *testing.T, text string) {
+	t.Helper()
+	text = strings.ToValidUTF8(text, "?")
+	key := "key" + text
+	spec := "{image: ours, deployment: {spec: " + attributed(t, key, "ours"+text) + "}}"
+	w := childtest.New(t)
+	w.Reconcile(spec)
+	w.Overwrite("rival"+text, "spec: "+attributed(t, key, "theirs"+text))
+	child := w.Child(spec)
+	var out bytes.Buffer
+	streams := genericiooptions.IOStreams{Out: &out, ErrOut: &out}
+	show := func(context string, change *claims.Change) {
+		out.Reset()
+		printer, plan := printerTo(&out, false), planOf(t, change)
+		printer.Factory.IOStreams = streams // without the factory's own escaping
+		chooseContext(t, printer.Factory, context)
+		printer.PreviewChange(plan, change)
+		printer.next(plan, change)
+		out.WriteString(change.Describe() + "\n")
+		if shown := encode.Lines(out.String()); shown != out.String() {
+			t.Errorf("%q: not everything can be seen:\n%s", text, shown)
+		}
+	}
+	take, err := claims.Take(child, childtest.Select([]string{attributes + "." + key}...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	show("", take)
+	if lines := strings.Count(out.String(), "\n"); lines != 4 {
+		t.Errorf("%q: %d lines:\n%s", text, lines, out.String())
+	}
+	// The operator shares it, and the spec holds it: a command would let go of it.
+	w.Reconcile(strings.Replace(spec, "ours", "theirs", 2))
+	release, err := claims.Release(w.Child(spec), []string{".spec.template.spec.containers[name=\"app\"].image"}, &claims.Recipient{Name: "new"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	show("context"+text, release)
+	for _, field := range []string{attributes + ".no" + text, attributes, "." + text, text, attributes + "." + key} {
+		for _, refused := range []func() (*claims.Change, error){
+			func() (*claims.Change, error) { return claims.Take(child, childtest.Select([]string{field}...)) },
+			func() (*claims.Change, error) { return claims.Release(child, []string{field}, nil) },
+			func() (*claims.Change, error) {
+				return claims.Release(child, []string{field}, &claims.Recipient{Name: text})
+			},
+		} {
+			if _, err := refused(); errors.As(err, new(*claims.RefusalError)) && !encode.IsText(err.Error()) {
+				t.Errorf("%q is refused by %q", field, err)
+			}
+		}
+	}
+}
+
+var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", "\u009b\u0085", "\u2028\ufeff", "\U000e0041", "del\x7f", "\r\t"}
+
+func TestP2NothingRawInTransfers(t *testing.T) {
+	for _, text := range hostileTexts {
+		expectTransfer(t, text)
+	}
+}
+
+func FuzzNothingRaw(f *testing.F) {
+	for _, text := range hostileTexts {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if len(text) < 30 {
+			expectTransfer(t, text)
+		}
+	})
+}

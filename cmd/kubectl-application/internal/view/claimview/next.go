@@ -1,0 +1,80 @@
+package claimview
+
+import (
+	"fmt"
+	"slices"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// NextSteps follows the changes, and prints the commands without which a later release would not go out as written.
+func (p Printer) NextSteps(plan *claims.Plan) {
+	out, app := p.Factory.Out, plan.State.App
+	target, tool := p.Factory.Target(app.Namespace), tools.GitOps(plan.State.Application)
+	when := "To unblock the next release"
+	if tool != nil {
+		when = fmt.Sprintf("%s may reset the spec. Once the kept values are in Git, unblock the next release", tool.Name)
+	}
+	var failed []*claims.Change
+	for _, change := range plan.Changes {
+		p.next(plan, change)
+		if change.Failed {
+			failed = append(failed, change)
+		}
+		if parts := change.Leftovers(); len(parts) > 0 {
+			command := conflicts.RemoveCommand(target, change.Child, parts)
+			fmt.Fprintf(out, "%s keeps fields that are not in the spec. If they are not needed, remove them:\n  %s\n", change.Child.Reference(), command)
+		}
+	}
+	if plan.HoldsKeptValues() {
+		fmt.Fprintf(out, "%s:\n  %s\n", when, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+v1alpha1.FieldManagerKept))
+	}
+	var commands []string
+	for _, manager := range claims.Losers(failed...) {
+		commands = append(commands, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+manager.Name))
+	}
+	for n, command := range slices.Compact(commands) {
+		if n == 0 {
+			fmt.Fprintf(out, "%s:\n", when)
+		}
+		fmt.Fprintf(out, "  %s\n", command)
+	}
+}
+
+// next prints the user's next step after a change.
+func (p Printer) next(plan *claims.Plan, change *claims.Change) {
+	if change.Kept != nil && !change.IsEmpty() {
+		fmt.Fprintln(p.Factory.Out, "If the Application comes from a file or from Git, change its spec there, too.")
+	}
+	if change.Verb != claims.VerbRelease {
+		return
+	}
+	for i := range change.Fields {
+		p.nextOfRelease(plan, change, &change.Fields[i])
+	}
+}
+
+func (p Printer) nextOfRelease(plan *claims.Plan, change *claims.Change, field *claims.FieldChange) {
+	out, child := p.Factory.Out, change.Child
+	if !child.Intent.Fields().Has(field.Path) {
+		fmt.Fprintf(out, "The operator has no claim on %s any more, and its value stays.\n", words.Path(field.Path))
+		return
+	}
+	if spec.Unset(plan.State.Application, child, field.Path) != nil {
+		how := p.Factory.Target(child.App.Namespace).Kubectl(
+			"application", "keep", child.App.Name, "--unset", "--object="+string(child.Object), "--field="+field.Path.String())
+		fmt.Fprintf(out, "%s is shared. Remove it from the Application, and the operator lets go of it; the value stays:\n  %s\n", words.Path(field.Path), how)
+		return
+	}
+	fmt.Fprintf(out, "%s is shared, as long as all want the same value: it cannot be removed from the Application's spec. ", words.Path(field.Path))
+	if child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
+		fmt.Fprintln(out, "Under conflictPolicy Yield the operator leaves it to whoever writes another value.")
+		return
+	}
+	fmt.Fprintln(out, "Under conflictPolicy Abort another value is a conflict; with conflictPolicy Yield the operator leaves the field to whoever writes another value.")
+}

@@ -1,0 +1,72 @@
+package claimview
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+)
+
+// TestHeldUp: since somebody has scaled the Deployment, the spec got another image, a port and another variable. Whoever settles the
+// count lets all of that out.
+func TestHeldUp(t *testing.T) {
+	const (
+		edited = "image: new, replicas: 3, port: 80, env: [{name: B, value: secret}], args: [ours]}"
+		all    = `The operator then also applies these changes of deployment/web, which the conflict has blocked:
+  .spec.template.spec.containers[name="app"].image: "ours" -> "new"
+  .spec.template.spec.containers[name="app"].env[name="A"].value: "ours" -> <none>
+  .spec.template.spec.containers[name="app"].env[name="B"].value: <none> -> "secret"
+  .spec.template.spec.containers[name="app"].ports[containerPort=80,protocol="TCP"].name: <none> -> "app"
+`
+	)
+	hidden := strings.NewReplacer(`value: "ours" -> <none>`, `value: *** -> <none>`, `value: <none> -> "secret"`, `value: <none> -> another`).Replace(all)
+	for name, tc := range map[string]struct {
+		spec       string
+		others     string
+		take, keep *children.Selection
+		redact     bool
+		want       string
+	}{
+		"taken":             {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), want: all},
+		"kept":              {spec: "{" + edited, others: "spec: {replicas: 5}", keep: childtest.Select(replicas), want: all},
+		"one of each":       {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(app + ".args"), keep: childtest.Select(replicas), want: all},
+		"still contested":   {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(replicas)},
+		"hidden":            {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), redact: true, want: hidden},
+		"nothing else":      {spec: ourSpec, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+		"nothing held up":   {spec: "{conflictPolicy: Yield, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+		"paused, as before": {spec: "{paused: true, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			child := childtest.New(t).Overwrite("helm", tc.others).Child(tc.spec)
+			s := childtest.StateOf(t, child)
+			var changes []*claims.Change
+			if tc.take != nil {
+				taken, err := claims.Take(child, tc.take)
+				if err != nil {
+					t.Fatal(err)
+				}
+				changes = append(changes, taken)
+			}
+			if tc.keep != nil {
+				kept, err := claims.Keep(s, tc.keep, spec.How{})
+				if err != nil {
+					t.Fatal(err)
+				}
+				changes = append(changes, kept)
+			}
+			var out bytes.Buffer
+			for _, unblocked := range (&claims.Plan{State: s, Changes: changes}).Unblocked() {
+				printerTo(&out, tc.redact).previewUnblocked(unblocked)
+			}
+			if diff := cmp.Diff(tc.want, out.String()); diff != "" {
+				t.Errorf("the blocked edits differ (-want +got):\n%s", diff)
+			}
+		})
+	}
+}

@@ -1,0 +1,153 @@
+package write
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/adoption"
+	"mycompany.io/application-operator/applyconfigs/wire"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+const pollInterval = 200 * time.Millisecond
+
+// PendingError is the cause of an adoption that somebody else has to unblock: the operator has not adopted a child, or the API server
+// denies one of the user's requests.
+type PendingError struct{ error }
+
+func (e *PendingError) Unwrap() error { return e.error }
+
+// Adopt completes an Application's adoption of its children: it gives consent on the reviewed objects, waits for the operator, takes the
+// fields from their former owners, and removes the consent. Every step can be repeated, and the consent marks an unfinished adoption.
+// It checks at least once whether the operator has adopted the children, so several calls can share one deadline.
+func (w *Writer) Adopt(ctx context.Context, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
+	err := w.adopt(ctx, application, reviewed, deadline)
+	if kube.IsRejection(err) || errors.Is(err, errDiscarded) || errors.Is(err, errKeepsChanging) {
+		return &PendingError{err}
+	}
+	return err
+}
+
+func (w *Writer) adopt(ctx context.Context, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, deadline time.Time) error {
+	for _, live := range reviewed {
+		if _, err := w.annotate(ctx, live, new(application.GetName())); err != nil {
+			return err
+		}
+	}
+	adopted, err := await(ctx, w.client.Around(application), application, deadline)
+	if err != nil {
+		return err
+	}
+	for _, child := range adopted {
+		if err := w.takeOver(ctx, child); err != nil {
+			return fmt.Errorf("taking over the fields of %s: %w", child.Reference(), err)
+		}
+		if !adoption.Consents(child.Live, child.App) {
+			continue
+		}
+		if _, err := w.annotate(ctx, child.Live, nil); err != nil {
+			return fmt.Errorf("removing the consent from %s: %w", child.Reference(), err)
+		}
+	}
+	return nil
+}
+
+// takeOver drops the former owners' claims on a child.
+func (w *Writer) takeOver(ctx context.Context, child *children.Child) error {
+	defaulted, err := takeover.WithDefaults(ctx, w.client, child)
+	if err != nil {
+		return err
+	}
+	return w.planAndSend(ctx, func(ctx context.Context) (*patch, error) {
+		live, err := w.reread(ctx, child.Live)
+		if err != nil {
+			return nil, err
+		}
+		current := *child
+		current.Live = live
+		plan := takeover.Plan(&current, defaulted)
+		if len(plan.From) == 0 {
+			return nil, nil
+		}
+		entries, err := plan.ManagedFields()
+		note := fmt.Sprintf("took the adopted fields of %s %s from %s", live.GetKind(), live.GetName(), words.Managers(plan.From))
+		return &patch{
+			live: live, managedFields: entries,
+			event: &event{regarding: child.App, action: "Adopt", reason: claims.VerbTake.Reason, note: note, isOptional: true},
+		}, err
+	})
+}
+
+// Create gives consent on the reviewed objects and, unless their specs have changed since the review, creates the Application.
+func (w *Writer) Create(
+	ctx context.Context, application *unstructured.Unstructured, reviewed []*unstructured.Unstructured, manager string,
+) (*unstructured.Unstructured, error) {
+	for _, live := range reviewed {
+		annotated, err := w.annotate(ctx, live, new(application.GetName()))
+		if err != nil {
+			return nil, err
+		}
+		if !takeover.SameSpec(application, live, annotated) {
+			return nil, fmt.Errorf("the spec of %s %s has changed since it was examined, so the Application was not created",
+				live.GetKind(), live.GetName())
+		}
+	}
+	created := application.DeepCopy()
+	return created, w.sender.Apply(ctx, wire.NewConfiguration(created, created), client.FieldOwner(manager))
+}
+
+// annotate sets the consent annotation, or removes it if name is nil. It fails if the object was re-created.
+func (w *Writer) annotate(ctx context.Context, live *unstructured.Unstructured, name *string) (*unstructured.Unstructured, error) {
+	type metadata struct {
+		UID         types.UID          `json:"uid"`
+		Annotations map[string]*string `json:"annotations"`
+	}
+	body, err := json.Marshal(map[string]metadata{"metadata": {live.GetUID(), map[string]*string{v1alpha1.AnnotationAdopt: name}}})
+	if err != nil {
+		return nil, err
+	}
+	annotated := live.DeepCopy()
+	return annotated, w.sender.Patch(ctx, annotated, client.RawPatch(types.MergePatchType, body), client.FieldOwner(kube.PluginManager))
+}
+
+// await returns the desired children once the Application controls them all. It polls, because a watch needs further permissions.
+func await(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, deadline time.Time) ([]*children.Child, error) {
+	for {
+		// A user who may not read the Application can still see the adoption on the children.
+		if _, current, err := c.Application(ctx, application.GetName()); err == nil {
+			application = current
+		} else if !apierrors.IsForbidden(err) {
+			return nil, err
+		}
+		all, err := takeover.Children(ctx, c, application)
+		if err != nil {
+			return nil, err
+		}
+		n := slices.IndexFunc(all, func(child *children.Child) bool { return !takeover.IsAdopted(child) })
+		if n < 0 {
+			return all, nil
+		}
+		if err := takeover.WhyPending(all[n], !time.Now().Before(deadline)); err != nil {
+			return nil, &PendingError{err}
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-time.After(pollInterval):
+		}
+	}
+}

@@ -1,0 +1,210 @@
+package write
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+)
+
+// ClaimsView prints the plans of package claims.
+type ClaimsView interface {
+	Preview(*claims.Plan)
+	PreviewChange(*claims.Plan, *claims.Change)
+	NextSteps(*claims.Plan)
+	Summary(*claims.Plan) string
+}
+
+// Claims carries out take, keep, resolve or release.
+type Claims struct {
+	// IsInteractive is set if the request asks about each field. The answers replace the confirmation, unless the plan also releases edits
+	// that a conflict has blocked.
+	IsInteractive bool
+
+	writer  *Writer
+	request claims.Request
+	view    ClaimsView
+}
+
+// Claims prepares a request for Run or RunMany.
+func (w *Writer) Claims(request claims.Request, view ClaimsView) *Claims {
+	return &Claims{writer: w, request: request, view: view}
+}
+
+// Run carries out the request for one Application. The exit code is 1 if a field that should be kept still conflicts.
+func (c *Claims) Run(ctx context.Context, name string) error {
+	w := c.writer
+	plan, err := c.read(ctx, name)
+	if err != nil {
+		return err
+	}
+	c.view.Preview(plan)
+	var result error
+	if plan.LeavesConflicts() { // the preview has named them
+		result = cli.Found()
+	}
+	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: c.IsInteractive && len(plan.Unblocked()) == 0})
+	switch isCancelled := errors.Is(err, ErrCancelled); {
+	case isCancelled && plan.OnlyFollowsKeep(): // the spec has the live values already, so keep succeeds without the claims
+		fmt.Fprintln(w.factory.Out, "\nNothing was changed; --yes skips the question.")
+		return result
+	case isCancelled && c.IsInteractive: // it has no --yes
+		return ErrCancelled
+	case err != nil:
+		return err
+	case plan.IsEmpty():
+		err = c.sendAll(ctx, plan) // it finishes an interrupted run
+		if result == nil {
+			w.Println("Nothing needs to be changed.")
+		}
+	case w.options.DryRun == cli.DryRunClient:
+		return result
+	case w.options.DryRun == cli.DryRunServer:
+		w.Println("The API server would accept it. Nothing was changed (server dry run).")
+		return result
+	default:
+		w.Println("Done.")
+	}
+	c.view.NextSteps(plan)
+	return cmp.Or(err, result)
+}
+
+// read plans the request for one Application, after checking the manager that it names.
+func (c *Claims) read(ctx context.Context, name string) (*claims.Plan, error) {
+	plan, err := c.request.Read(ctx, c.writer.client, name)
+	if err != nil {
+		return nil, err
+	}
+	warning, err := claims.CheckManager(plan.State, c.request.Selection)
+	if warning != "" {
+		c.writer.warn("%s", warning)
+	}
+	return plan, err
+}
+
+// RunMany carries out the request for the named Applications or, without names, for those of the namespace that match the selector. It
+// asks once. A failure does not stop the others, and a later run finds only the remaining work.
+func (c *Claims) RunMany(ctx context.Context, names []string, selector string) error {
+	w := c.writer
+	var jobs []*Job
+	add := func(name string, plan *claims.Plan, err error) {
+		if err != nil {
+			jobs = append(jobs, &Job{Name: name, Err: err})
+			w.Println(name + ": failed: " + err.Error())
+			return
+		}
+		jobs = append(jobs, c.job(name, plan))
+		w.Println(name + ": " + c.view.Summary(plan))
+	}
+	for n, name := range names {
+		if slices.Contains(names[:n], name) {
+			continue
+		}
+		plan, err := c.request.Read(ctx, w.client, name)
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		add(name, plan, err)
+	}
+	if len(names) == 0 {
+		states, err := state.List(ctx, w.client, kube.Scope{Selector: selector})
+		if err != nil {
+			return err
+		}
+		for _, s := range states {
+			plan, err := c.request.Plan(ctx, w.client, s)
+			add(s.App.Name, plan, err)
+		}
+	}
+	if w.options.IsDryRun() {
+		return w.RunBatch(ctx, jobs, "done", "would change")
+	}
+	return w.RunBatch(ctx, jobs, "done", "changed")
+}
+
+func (c *Claims) job(name string, plan *claims.Plan) *Job {
+	if plan.IsEmpty() {
+		return &Job{Name: name}
+	}
+	return &Job{Name: name, Send: func(ctx context.Context) error { return c.sendAll(ctx, plan) }}
+}
+
+// sendAll sends the confirmed changes in their order.
+func (c *Claims) sendAll(ctx context.Context, plan *claims.Plan) error {
+	w := c.writer
+	var done []string
+	for _, change := range plan.Changes {
+		var err error
+		switch {
+		case change.IsEmpty():
+			if change.Kept != nil { // an interrupted run may have left the plugin as an owner
+				w.giveBack(ctx, change.Child.Live, nearestAppliers)
+			}
+			continue
+		case change.FollowsKeep:
+			err = c.finishKeep(ctx, plan, change)
+		default:
+			err = w.send(ctx, patchOf(change), c.replanner(plan, change))
+		}
+		if err != nil && len(done) > 0 && !w.options.IsDryRun() {
+			return fmt.Errorf("%s was changed as agreed, but then: %w", strings.Join(done, " and "), err)
+		} else if err != nil {
+			return err
+		}
+		done = append(done, change.Child.Reference())
+	}
+	return nil
+}
+
+// patchOf returns the patch of a change, or nil if there is nothing to send.
+func patchOf(change *claims.Change) *patch {
+	if change == nil || change.IsEmpty() {
+		return nil
+	}
+	p := &patch{
+		live: change.Child.Live, managedFields: change.ManagedFields,
+		event: &event{regarding: change.Child.App, action: change.Verb.Action, reason: change.Verb.Reason, note: change.Describe()},
+	}
+	for i := range change.Fields {
+		p.event.fields = append(p.event.fields, change.Fields[i].Path)
+	}
+	if change.Kept != nil {
+		p.edited, p.recipients = change.Kept.Edited, nearestAppliers
+	}
+	return p
+}
+
+// replanner plans a confirmed change again. A move of claims changes no value, so its confirmation holds for any version of the child.
+func (c *Claims) replanner(plan *claims.Plan, confirmed *claims.Change) planner {
+	if _, isMove := confirmed.MovesTo(); isMove {
+		return func(ctx context.Context) (*patch, error) {
+			change, err := confirmed.Replan(ctx, c.writer.client, plan.State.Application)
+			return patchOf(change), err
+		}
+	}
+	return func(ctx context.Context) (*patch, error) {
+		current, err := c.request.Read(ctx, c.writer.client, plan.State.App.Name)
+		if err != nil {
+			return nil, err
+		}
+		for _, change := range current.Changes {
+			if _, isMove := change.MovesTo(); isMove || change.Child.Object != confirmed.Child.Object {
+				continue
+			}
+			if change.SameAs(confirmed) {
+				return patchOf(change), nil
+			}
+			c.view.PreviewChange(current, change)
+			return nil, fmt.Errorf("%s has changed meanwhile, so it was not patched: check the new plan, and repeat the command",
+				change.Child.Reference())
+		}
+		return nil, fmt.Errorf("%s has changed meanwhile, and there is nothing left to do", confirmed.Child.Reference())
+	}
+}

@@ -1,0 +1,85 @@
+package write
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
+)
+
+// maxNote is the API server's limit on the note of an Event, in bytes.
+const maxNote = 1024
+
+// event records who has run a command.
+type event struct {
+	// regarding is the Application or, for a transfer, the object itself.
+	regarding      client.Object
+	action, reason string
+	// note is a sentence without its subject, which is the user. It has no values.
+	note   string
+	fields []fieldpath.Path
+	// isOptional is set for the commands whose documented rights do not include Events. Their users get no warning about that.
+	isOptional bool
+}
+
+// record creates the Event about a patched object. The change has been made, so a failure is only a warning.
+func (w *Writer) record(ctx context.Context, e *event, patched *unstructured.Unstructured) {
+	now, related := metav1.NowMicro(), referenceTo(patched)
+	paths := make([]string, 0, len(e.fields))
+	for _, field := range e.fields {
+		paths = append(paths, words.Path(field))
+	}
+	related.FieldPath = strings.Join(paths, ";")
+	name := fmt.Sprintf("%s.%x", e.regarding.GetName(), now.UnixNano())
+	if len(validation.IsDNS1123Subdomain(name)) > 0 { // some kinds allow more characters than Events do
+		name = fmt.Sprintf("%s.%x", kube.PluginManager, now.UnixNano())
+	}
+	err := w.client.Create(ctx, &eventsv1.Event{
+		ObjectMeta:          metav1.ObjectMeta{Namespace: cmp.Or(e.regarding.GetNamespace(), metav1.NamespaceDefault), Name: name},
+		EventTime:           now,
+		ReportingController: v1alpha1.GroupName + "/" + kube.PluginManager,
+		ReportingInstance:   kube.PluginManager,
+		Action:              e.action,
+		Reason:              e.reason,
+		Regarding:           *referenceTo(e.regarding),
+		Related:             related,
+		Note:                printable.Bound(printable.Text(w.userName(ctx))+" "+e.note, maxNote),
+		Type:                corev1.EventTypeNormal,
+	})
+	if err != nil && !(e.isOptional && apierrors.IsForbidden(err)) {
+		w.warn("the change was made, but the Event about it could not be created: %v", err)
+	}
+}
+
+func referenceTo(object client.Object) *corev1.ObjectReference {
+	apiVersion, kind := object.GetObjectKind().GroupVersionKind().ToAPIVersionAndKind()
+	return &corev1.ObjectReference{
+		APIVersion: apiVersion, Kind: kind, Namespace: object.GetNamespace(), Name: object.GetName(),
+		UID: object.GetUID(), ResourceVersion: object.GetResourceVersion(),
+	}
+}
+
+// userName returns the name by which the API server knows the user.
+func (w *Writer) userName(ctx context.Context) string {
+	if w.user == "" {
+		review := &authenticationv1.SelfSubjectReview{}
+		_ = w.client.Create(ctx, review) // an Event without the name is still useful
+		w.user = cmp.Or(review.Status.UserInfo.Username, "An unknown user")
+	}
+	return w.user
+}

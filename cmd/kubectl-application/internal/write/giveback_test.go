@@ -1,0 +1,67 @@
+package write
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// TestGivenBack: whoever applies the Application can change afterwards what the plugin has changed for them, and their old file
+// replaces it.
+func TestGivenBack(t *testing.T) {
+	const old = "{image: a, args: [b], env: [{name: A, value: x}], livenessProbe: {httpGet: {port: 80}}}"
+	for name, c := range map[string]struct {
+		applied string
+		want    map[string]any
+	}{
+		"another value": {"{image: newer, replicas: 4}", map[string]any{"image": "newer", "replicas": int64(4)}},
+		"the old file": {old, map[string]any{
+			"image": "a", "args": []any{"b"}, "replicas": int64(3), "env": []any{map[string]any{"name": "A", "value": "x"}},
+			"livenessProbe": map[string]any{"httpGet": map[string]any{"port": int64(80)}},
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
+			must := func(err error) {
+				t.Helper()
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+			apply := func(spec string) { must(server.Apply("kubectl", "{metadata: {name: web}, spec: "+spec+"}")) }
+			apply(old)
+			before, err := server.Live()
+			must(err)
+			must(server.Update(kube.PluginManager, keepSome))
+			live, err := server.Live()
+			must(err)
+			rewrite, err := givenBack(before, live, nearestAppliers)
+			must(err)
+			entries, err := rewrite.Entries()
+			must(err)
+			if len(entries) != 1 {
+				t.Errorf("not the only owner: %v", entries)
+			}
+			must(server.Rewrite(entries))
+			apply(c.applied)
+			live, err = server.Live()
+			must(err)
+			if diff := cmp.Diff(c.want, live.Object["spec"]); diff != "" {
+				t.Errorf("spec differs (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+// keepSome changes values, adds a field, and puts others in the place of those that they exclude.
+func keepSome(content map[string]any) {
+	spec := content["spec"].(map[string]any)
+	spec["image"], spec["replicas"] = "kept", int64(3)
+	source := map[string]any{"fieldRef": map[string]any{"fieldPath": "metadata.name"}}
+	spec["env"] = []any{map[string]any{"name": "A", "valueFrom": source}}
+	spec["livenessProbe"] = map[string]any{"exec": map[string]any{"command": []any{"true"}}}
+}

@@ -1,0 +1,62 @@
+package write
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
+
+	"mycompany.io/application-operator/applyconfigs/record"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+)
+
+// finishKeep moves the claims on kept fields. The keep succeeds without that, so a failure is a warning, and the view prints the remaining
+// step.
+func (c *Claims) finishKeep(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
+	err := c.moveKeptClaims(ctx, plan, change)
+	if err == nil || ctx.Err() != nil {
+		return err
+	}
+	change.Failed = true
+	c.writer.warn("the claims on %s were not changed: %v", change.Child.Reference(), err)
+	return nil
+}
+
+func (c *Claims) moveKeptClaims(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
+	w, replan := c.writer, c.replanner(plan, change)
+	if w.options.IsDryRun() {
+		return w.send(ctx, patchOf(change), replan)
+	}
+	if to, _ := change.MovesTo(); to == record.Operator {
+		if err := awaitOperator(ctx, w.client, change.Child.App.Name); err != nil {
+			return err
+		}
+	}
+	return w.planAndSend(ctx, replan) // the operator has applied the new spec since the preview
+}
+
+// operatorTimeout is how long a command waits for the operator to observe a spec.
+const operatorTimeout = 10 * time.Second
+
+// awaitOperator waits until the operator has observed the current spec. Until then only the claim protects a kept value: an operator that
+// sees the claim go first would restore the value of the old spec.
+func awaitOperator(ctx context.Context, c *kube.Client, name string) error {
+	var generation int64
+	//nolint:forbidigo // a watch would need a further right
+	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, operatorTimeout, true, func(context.Context) (bool, error) {
+		app, _, err := c.Application(ctx, name)
+		if err != nil {
+			return false, err
+		}
+		if generation == 0 {
+			generation = app.Generation
+		}
+		return app.Status.ObservedGeneration >= generation, nil
+	})
+	if wait.Interrupted(err) && ctx.Err() == nil {
+		return fmt.Errorf("the operator has not observed the spec within %s", operatorTimeout)
+	}
+	return err
+}

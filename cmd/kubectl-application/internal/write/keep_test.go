@@ -1,0 +1,114 @@
+package write
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
+	"mycompany.io/application-operator/test/support/fieldserver"
+)
+
+// applicationOnServer returns the state of an Application that kubectl has applied, with a Deployment whose image is contested, and a
+// client for it. Store does what the API server makes of a patch of the spec.
+func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error) (*state.State, *kube.Client, *fieldserver.Server) {
+	t.Helper()
+	server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
+	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: ours}}"); err != nil {
+		t.Fatal(err)
+	}
+	answer := func(ctx context.Context, object client.Object) error {
+		live, err := server.Live()
+		if err == nil {
+			live.DeepCopyInto(object.(*unstructured.Unstructured))
+		}
+		return errors.Join(ctx.Err(), err)
+	}
+	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
+		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, object client.Object, _ ...client.GetOption) error {
+			return answer(ctx, object)
+		},
+		Patch: func(ctx context.Context, _ client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			if patch.Type() == types.MergePatchType {
+				return errors.Join(store(server, (&client.PatchOptions{}).ApplyOptions(options)), answer(context.WithoutCancel(ctx), object))
+			}
+			var operations []struct{ Value json.RawMessage }
+			data, err := patch.Data(object)
+			if err == nil {
+				err = json.Unmarshal(data, &operations)
+			}
+			var entries []metav1.ManagedFieldsEntry
+			if err == nil {
+				err = json.Unmarshal(operations[1].Value, &entries)
+			}
+			return errors.Join(err, server.Rewrite(entries), answer(ctx, object))
+		},
+		Create: func(ctx context.Context, _ client.WithWatch, _ client.Object, _ ...client.CreateOption) error {
+			return ctx.Err()
+		},
+	})}
+	child := childtest.New(t).Overwrite("helm", childtest.Theirs).Child("{image: ours}")
+	live, err := server.Live()
+	if err != nil {
+		t.Fatal(err)
+	}
+	live.SetResourceVersion("1")
+	return &state.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
+}
+
+// TestKeepOfDropped: the API server may accept a change and yet drop it, as a policy or an older CustomResourceDefinition does.
+func TestKeepOfDropped(t *testing.T) {
+	s, c, _ := applicationOnServer(t, func(_ *fieldserver.Server, options *client.PatchOptions) error {
+		if len(options.DryRun) == 0 {
+			t.Error("the patch was sent")
+		}
+		return nil
+	})
+	changes, err := claims.KeepAll(t.Context(), c, s, childtest.Select(childtest.Image), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if change := changes[0]; !change.IsEmpty() || len(change.Kept.Left) != 1 || !(&claims.Plan{Changes: changes}).LeavesConflicts() {
+		t.Errorf("the conflict counts as ended: steps %v, left %v", change.Kept.Steps, change.Kept.Left)
+	}
+}
+
+// TestKeepInterrupted: what has begun is ended. The plugin would own the changed fields else, and each later apply would conflict.
+func TestKeepInterrupted(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	s, c, server := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
+		interrupt()
+		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
+	})
+	change, err := claims.Keep(s, childtest.Select(childtest.Image), spec.How{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var out bytes.Buffer
+	w := New(cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out}), c, cli.WriteOptions{})
+	if err := w.send(ctx, patchOf(change), nil); err != nil || out.Len() > 0 {
+		t.Errorf("%v, printed: %s", err, out.String())
+	}
+	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: newer}}"); err != nil {
+		t.Errorf("a later apply: %v", err)
+	}
+}

@@ -1,0 +1,142 @@
+package write
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+// maxAttempts bounds the patches of an object that keeps changing, for example during a rollout.
+const maxAttempts = 10
+
+var errKeepsChanging = errors.New("it keeps changing")
+
+// patch is the change of one object. It is valid only for the version on which it was planned.
+type patch struct {
+	live *unstructured.Unstructured
+	// managedFields replace those of the object, unless edited is set.
+	managedFields []metav1.ManagedFieldsEntry
+	// edited is an Application with a changed spec. Its recipients get the fields that the patch adds.
+	edited     *unstructured.Unstructured
+	recipients recipients
+	// event is recorded after the patch, if it is set.
+	event *event
+}
+
+// planner plans a patch for the current version of its object. It returns nil if nothing is left to do, and an error if the effect would
+// differ from the confirmed one.
+type planner func(context.Context) (*patch, error)
+
+// send sends a patch, which may be nil, and plans it again whenever another write came first.
+func (w *Writer) send(ctx context.Context, p *patch, replan planner) error {
+	for attempt := 1; p != nil; attempt++ {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		// An interruption between the patch and its follow-ups would leave the plugin as an owner of fields.
+		isStale, rejection := w.sendOnce(context.WithoutCancel(ctx), p)
+		if !isStale {
+			return rejection
+		}
+		next, err := replan(ctx)
+		switch {
+		case err != nil || next == nil:
+			return err
+		case next.live.GetUID() != p.live.GetUID():
+			return fmt.Errorf("%s was re-created after the preview, so it was not patched: repeat the command", nameOf(p.live))
+		case next.live.GetResourceVersion() == p.live.GetResourceVersion():
+			return rejection // no write came first
+		case attempt == maxAttempts:
+			return fmt.Errorf("%s was not changed: %w; try again later", nameOf(p.live), errKeepsChanging)
+		}
+		p = next
+	}
+	return nil
+}
+
+// planAndSend is send for a patch that has no earlier plan.
+func (w *Writer) planAndSend(ctx context.Context, plan planner) error {
+	p, err := plan(ctx)
+	if err != nil {
+		return err
+	}
+	return w.send(ctx, p, plan)
+}
+
+// sendOnce also reports whether its error may mean that the optimistic lock was lost.
+func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err error) {
+	request, err := p.request()
+	if err != nil {
+		return false, err
+	}
+	response := p.live.DeepCopy()
+	if err := w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager)); err != nil {
+		// The API server answers a failed test operation of a JSON patch with 422.
+		return apierrors.IsConflict(err) || apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType, err
+	}
+	if p.edited != nil {
+		w.giveBack(ctx, p.live, p.recipients)
+	}
+	if err := p.verify(response); err != nil {
+		return false, err
+	}
+	if p.event != nil && !w.options.IsDryRun() {
+		w.record(ctx, p.event, p.live)
+	}
+	return false, nil
+}
+
+// request returns the body of the patch, with its optimistic lock.
+func (p *patch) request() (client.Patch, error) {
+	if p.edited != nil {
+		body, err := client.MergeFromWithOptions(p.live, client.MergeFromWithOptimisticLock{}).Data(p.edited)
+		return client.RawPatch(types.MergePatchType, body), err
+	}
+	if len(p.managedFields) == 0 { // the API server would ignore an empty list
+		return nil, fmt.Errorf("%s would have no field manager left", nameOf(p.live))
+	}
+	body, err := json.Marshal([]map[string]any{
+		{"op": "test", "path": "/metadata/resourceVersion", "value": p.live.GetResourceVersion()},
+		{"op": "add", "path": "/metadata/managedFields", "value": p.managedFields},
+	})
+	return client.RawPatch(types.JSONPatchType, body), err
+}
+
+// rewrite reads an object again, and patches its managedFields. A nil rewrite sends no patch.
+func (w *Writer) rewrite(
+	ctx context.Context, object *unstructured.Unstructured, plan func(live *unstructured.Unstructured) (*ownership.Rewrite, error),
+) error {
+	return w.planAndSend(ctx, func(ctx context.Context) (*patch, error) {
+		live, err := w.reread(ctx, object)
+		if err != nil {
+			return nil, err
+		}
+		rewrite, err := plan(live)
+		if err != nil || rewrite == nil {
+			return nil, err
+		}
+		entries, err := rewrite.Entries()
+		return &patch{live: live, managedFields: entries}, err
+	})
+}
+
+// reread returns the current version of an object.
+func (w *Writer) reread(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+	return w.client.Around(object).Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.GetName()})
+}
+
+// nameOf returns TYPE/NAME for messages.
+func nameOf(object *unstructured.Unstructured) string {
+	return strings.ToLower(object.GetKind()) + "/" + object.GetName()
+}

@@ -1,0 +1,124 @@
+// Package write is the only part of the plugin that changes a cluster. After a command has printed its preview, Writer.Run asks for
+// confirmation, obeys --dry-run and sends the jobs. Each patch of managedFields or of a spec goes through Writer.send, which holds an
+// optimistic lock, plans again after a lost race, verifies the response and records an Event. No request is ever forced.
+package write
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+// Writer changes a cluster for one run of a command.
+type Writer struct {
+	factory *cli.Factory
+	client  *kube.Client
+	// sender sends the changes. In a dry run, it sends them as dry runs.
+	sender  client.Writer
+	options cli.WriteOptions
+	// user is the name for Events, once it has been read.
+	user string
+}
+
+// New returns a writer that obeys the command's --yes and --dry-run.
+func New(factory *cli.Factory, c *kube.Client, options cli.WriteOptions) *Writer {
+	w := &Writer{factory: factory, client: c, sender: c, options: options}
+	if options.IsDryRun() {
+		w.sender = client.NewDryRunClient(c)
+	}
+	return w
+}
+
+// ErrCancelled means that the user did not confirm the preview.
+var ErrCancelled = errors.New("cancelled, nothing was changed")
+
+// Job is the work for one Application or object.
+type Job struct {
+	Name string
+	// Send sends the job's requests. It is nil if there is nothing to change.
+	Send func(context.Context) error
+	// Err is the reason why the job could not be planned or sent.
+	Err error
+}
+
+// Flow is the work of a command whose preview has been printed.
+type Flow struct {
+	Jobs []*Job
+	// IsConfirmed is set if the user has agreed to the jobs in another way.
+	IsConfirmed bool
+	// Begin, if set, runs between the confirmation and the first job.
+	Begin func(context.Context)
+	// Progress, if set, is called after each job that was sent, with a label such as "[2/5]". A failed job then does not stop the others.
+	Progress func(label string, job *Job)
+}
+
+// Run asks once for confirmation, and sends the jobs in order. It asks nothing if no job has work or in a dry run, and sends nothing in a
+// client dry run.
+func (w *Writer) Run(ctx context.Context, flow Flow) error {
+	pending := slices.DeleteFunc(slices.Clone(flow.Jobs), func(job *Job) bool { return job.Send == nil || job.Err != nil })
+	if len(pending) == 0 || w.options.DryRun == cli.DryRunClient {
+		return nil
+	}
+	if !flow.IsConfirmed && !w.options.Yes && !w.options.IsDryRun() && !w.factory.Agrees(ctx) {
+		return fmt.Errorf("%w; --yes skips the question", ErrCancelled)
+	}
+	if flow.Begin != nil {
+		flow.Begin(ctx)
+	}
+	for n, job := range pending {
+		job.Err = job.Send(ctx)
+		if flow.Progress == nil {
+			if job.Err != nil {
+				return job.Err
+			}
+			continue
+		}
+		flow.Progress(fmt.Sprintf("[%d/%d]", n+1, len(pending)), job)
+		if ctx.Err() != nil {
+			return fmt.Errorf("interrupted after %d of %d Applications: repeat the command to finish", n+1, len(pending))
+		}
+	}
+	return nil
+}
+
+// RunBatch is Run for many Applications. It prints a line for each job that it sends and a total, and fails if any job has failed. Done
+// is the result of a successful job, and changed the word for these jobs in the total.
+func (w *Writer) RunBatch(ctx context.Context, jobs []*Job, done, changed string) error {
+	progress := func(label string, job *Job) {
+		result := done
+		if job.Err != nil {
+			result = "failed: " + job.Err.Error()
+		}
+		w.Println(label + " " + job.Name + ": " + result)
+	}
+	if err := w.Run(ctx, Flow{Jobs: jobs, Progress: progress}); err != nil {
+		return err
+	}
+	sent, failed := 0, 0
+	for _, job := range jobs {
+		if job.Err != nil {
+			failed++
+		} else if job.Send != nil {
+			sent++
+		}
+	}
+	w.Println(fmt.Sprintf("Total: %d %s, %d unchanged, %d failed.", sent, changed, len(jobs)-sent-failed, failed))
+	if failed > 0 {
+		return errors.New("some Applications failed, as shown above: correct the cause and repeat the command")
+	}
+	return nil
+}
+
+// Println prints one escaped line to the standard output.
+func (w *Writer) Println(line string) { fmt.Fprintln(w.factory.Out, printable.Text(line)) }
+
+func (w *Writer) warn(format string, args ...any) {
+	fmt.Fprintf(w.factory.ErrOut, "Warning: "+format+"\n", args...)
+}
