@@ -11,6 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/importing"
 )
 
@@ -86,4 +87,16 @@ func (o *options) autoscalers(ctx context.Context, c *kube.Client) importing.Aut
 		}
 		return listed[scoped.Namespace]
 	}
+}
+
+// schema returns the cluster's CRD, or nil if the plugin's own counts. The client may be nil.
+func (o *options) schema(c *kube.Client) *crd.Schema {
+	if c == nil {
+		return nil
+	}
+	schema, err := crd.Read(c)
+	if err != nil {
+		fmt.Fprintf(o.factory.ErrOut, "Warning: the Application may have fields that the cluster's CRD lacks, because its OpenAPI schema cannot be read: %v\n", err)
+	}
+	return schema
 }

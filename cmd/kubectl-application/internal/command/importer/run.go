@@ -49,7 +49,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return err
 	}
 	b := &batch{options: o, brief: o.all || len(sources) > 1 && c != nil}
-	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target}
+	planner := &importing.Planner{Adopt: o.adopt, All: o.all, FromFiles: !fromCluster, Target: o.factory.Target, Schema: o.schema(c)}
 	if dryRuns {
 		planner.Client = c
 		if planner.DryCreate, err = o.factory.DryCreate(c); err != nil {

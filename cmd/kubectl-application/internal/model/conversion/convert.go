@@ -6,9 +6,11 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	apimanagedfields "k8s.io/apimachinery/pkg/util/managedfields"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/desired"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
 
 // Result is an Application, and what whoever reviews it should know.
@@ -28,6 +30,9 @@ type Note struct {
 // converter makes one Application.
 type converter struct {
 	types apimanagedfields.TypeConverter
+	// schema is the cluster's CRD, or nil for the plugin's own. unsupported collects the paths that it lacks.
+	schema      *crd.Schema
+	unsupported sets.Set[string]
 	// deployment and service are what the operator shall apply. There may be no service.
 	deployment, service *unstructured.Unstructured
 	notes               []Note
@@ -37,10 +42,35 @@ func (c *converter) note(field, format string, args ...any) {
 	c.notes = append(c.notes, Note{Field: field, Text: fmt.Sprintf(format, args...)})
 }
 
-// FromChildren returns the Application that wants a Deployment and a Service just as they are. The service may be nil. Types
-// knows the schemas of both.
-func FromChildren(types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured) (*Result, error) {
-	c := &converter{types: types}
+// FromChildren returns the Application that reproduces a Deployment and a Service, which may be nil. Types has the schemas of both.
+// The Application uses only the fields of the given CRD, or of the plugin's own if that is nil. It leaves out a Service that an older
+// CRD cannot express.
+func FromChildren(schema *crd.Schema, types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured) (*Result, error) {
+	whole := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
+	result, err := whole.fromChildren(deployment, service)
+	if !errors.Is(err, errNoApplication) || !whole.isForOlderCRD() {
+		return result, err
+	}
+	if _, err := FromChildren(nil, types, deployment, service); err != nil {
+		return nil, err // the CRD is not the cause
+	}
+	alone := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
+	if result, err = alone.fromChildren(deployment, nil); err != nil {
+		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first", errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
+	}
+	reason := OlderCRD(sets.List(whole.unsupported.Difference(alone.unsupported)))
+	result.Notes = append(result.Notes, LeftOut(service, reason))
+	return result, nil
+}
+
+// LeftOut returns the note about an object that stays outside the Application.
+func LeftOut(object *unstructured.Unstructured, reason string) Note {
+	return Note{Text: fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.", object.GetKind(), object.GetName(), reason)}
+}
+
+var errNoApplication = errors.New("no Application can reproduce")
+
+func (c *converter) fromChildren(deployment, service *unstructured.Unstructured) (*Result, error) {
 	var err error
 	if c.deployment, err = c.target(desired.DeploymentKind, deployment); err != nil {
 		return nil, err
@@ -73,14 +103,27 @@ func (c *converter) convert() (*v1alpha1.Application, error) {
 			app := base.DeepCopy()
 			selector(app)
 			port(app)
-			if err := c.complete(app); err != nil {
-				failure = err // the last one says least in short, and so the most of what is wrong
-				continue
+			// The last failure is the one to report: that form has the fewest short fields.
+			if failure = c.finish(app); failure == nil {
+				return app, nil
 			}
-			return app, errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service))
 		}
 	}
-	return nil, fmt.Errorf("no Application can reproduce Deployment %s: %w", c.deployment.GetName(), failure)
+	return nil, fmt.Errorf("%w Deployment %s: %w", errNoApplication, c.deployment.GetName(), failure)
+}
+
+// finish turns one choice of short fields into an Application that the cluster accepts.
+func (c *converter) finish(app *v1alpha1.Application) error {
+	if err := c.dropUnsupported(app); err != nil {
+		return err
+	}
+	if err := c.complete(app); err != nil {
+		return err
+	}
+	if err := errors.Join(addProtocols(app.Spec.Deployment), addProtocols(app.Spec.Service)); err != nil {
+		return err
+	}
+	return c.validate(app)
 }
 
 // complete puts what the short fields do not say into the partial objects, and checks what the operator makes of that.

@@ -31,7 +31,7 @@ func TestManifests(t *testing.T) {
 	for name, manifest := range all {
 		t.Run(name, func(t *testing.T) {
 			deployment, service := parse(t, manifest)
-			result, err := FromChildren(types, deployment, service)
+			result, err := FromChildren(nil, types, deployment, service)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -128,7 +128,7 @@ func TestWithoutEffect(t *testing.T) {
 ---
 {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {type: `+kind+`, externalName: a.example.com, loadBalancerIP: 192.0.2.1,
   selector: {app: web}, ports: [{name: app, port: 80, targetPort: app}]}}`)
-		result, err := FromChildren(types, deployment, service)
+		result, err := FromChildren(nil, types, deployment, service)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -52,7 +52,7 @@ func TestPlain(t *testing.T) {
 			}
 			golden.Check(t, "plain-"+name+".yaml", printed)
 
-			result, err := FromChildren(types, plain[0], plain[1])
+			result, err := FromChildren(nil, types, plain[0], plain[1])
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -97,7 +97,7 @@ func TestAllocated(t *testing.T) {
 		`{"f:spec":{"f:clusterIP":{},"f:ports":{"k:{\"port\":54,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`: `{"clusterIP":"10.96.0.10","ports":[{"port":53,"protocol":"UDP","targetPort":53},{"nodePort":30054,"port":54,"protocol":"TCP","targetPort":54}]}`,
 	} {
 		service.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: "Update", APIVersion: "v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}})
-		result, err := FromChildren(types, deployment, service)
+		result, err := FromChildren(nil, types, deployment, service)
 		if err != nil {
 			t.Fatal(err)
 		}

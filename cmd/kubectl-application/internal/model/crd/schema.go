@@ -1,8 +1,8 @@
-package manifest
+// Package crd checks Applications against the schema of a CustomResourceDefinition, with the API server's own code.
+package crd
 
 import (
 	"context"
-	_ "embed" // the CustomResourceDefinition
 	"fmt"
 	"maps"
 	"slices"
@@ -18,52 +18,68 @@ import (
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
 	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
-	"sigs.k8s.io/yaml"
 
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-//go:embed zz_generated.crd.yaml
-var definition []byte
-
-// validator runs the API server's own validation code on the CustomResourceDefinition of this release.
-type validator struct {
+// Schema is the schema of Applications in one release of the CustomResourceDefinition.
+type Schema struct {
 	structural *structuralschema.Structural
-	schema     validation.SchemaValidator
-	rules      *cel.Validator
+	validator  validation.SchemaValidator
+	// rules compiles the CEL rules on first use.
+	rules func() *cel.Validator
 }
 
-var applications = sync.OnceValue(func() *validator {
-	crd, schema, v := &apiextensionsv1.CustomResourceDefinition{}, &apiextensions.JSONSchemaProps{}, &validator{}
-	utilruntime.Must(yaml.Unmarshal(definition, crd))
-	utilruntime.Must(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(crd.Spec.Versions[0].Schema.OpenAPIV3Schema, schema, nil))
-	var err error
-	v.structural, err = structuralschema.NewStructural(schema)
-	utilruntime.Must(err)
-	v.schema, _, err = validation.NewSchemaValidator(schema)
-	utilruntime.Must(err)
-	v.rules = cel.NewValidator(v.structural, true, celconfig.PerCallLimit)
-	return v
-})
+// New returns the schema for the openAPIV3Schema of a CustomResourceDefinition.
+func New(props *apiextensionsv1.JSONSchemaProps) (*Schema, error) {
+	internal := &apiextensions.JSONSchemaProps{}
+	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(props, internal, nil); err != nil {
+		return nil, err
+	}
+	structural, err := structuralschema.NewStructural(internal)
+	if err != nil {
+		return nil, err
+	}
+	validator, _, err := validation.NewSchemaValidator(internal)
+	if err != nil {
+		return nil, err
+	}
+	rules := sync.OnceValue(func() *cel.Validator { return cel.NewValidator(structural, true, celconfig.PerCallLimit) })
+	return &Schema{structural: structural, validator: validator, rules: rules}, nil
+}
+
+// Has reports whether the spec has a field.
+func (s *Schema) Has(field string) bool {
+	_, has := s.structural.Properties["spec"].Properties[field]
+	return has
+}
+
+// Unknown returns the paths of an Application's fields that the schema lacks, such as spec.env[0].valeu.
+func (s *Schema) Unknown(application *unstructured.Unstructured) []string {
+	return s.prune(application.DeepCopy().Object)
+}
+
+func (s *Schema) prune(object map[string]any) (unknown []string) {
+	return pruning.PruneWithOptions(object, s.structural, true, structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
+}
 
 // maxProblems bounds the problems that an error names, and maxProblem the bytes of each.
 const maxProblems, maxProblem = 10, 400
 
-// validate returns the error with which the API server would reject the creation of an Application.
-func (v *validator) validate(application *unstructured.Unstructured) error {
+// Validate returns the error with which the API server would reject the creation of an Application.
+func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	object := application.DeepCopy().Object
-	if unknown := pruning.PruneWithOptions(object, v.structural, true, structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}); len(unknown) > 0 {
-		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblem), v.suggest(unknown[0]))
+	if unknown := s.prune(object); len(unknown) > 0 {
+		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblem), s.suggest(unknown[0]))
 	}
-	defaulting.PruneNonNullableNullsWithoutDefaults(object, v.structural)
-	defaulting.Default(object, v.structural)
-	faults := append(validation.ValidateCustomResource(nil, object, v.schema), listtype.ValidateListSetsAndMaps(nil, v.structural, object)...)
+	defaulting.PruneNonNullableNullsWithoutDefaults(object, s.structural)
+	defaulting.Default(object, s.structural)
+	faults := append(validation.ValidateCustomResource(nil, object, s.validator), listtype.ValidateListSetsAndMaps(nil, s.structural, object)...)
 	if len(faults) == 0 { // the rules rely on the types
-		faults, _ = v.rules.Validate(context.Background(), nil, v.structural, object, nil, celconfig.RuntimeCELCostBudget)
+		faults, _ = s.rules().Validate(context.Background(), nil, s.structural, object, nil, celconfig.RuntimeCELCostBudget)
 	}
 	var problems []string
 	for _, fault := range faults {
@@ -79,9 +95,9 @@ func (v *validator) validate(application *unstructured.Unstructured) error {
 	return fmt.Errorf("it is invalid: %s", strings.Join(problems[:min(len(problems), maxProblems)], "; "))
 }
 
-// suggest continues the error for an unknown field, whose path looks like spec.env[0].valeu.
-func (v *validator) suggest(path string) string {
-	names, parent := strings.Split(path, "."), *v.structural
+// suggest continues the error for an unknown field.
+func (s *Schema) suggest(path string) string {
+	names, parent := strings.Split(path, "."), *s.structural
 	for _, name := range names[:len(names)-1] {
 		name, _, _ = strings.Cut(name, "[")
 		if parent = parent.Properties[name]; parent.Items != nil {

@@ -14,6 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -23,13 +24,19 @@ import (
 const orphanNote = "The Deployment and the Service are kept if this Application is deleted, for example when its commit is reverted. " +
 	"Argo CD must prune in the background for that. Remove this line once you no longer need to go back."
 
-// convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit.
-func (s *Source) convert(ctx context.Context, create defaults.Create) (*conversion.Result, error) {
-	result, err := conversion.FromChildren(appobject.TypesOf(appobject.Deployment), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
+// convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit. A nil
+// schema is the plugin's own.
+func (s *Source) convert(ctx context.Context, create defaults.Create, schema *crd.Schema) (*conversion.Result, error) {
+	result, err := conversion.FromChildren(schema, appobject.TypesOf(appobject.Deployment), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
 	if err != nil {
 		return nil, err
 	}
-	s.addOptional(result)
+	if result.App.Spec.Expose == "" {
+		s.service = nil // it was left out
+	}
+	if err := s.addOptional(result, schema); err != nil {
+		return nil, err
+	}
 	result.App.Namespace = s.deployment.GetNamespace()
 	result.App.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	result.Notes = append(result.Notes, conversion.Note{Field: "deletionPolicy", Text: orphanNote})

@@ -13,6 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
 
 // listOptional lists the objects of the optional kinds that an import can bring along.
@@ -53,24 +54,31 @@ func (s *Source) has(object *unstructured.Unstructured) bool {
 }
 
 // addOptional adds the Deployment's objects of the optional kinds to the Application if they fit, and notes the others.
-func (s *Source) addOptional(result *conversion.Result) {
+func (s *Source) addOptional(result *conversion.Result, schema *crd.Schema) error {
 	s.joined = nil
 	for _, object := range s.optional {
 		app := result.App.DeepCopy()
 		belongs, obstacle := s.tryImport(app, object)
-		switch owner := metav1.GetControllerOf(object); {
-		case !belongs:
+		if !belongs {
 			continue
+		}
+		unsupported, err := conversion.Unsupported(schema, app)
+		if err != nil {
+			return err
+		}
+		switch owner := metav1.GetControllerOf(object); {
 		case owner != nil && (owner.Kind != v1alpha1.Kind || owner.Name != s.Name):
 			obstacle = "it is controlled by " + owner.Kind + " " + owner.Name
 		case object.GetName() != s.Name:
 			obstacle = "its name differs from the Deployment's"
+		case len(unsupported) > 0:
+			obstacle = conversion.OlderCRD(unsupported)
 		}
 		if obstacle == "" {
 			result.App, s.joined = app, append(s.joined, object)
 			continue
 		}
-		text := fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.", object.GetKind(), object.GetName(), obstacle)
-		result.Notes = append(result.Notes, conversion.Note{Text: text})
+		result.Notes = append(result.Notes, conversion.LeftOut(object, obstacle))
 	}
+	return nil
 }

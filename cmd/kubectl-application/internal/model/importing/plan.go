@@ -21,6 +21,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/defaults"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/takeover"
@@ -32,6 +33,8 @@ type Planner struct {
 	// Client and DryCreate are nil if there are no dry runs.
 	Client    *kube.Client
 	DryCreate defaults.Create
+	// Schema is the cluster's CRD, or nil for the plugin's own.
+	Schema *crd.Schema
 	// Adopt, All and FromFiles are set by --adopt, --all and --filename.
 	Adopt, All, FromFiles bool
 	// Target selects the cluster in the commands that errors suggest.
@@ -103,7 +106,7 @@ func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 
 // planCreation converts the source and, if there is a client, checks the new Application in dry runs.
 func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
-	result, err := p.convert(ctx, pl.DryCreate)
+	result, err := p.convert(ctx, pl.DryCreate, pl.Schema)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,80 @@
+package conversion
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
+)
+
+// Unsupported returns the paths of the Application's fields that a schema lacks. A nil schema is the plugin's own, which lacks none.
+func Unsupported(schema *crd.Schema, app *v1alpha1.Application) ([]string, error) {
+	if schema == nil {
+		return nil, nil
+	}
+	object, err := specOnly(app)
+	if err != nil {
+		return nil, err
+	}
+	return schema.Unknown(object), nil
+}
+
+// OlderCRD returns the reason why a cluster cannot store something, as a clause. The paths may be empty.
+func OlderCRD(paths []string) string {
+	if len(paths) == 0 {
+		return "the cluster's CRD is older than this plugin and would reject it"
+	}
+	return "the cluster's CRD is older than this plugin and lacks " + listed(paths)
+}
+
+// dropUnsupported removes each short field that the schema lacks in whole or in part. The partial objects then get its content, if they
+// can have it.
+func (c *converter) dropUnsupported(app *v1alpha1.Application) error {
+	paths, err := Unsupported(c.schema, app)
+	if err != nil || len(paths) == 0 {
+		return err
+	}
+	c.unsupported.Insert(paths...)
+	object, err := specOnly(app)
+	if err != nil {
+		return err
+	}
+	for _, path := range paths {
+		names := strings.FieldsFunc(path, func(r rune) bool { return r == '.' || r == '[' })
+		unstructured.RemoveNestedField(object.Object, names[:2]...)
+	}
+	supported, err := kube.AsApplication(object)
+	if err == nil {
+		app.Spec = supported.Spec
+	}
+	return err
+}
+
+// isForOlderCRD reports whether the schema lacks one of the short fields of this release.
+func (c *converter) isForOlderCRD() bool {
+	return c.schema != nil && slices.ContainsFunc(specFields(), func(field string) bool { return !c.schema.Has(field) })
+}
+
+// validate checks an Application against an older CRD, whose rules may be stricter. The rules of any other CRD are left to the API
+// server: those of a newer one may not compile here.
+func (c *converter) validate(app *v1alpha1.Application) error {
+	if !c.isForOlderCRD() {
+		return nil
+	}
+	object, err := specOnly(app)
+	if err != nil {
+		return err
+	}
+	return c.schema.Validate(object)
+}
+
+func specOnly(app *v1alpha1.Application) (*unstructured.Unstructured, error) {
+	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&app.Spec)
+	DropNulls(spec)
+	return &unstructured.Unstructured{Object: map[string]any{"spec": spec}}, err
+}
