@@ -71,12 +71,13 @@ fields: a changed value may conflict, and a removed field stays.`,
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Deployments and their other objects")
 	flags.BoolVar(&o.all, "all", false, "Import all Deployments of the namespace.")
-	cli.AddChoice(cmd, &o.dryRun, "dry-run", "", []string{cli.DryRunServer, cli.DryRunNone},
+	flags.StringVar(&o.dryRun, "dry-run", "",
 		"Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
 	flags.BoolVar(&o.adopt, "adopt", false, "Create the Application, wait until it has adopted the live objects, and take their fields from the former owners.")
 	flags.DurationVar(&o.timeout, "timeout", defaultTimeout, "With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
 	flags.StringVar(&o.fieldManager, fieldManagerFlag, "", "With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
 	o.AddYes(cmd)
+	cli.CompleteChoices(cmd, "dry-run", []string{cli.DryRunServer, cli.DryRunNone})
 	cli.CompleteNothing(cmd, fieldManagerFlag, "timeout")
 	return cmd
 }
@@ -100,6 +101,8 @@ func (o *options) validate(args []string) error {
 		return errors.New("--all cannot be combined with a name or --filename")
 	case !o.all && (len(args) == 0) == (len(o.input.Names()) == 0):
 		return errors.New("name either a Deployment, as deployment/NAME, or a file, with --filename; or use --all")
+	case !slices.Contains([]string{"", cli.DryRunNone, cli.DryRunServer}, o.dryRun):
+		return fmt.Errorf("--dry-run=%s: must be server or none", o.dryRun)
 	case o.timeout < 0:
 		return fmt.Errorf("--timeout=%s: must not be negative", o.timeout)
 	case o.adopt && o.dryRun != "":
