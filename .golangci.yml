@@ -245,6 +245,14 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: this package only forwards to plan
+        room-podhealth:
+          list-mode: lax
+          files: ["**/applyconfigs/podhealth/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/applyconfigs/printable
+          deny:
+            - pkg: mycompany.io/application-operator
+              desc: imports a higher layer
         room-adoption:
           list-mode: lax
           files: ["**/applyconfigs/adoption/**", "!$test"]
@@ -267,7 +275,7 @@ linters:
           files: ["**/controllers/internal/pods/**", "!$test"]
           allow:
             - mycompany.io/application-operator/controllers/internal/oversized
-            - mycompany.io/application-operator/applyconfigs/printable
+            - mycompany.io/application-operator/applyconfigs/podhealth
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:
             - pkg: mycompany.io/application-operator

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 	"mycompany.io/application-operator/controllers/internal/outcome"
 	"mycompany.io/application-operator/controllers/internal/oversized"
 )
@@ -80,13 +81,13 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 		log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot list the pods", "error", err.Error())
 	}
 	if err == nil || apierrors.IsForbidden(err) { // a transient error keeps the last cause
-		m.cause = found.message
+		m.cause = found.Summary
 	}
 	return m.cause
 }
 
 // inspect lists pods until one of them fails.
-func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found failure, err error) {
+func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found podhealth.Finding, err error) {
 	selector, err := selectorOf(deployment)
 	if err != nil {
 		return found, err
@@ -102,7 +103,7 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 		if err := api.List(ctx, page, options); err != nil {
 			return found, err
 		}
-		if found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue; found.rank > creating || page.Continue == "" {
+		if found, options.Continue = worse(found, diagnose(page.Items, now)), page.Continue; found.Failing || page.Continue == "" {
 			break
 		}
 	}

@@ -64,9 +64,9 @@ func TestDiagnose(t *testing.T) {
 			"initC" + container("state: {running: {}}")[1:], "initC" + container(crashed + "state: {terminated: {exitCode: 0}}")[1:],
 		},
 	} {
-		first := diagnose([]corev1.Pod{podWith(t, statuses[0])}, start).message
+		first := diagnose([]corev1.Pod{podWith(t, statuses[0])}, start).Summary
 		for _, status := range statuses {
-			if got := diagnose([]corev1.Pod{podWith(t, status)}, start).message; got != first || !strings.Contains(got, want) || (got == "") != (want == "") {
+			if got := diagnose([]corev1.Pod{podWith(t, status)}, start).Summary; got != first || !strings.Contains(got, want) || (got == "") != (want == "") {
 				t.Errorf("%s: got %q, want %q", status, got, want)
 			}
 		}
@@ -75,9 +75,9 @@ func TestDiagnose(t *testing.T) {
 
 func TestDiagnoseIgnoresTheOrder(t *testing.T) {
 	pods := []corev1.Pod{podWith(t, container("state: {running: {}}")), podWith(t, container(pulling)), podWith(t, "containerStatuses: [{name: proxy, "+pulling+"}]")}
-	want := diagnose(pods, start)
+	want := diagnose(pods, start).Summary
 	slices.Reverse(pods)
-	if got := diagnose(pods, start); got != want || got.rank != cannotPull {
+	if got := diagnose(pods, start).Summary; got != want || !strings.Contains(got, "cannot pull") {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -94,17 +93,16 @@ func PodFailures(s *state.State) (failures []PodFailure) {
 	return failures
 }
 
+// failureOf words the state of a pod that is failing. It returns nothing for another pod.
 func failureOf(pod *corev1.Pod) (reason, detail string) {
-	reason, container := state.OfPod(pod)
+	f := state.OfPod(pod)
 	switch {
-	case state.SeverityOf(reason) != state.Failing:
+	case !f.Failing:
 		return "", ""
-	case container == nil:
-		return reason, cmp.Or(state.Unschedulable(pod), pod.Status.Message)
-	case container.State.Waiting != nil:
-		detail = container.State.Waiting.Message
-	default:
-		detail = fmt.Sprintf("exit code %d", container.State.Terminated.ExitCode)
+	case f.Container == nil:
+		return f.Reason, f.Message
+	case f.Container.State.Terminated != nil:
+		f.Message = fmt.Sprintf("exit code %d", f.Container.State.Terminated.ExitCode)
 	}
-	return reason + " in container " + container.Name, detail
+	return f.Reason + " in container " + f.Container.Name, f.Message
 }

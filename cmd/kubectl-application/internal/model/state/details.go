@@ -45,7 +45,7 @@ func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
 func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
 	for i := range s.Pods {
 		pod := &s.Pods[i]
-		if word, _ := OfPod(pod); word != "ContainerCreating" && word != "PodInitializing" {
+		if reason := OfPod(pod).Reason; reason != "ContainerCreating" && reason != "PodInitializing" {
 			continue
 		}
 		events := &corev1.EventList{}

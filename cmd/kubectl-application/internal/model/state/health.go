@@ -1,8 +1,8 @@
 package state
 
 import (
-	"cmp"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/applyconfigs/podhealth"
 )
 
 // The states of a Deployment.
@@ -52,33 +53,9 @@ func OfDeployment(deployment *appsv1.Deployment) string {
 	return NotAvailable
 }
 
-// OfPod returns the most telling word about a pod, and the container that it is about, or nil.
-func OfPod(pod *corev1.Pod) (string, *corev1.ContainerStatus) {
-	if pod.DeletionTimestamp != nil {
-		return Terminating, nil
-	}
-	if Unschedulable(pod) != "" {
-		return corev1.PodReasonUnschedulable, nil
-	}
-	for _, status := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
-		switch {
-		case status.State.Waiting != nil && status.State.Waiting.Reason != "":
-			return status.State.Waiting.Reason, &status
-		case status.State.Terminated != nil && status.State.Terminated.ExitCode != 0:
-			return cmp.Or(status.State.Terminated.Reason, "Error"), &status
-		}
-	}
-	return cmp.Or(pod.Status.Reason, string(pod.Status.Phase), "Pending"), nil
-}
-
-// Unschedulable returns the scheduler's explanation if no node can run a pod.
-func Unschedulable(pod *corev1.Pod) string {
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Reason == corev1.PodReasonUnschedulable {
-			return cmp.Or(c.Message, c.Reason)
-		}
-	}
-	return ""
+// OfPod returns the current state of a pod.
+func OfPod(pod *corev1.Pod) podhealth.Finding {
+	return podhealth.Inspect(pod, time.Time{})[0] // the first finding does not depend on the time
 }
 
 // Reachable returns the condition Reachable, or nil if the operator has not reported it for the current spec.

@@ -42,25 +42,3 @@ func TestOfDeployment(t *testing.T) {
 		}
 	}
 }
-
-func TestOfPod(t *testing.T) {
-	for want, pod := range map[string]corev1.Pod{
-		"Running":     {Status: corev1.PodStatus{Phase: corev1.PodRunning}},
-		"Pending":     {},
-		"Evicted":     {Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted"}},
-		"Terminating": {ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
-		"ImagePullBackOff": {Status: corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{
-			{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}}},
-		}}},
-		"OOMKilled": {Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{
-			{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "OOMKilled"}}},
-		}}},
-		"Error": {Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{
-			{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
-		}}},
-	} {
-		if got, _ := OfPod(&pod); got != want {
-			t.Errorf("status is %q, not %q", got, want)
-		}
-	}
-}

@@ -25,32 +25,21 @@ func troubles(pods []corev1.Pod, events map[string]string) []Trouble {
 	var all []Trouble
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range pods {
-		word, container := state.OfPod(&pods[i])
-		if hasEnded(&pods[i]) || state.SeverityOf(word) != state.Failing && events[pods[i].Name] == "" {
+		f := state.OfPod(&pods[i])
+		if hasEnded(&pods[i]) || !f.Failing && events[pods[i].Name] == "" {
 			continue
 		}
-		at := slices.IndexFunc(all, func(t Trouble) bool { return t.Reason == word })
+		at := slices.IndexFunc(all, func(t Trouble) bool { return t.Reason == f.Reason })
 		if at < 0 {
 			at = len(all)
-			all = append(all, Trouble{Reason: word, Message: cmp.Or(state.Unschedulable(&pods[i]), pods[i].Status.Message), Pod: pods[i].Name})
-			all[at].explain(container)
-			all[at].Message = cmp.Or(all[at].Message, events[pods[i].Name])
+			all = append(all, Trouble{Reason: f.Reason, Message: cmp.Or(f.Message, events[pods[i].Name]), Pod: pods[i].Name})
+			if c := f.Container; c != nil && (c.LastTerminationState.Terminated != nil || c.State.Terminated != nil) {
+				all[at].Container = c.Name
+			}
 		}
 		all[at].Count++
 	}
 	return all
-}
-
-func (t *Trouble) explain(container *corev1.ContainerStatus) {
-	if container == nil {
-		return
-	}
-	if container.State.Waiting != nil {
-		t.Message = container.State.Waiting.Message
-	}
-	if container.LastTerminationState.Terminated != nil || container.State.Terminated != nil {
-		t.Container = container.Name
-	}
 }
 
 // hasEnded reports whether a pod has, and so was replaced.

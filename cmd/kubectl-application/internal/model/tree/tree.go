@@ -223,12 +223,12 @@ func podRow(pod *corev1.Pod) Row {
 			ready++
 		}
 	}
-	word, _ := state.OfPod(pod)
+	finding := state.OfPod(pod)
 	return Row{
 		Name:     "Pod/" + pod.Name,
 		Ready:    fmt.Sprintf("%d/%d", ready, len(pod.Spec.Containers)),
-		Status:   word,
-		Severity: state.SeverityOf(word),
+		Status:   finding.Reason,
+		Severity: state.SeverityOfPod(finding),
 		Created:  pod.CreationTimestamp.Time,
 	}
 }

@@ -1,0 +1,52 @@
+package podhealth
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+func TestFirstFindingIsTheState(t *testing.T) {
+	for want, pod := range map[string]corev1.Pod{
+		"Running":     {Status: corev1.PodStatus{Phase: corev1.PodRunning}},
+		"Pending":     {},
+		"Evicted":     {Status: corev1.PodStatus{Phase: corev1.PodFailed, Reason: "Evicted"}},
+		"Terminating": {ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: &metav1.Time{}}, Status: corev1.PodStatus{Phase: corev1.PodRunning}},
+		"ImagePullBackOff": {Status: corev1.PodStatus{Phase: corev1.PodPending, ContainerStatuses: []corev1.ContainerStatus{
+			{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ImagePullBackOff"}}},
+		}}},
+		"Unschedulable": {Status: corev1.PodStatus{Conditions: []corev1.PodCondition{
+			{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable},
+		}}},
+		"ContainerCreating": {Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
+			{State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},
+			{State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: "ContainerCreating"}}},
+		}}},
+		"OOMKilled": {Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{
+			{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 137, Reason: "OOMKilled"}}},
+		}}},
+		"Error": {Status: corev1.PodStatus{InitContainerStatuses: []corev1.ContainerStatus{
+			{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}},
+		}}},
+	} {
+		failing := !slices.Contains([]string{"Running", "Pending", "Terminating", "ContainerCreating"}, want)
+		if got := Inspect(&pod, time.Time{})[0]; got.Reason != want || got.Failing != failing {
+			t.Errorf("got %+v, want %s with Failing %t", got, want, failing)
+		}
+	}
+}
+
+func TestFailingProbeFollowsTheState(t *testing.T) {
+	pod := &corev1.Pod{Status: corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{
+		{Name: "proxy", Ready: true, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},
+		{Name: "app", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}},
+	}}}
+	got := Inspect(pod, time.Time{})
+	if len(got) != 2 || got[0].Reason != "Running" || !got[1].Failing || !strings.Contains(got[1].Summary, "container app runs, but fails its readiness") {
+		t.Errorf("got %+v", got)
+	}
+}
