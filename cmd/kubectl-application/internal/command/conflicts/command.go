@@ -20,7 +20,7 @@ import (
 
 // options are the flags of the command.
 type options struct {
-	cli.Question
+	cli.ReportOptions
 
 	input   manifest.Input
 	manager string
@@ -28,8 +28,8 @@ type options struct {
 
 // NewCommand returns "kubectl application conflicts".
 func NewCommand(f *cli.Factory) *cobra.Command {
-	o := &options{Question: cli.Question{Factory: f, Formats: conflictview.Formats, Format: conflictview.Wide}}
-	cmd := o.Ask(&cobra.Command{
+	o := &options{ReportOptions: cli.ReportOptions{Factory: f, Formats: conflictview.Formats, Format: conflictview.Wide}}
+	cmd := o.Bind(&cobra.Command{
 		Use:   "conflicts [NAME | --filename=FILE --field-manager=MANAGER]",
 		Short: "Show or predict field conflicts, and the commands that end them",
 		Long: `Show each field of an Application's children that another field manager owns with a different value: both values, the owner, since when,
@@ -55,20 +55,22 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 
   # For scripts
   kubectl application conflicts web --output=json | jq -r '.items[].field'`,
+		PreRunE: o.validate,
 	}, o.show)
 	o.input.AddFlags(cmd, "the manifests to apply")
 	cmd.Flags().StringVar(&o.manager, "field-manager", "", "The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
 	cli.CompleteNothing(cmd, "field-manager")
-	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
-		switch fromFiles := len(o.input.Names()) > 0; {
-		case fromFiles != (o.manager != ""):
-			return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
-		case fromFiles && (len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")):
-			return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
-		}
-		return nil
-	}
 	return cli.AnswersByExitCode(cmd)
+}
+
+func (o *options) validate(cmd *cobra.Command, args []string) error {
+	switch fromFiles := len(o.input.Names()) > 0; {
+	case fromFiles != (o.manager != ""):
+		return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
+	case fromFiles && (len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")):
+		return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
+	}
+	return nil
 }
 
 func (o *options) show(ctx context.Context, c *kube.Client, args []string) error {

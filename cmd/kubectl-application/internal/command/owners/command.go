@@ -100,15 +100,16 @@ func newCommand(o *options) *cobra.Command {
 	flags := command.Flags()
 	flags.Var(&o.object, "object", "The object to show. Without it, all children.")
 	o.input.AddFlags(command, "objects that have their managedFields")
-	flags.StringVarP(&o.output, "output", "o", "", "Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
+	cli.AddOutput(command, &o.output, []string{outputTable, outputJSON, outputYAML, outputHTML},
+		"Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
 	flags.StringVar(&o.filter.Manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")
 	flags.StringVar(&o.filter.Field, "field", "", "Show only this field and what is in it. Its path is written as the operator prints it.")
-	flags.BoolVar(&o.filter.Redact, "redact", false, "Hide values of environment variables and of Secrets. On by default for html.")
+	cli.AddRedact(command, &o.filter.Redact, "Also hides those of Secrets.", "On by default for html.")
 
 	flags.StringSliceVar(&o.types, "type", nil, "List all objects of these types, as in kubectl get.")
 	flags.BoolVarP(&o.scope.AllNamespaces, "all-namespaces", "A", false, "With --type, list the objects of all namespaces.")
-	flags.StringVarP(&o.scope.Selector, "selector", "l", "", "With --type, list the objects with these labels.")
-	cli.CompleteNothing(command, "type", "selector")
+	cli.AddSelector(command, &o.scope.Selector, "With --type, list the objects with these labels.")
+	cli.CompleteNothing(command, "type")
 
 	which := func() []appobject.ID {
 		if o.object != "" {
@@ -117,7 +118,6 @@ func newCommand(o *options) *cobra.Command {
 		return appobject.Children
 	}
 	utilruntime.Must(command.RegisterFlagCompletionFunc("object", cli.CompleteObjects))
-	utilruntime.Must(command.RegisterFlagCompletionFunc("output", cobra.FixedCompletions([]string{outputHTML, outputJSON, outputTable, outputYAML}, cobra.ShellCompDirectiveNoFileComp)))
 	utilruntime.Must(command.RegisterFlagCompletionFunc("manager", suggest.Managers(o.factory, which)))
 	utilruntime.Must(command.RegisterFlagCompletionFunc("field", suggest.Fields(o.factory, which)))
 	return command
@@ -125,14 +125,8 @@ func newCommand(o *options) *cobra.Command {
 
 // complete checks the command line.
 func (o *options) complete(cmd *cobra.Command, args []string) error {
-	switch o.output {
-	case "", outputJSON, outputYAML, outputTable:
-	case outputHTML:
-		if !cmd.Flags().Changed("redact") {
-			o.filter.Redact = true
-		}
-	default:
-		return fmt.Errorf("--output=%s: must be table, json, yaml or html", o.output)
+	if o.output == outputHTML && !cmd.Flags().Changed("redact") {
+		o.filter.Redact = true
 	}
 	switch fromFiles := len(o.input.Names()) > 0; {
 	case len(o.types) > 0 && (fromFiles || len(args) > 0 || o.object != "" || o.output == outputHTML):

@@ -146,7 +146,7 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 		{args: []string{"web", "-f", "-"}, want: "give either an object's name or --filename, not both"},
 		{args: []string{"-f", "-", "--object=service"}, want: "leave it out with --filename"},
 		{args: []string{"web", "--object=pod"}, want: "must be one of deployment, service, horizontalpodautoscaler, poddisruptionbudget, httproute, application, status"},
-		{args: []string{"web", "-o", "xml"}, want: "--output=xml: must be table, json, yaml or html"},
+		{args: []string{"web", "-o", "xml"}, want: "--output=xml: must be one of table, json, yaml, html"},
 		{args: []string{"-f", "testdata/absent.yaml"}, want: "testdata/absent.yaml: no such file"},
 		{args: []string{"-f", "-"}, want: `there is no object in "-"`},
 		{args: []string{"-f", "-"}, input: "a: [", want: "standard input: "},

@@ -4,11 +4,9 @@ package render
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
@@ -51,20 +49,15 @@ its owner.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(*cobra.Command, []string) error { return o.run() },
 	}
-	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
-	flags.StringVarP(&o.format, "output", "o", o.format, "How to print: "+strings.Join(manifestview.Formats, ", ")+".")
-	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables. The output cannot be applied then.")
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc("output", cobra.FixedCompletions(manifestview.Formats, cobra.ShellCompDirectiveNoFileComp)))
+	cli.AddOutput(cmd, &o.format, manifestview.Formats, "How to print: "+strings.Join(manifestview.Formats, ", ")+".")
+	cli.AddRedact(cmd, &o.redact, "The output cannot be applied then.")
 	return cmd
 }
 
 func (o *options) run() error {
-	switch {
-	case len(o.input.Names()) == 0:
+	if len(o.input.Names()) == 0 {
 		return errors.New("no file: name one with --filename, or - for the standard input")
-	case !slices.Contains(manifestview.Formats, o.format):
-		return fmt.Errorf("--output=%s: must be one of %s", o.format, strings.Join(manifestview.Formats, ", "))
 	}
 	p := &manifestview.Printer{Out: o.factory.Out, Format: o.format, Redact: o.redact}
 	for _, file := range o.input.Names() {

@@ -34,12 +34,12 @@ const example = `  # Is the Application web in sync, and what is there to do?
   # For scripts
   kubectl application status web --output=json | jq -r '.items[].next.command'`
 
-type options struct{ cli.Question }
+type options struct{ cli.ReportOptions }
 
 // NewCommand returns the command.
 func NewCommand(f *cli.Factory) *cobra.Command {
-	o := &options{cli.Question{Factory: f, Formats: statusview.Formats, ShowsPods: func(args []string) bool { return len(args) > 0 }}}
-	return cli.AnswersByExitCode(o.Ask(&cobra.Command{
+	o := &options{cli.ReportOptions{Factory: f, Formats: statusview.Formats, ShowsPods: func(args []string) bool { return len(args) > 0 }}}
+	return cli.AnswersByExitCode(o.Bind(&cobra.Command{
 		Use:     "status [NAME]",
 		Short:   "Show the state of an Application, and what to do next",
 		Long:    long,

@@ -31,22 +31,22 @@ const example = `  # The Application web and all its objects
 
 // NewCommand returns the command.
 func NewCommand(f *cli.Factory) *cobra.Command {
-	q := &cli.Question{Factory: f, ShowsPods: func([]string) bool { return true }}
-	return q.Ask(&cobra.Command{
+	o := &cli.ReportOptions{Factory: f, ShowsPods: func([]string) bool { return true }}
+	return o.Bind(&cobra.Command{
 		Use:     "tree [NAME]",
 		Short:   "Show an Application with all its objects as a tree",
 		Long:    long,
 		Example: example,
-	}, func(ctx context.Context, c *kube.Client, args []string) error { return show(ctx, q, c, args) })
+	}, func(ctx context.Context, c *kube.Client, args []string) error { return show(ctx, o, c, args) })
 }
 
 // show prints a tree, or those of all Applications in the scope. What could be read is shown, whatever went wrong with the rest.
-func show(ctx context.Context, q *cli.Question, c *kube.Client, args []string) error {
-	all, err := state.Find(ctx, c, args, q.Scope)
+func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []string) error {
+	all, err := state.Find(ctx, c, args, o.Scope)
 	if err != nil {
 		return err
 	}
-	if q.AllNamespaces {
+	if o.AllNamespaces {
 		c = c.In("")
 	}
 	if len(args) > 0 {
@@ -60,10 +60,10 @@ func show(ctx context.Context, q *cli.Question, c *kube.Client, args []string) e
 		contested, contestedErr := conflicts.Of(found)
 		err = errors.Join(err, contestedErr)
 		root := tree.Of(found, contested)
-		if q.AllNamespaces {
+		if o.AllNamespaces {
 			root.Name += " in " + found.App.Namespace
 		}
 		roots = append(roots, root)
 	}
-	return errors.Join(treeview.Print(q.Factory.Out, q.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
+	return errors.Join(treeview.Print(o.Factory.Out, o.Factory.Terminal(), time.Now(), roots...), state.Err(all...), err)
 }

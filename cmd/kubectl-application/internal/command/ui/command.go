@@ -1,4 +1,4 @@
-// Package ui is the command that serves the page of Applications live, to the browser of the user's own machine.
+// Package ui implements "kubectl application ui", which serves a live page to a browser on the same machine.
 package ui
 
 import (
@@ -33,7 +33,7 @@ const headerTimeout = 10 * time.Second
 
 // NewCommand returns the command.
 func NewCommand(f *cli.Factory) *cobra.Command {
-	q := cli.Question{Factory: f}
+	o := cli.ReportOptions{Factory: f}
 	cmd := &cobra.Command{
 		Use:               "ui [NAME]",
 		Short:             "Show Applications in a browser, with live updates",
@@ -50,7 +50,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 				return err
 			}
 			// What is wrong with the cluster, the rights or the name is told here, and not only in the browser.
-			found, err := state.Find(cmd.Context(), c, args, q.Scope)
+			found, err := state.Find(cmd.Context(), c, args, o.Scope)
 			if err != nil {
 				return err
 			}
@@ -58,11 +58,11 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 			if len(args) > 0 {
 				path = c.Namespace + "/" + found[0].App.Name
 			}
-			return serve(cmd.Context(), f, &server{cluster: f.Cluster(), client: c, target: f.Target, scope: q.Scope, redact: q.Redact, token: rand.Text(), now: time.Now}, path)
+			return serve(cmd.Context(), f, &server{cluster: f.Cluster(), client: c, target: f.Target, scope: o.Scope, redact: o.Redact, token: rand.Text(), now: time.Now}, path)
 		},
 	}
-	q.AddScope(cmd)
-	q.AddRedact(cmd)
+	o.AddScope(cmd)
+	cli.AddRedact(cmd, &o.Redact)
 	return cmd
 }
 

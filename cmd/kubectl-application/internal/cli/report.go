@@ -1,0 +1,93 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+)
+
+// ReportOptions holds the flags of the read-only commands that show one Application or many, once or after each change.
+type ReportOptions struct {
+	Factory *Factory
+	// Formats are the values of --output, and Format is the chosen one. Without Formats, the command has neither --output nor --redact.
+	Formats []string
+	Format  string
+	// ShowsPods reports whether the output has pods or Events, so that --watch has to watch them. Nil means that it never does.
+	ShowsPods func(args []string) bool
+
+	kube.Scope
+
+	Redact bool
+	watch  bool
+}
+
+// Bind adds the flags to a command and makes it call show: once or, with --watch, after each change.
+func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, c *kube.Client, args []string) error) *cobra.Command {
+	cmd.Args = cobra.MaximumNArgs(1)
+	cmd.ValidArgsFunction = o.Factory.CompleteNames
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		c, err := o.client(args)
+		if err != nil {
+			return err
+		}
+		if !o.watch {
+			return show(cmd.Context(), c, args)
+		}
+		scope, kinds := c, Summarized
+		if o.AllNamespaces {
+			scope = c.In("")
+		}
+		if o.ShowsPods != nil && o.ShowsPods(args) {
+			kinds = Detailed
+		}
+		separator := "\n"
+		if o.Format == "yaml" {
+			separator = "---\n"
+		}
+		return o.Factory.Watch(cmd.Context(), scope, kinds, separator, func() error { return show(cmd.Context(), c, args) })
+	}
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Show it again after each change.")
+	o.AddScope(cmd)
+	if len(o.Formats) > 0 {
+		AddRedact(cmd, &o.Redact)
+		o.addOutput(cmd)
+	}
+	return cmd
+}
+
+// addOutput adds --output, of which an empty value means the default, as in kubectl get.
+func (o *ReportOptions) addOutput(cmd *cobra.Command) {
+	AddOutput(cmd, &o.Format, o.Formats, "How to print: "+strings.Join(o.Formats, ", ")+".")
+	initial, validate := o.Format, cmd.PreRunE
+	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
+		o.Format = cmp.Or(o.Format, initial)
+		return validate(cmd, args)
+	}
+}
+
+// AddScope adds the flags that select Applications.
+func (o *ReportOptions) AddScope(cmd *cobra.Command) {
+	cmd.Flags().BoolVarP(&o.AllNamespaces, "all-namespaces", "A", false, "Show the Applications of all namespaces.")
+	AddSelector(cmd, &o.Selector, "Show the Applications with these labels, as in kubectl get.")
+}
+
+// client validates the command line and returns the client.
+func (o *ReportOptions) client(args []string) (*kube.Client, error) {
+	switch {
+	case o.AllNamespaces && len(args) > 0:
+		return nil, errors.New("a name and --all-namespaces exclude each other: an Application has its name in one namespace")
+	case o.Selector != "" && len(args) > 0:
+		return nil, errors.New("a name and --selector exclude each other")
+	}
+	if o.watch {
+		if err := o.Factory.HoldContext(); err != nil {
+			return nil, err
+		}
+	}
+	return o.Factory.Client()
+}
