@@ -1,28 +1,30 @@
 package diff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
-	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/diffview"
 )
 
 type options struct {
 	factory    *cli.Factory
 	input      manifest.Input
 	serverSide bool
-	// chosen is how the file is applied. What is empty is as it was for the Application so far.
-	chosen way
+	// chosen is how the file is applied. Its empty fields default to the Application's earlier applies.
+	chosen fileapply.Method
 	redact bool
 }
 
@@ -62,17 +64,17 @@ not be found out.`,
 		ValidArgsFunction: f.CompleteNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if cmd.Flags().Changed(serverSideFlag) {
-				o.chosen.mode = modes[o.serverSide]
+				o.chosen.Mode = fileapply.ModeOf(o.serverSide)
 			}
 			return o.run(cmd.Context(), args)
 		},
 	}
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
-	flags.StringVar(&o.chosen.manager, fieldManagerFlag, "", "The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
+	flags.StringVar(&o.chosen.Manager, fieldManagerFlag, "", "The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
 	flags.BoolVar(&o.serverSide, serverSideFlag, false, "Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
-	flags.BoolVar(&o.redact, "redact", false, "Hide the values of environment variables.")
-	utilruntime.Must(cmd.RegisterFlagCompletionFunc(fieldManagerFlag, cobra.NoFileCompletions))
+	cli.AddRedact(cmd, &o.redact)
+	cli.CompleteNothing(cmd, fieldManagerFlag)
 	return cli.AnswersByExitCode(cmd)
 }
 
@@ -80,7 +82,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if (len(args) == 0) == (len(o.input.Names()) == 0) {
 		return errors.New("name either an Application or, with --filename, a file")
 	}
-	if o.chosen.mode != "" && len(o.input.Names()) == 0 {
+	if o.chosen.Mode != "" && len(o.input.Names()) == 0 {
 		return fmt.Errorf("--%s is about how a file is applied: name one with --filename", serverSideFlag)
 	}
 	c, err := o.factory.Client()
@@ -91,14 +93,21 @@ func (o *options) run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	d := &differ{streams: o.factory.IOStreams, external: strings.TrimSpace(os.Getenv(externalVariable))}
+	view := &diffview.Printer{
+		Streams: o.factory.IOStreams, External: strings.TrimSpace(os.Getenv(diffview.ExternalVariable)),
+		Target: o.factory.Target, FromFile: len(args) == 0, Redact: o.redact,
+	}
 	differs := false
 	for _, s := range subjects {
-		one, err := o.show(ctx, c, d, s)
-		if err != nil {
+		view.Warn(s)
+		if !s.App.DeletionTimestamp.IsZero() {
+			continue
+		}
+		outcomes, failure := prediction.Children(ctx, c.In(s.App.Namespace), s.App, s.Stored, s.Application)
+		if err := cmp.Or(view.Print(ctx, s, outcomes), failure); err != nil {
 			return err
 		}
-		differs = differs || one
+		differs = differs || slices.ContainsFunc(outcomes, (*prediction.Outcome).Differs)
 	}
 	if differs {
 		return cli.Found()
@@ -106,12 +115,13 @@ func (o *options) run(ctx context.Context, args []string) error {
 	return nil
 }
 
-func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*subject, error) {
+// subjects returns the named Application as it is stored, or those of the files as they would be after their apply.
+func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*fileapply.Result, error) {
 	if len(args) > 0 {
 		app, application, err := c.Application(ctx, args[0])
-		return []*subject{{app: app, application: application}}, err
+		return []*fileapply.Result{{App: app, Application: application}}, err
 	}
-	var subjects []*subject
+	var subjects []*fileapply.Result
 	for _, file := range o.input.Names() {
 		read, err := o.input.Read(file, o.factory.In, o.factory.ChosenNamespace())
 		if err != nil {
@@ -123,9 +133,7 @@ func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) (
 		for i := range read.Applications {
 			fromFile := &read.Applications[i]
 			fromFile.SetNamespace(c.Namespace)
-			there := *c
-			there.Namespace = fromFile.Namespace
-			s, err := written(ctx, &there, fromFile, o.chosen)
+			s, err := fileapply.Predict(ctx, c.In(fromFile.Namespace), fromFile.Content, fromFile.Origin, o.chosen)
 			if err != nil {
 				return nil, err
 			}
@@ -133,46 +141,4 @@ func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) (
 		}
 	}
 	return subjects, nil
-}
-
-// show shows what one Application would do, and reports whether it would do anything.
-func (o *options) show(ctx context.Context, c *kube.Client, d *differ, s *subject) (differs bool, err error) {
-	name := printable.Text(fmt.Sprintf("Application %s in namespace %s", s.app.Name, s.app.Namespace))
-	if s.warning != "" {
-		fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s.\n", name, printable.Text(s.warning))
-	}
-	if !s.app.DeletionTimestamp.IsZero() {
-		fmt.Fprintf(o.factory.ErrOut, "Warning: %s is being deleted: the operator applies nothing any more.\n", name)
-		return false, nil
-	}
-	if s.app.Spec.Paused {
-		fmt.Fprintf(o.factory.ErrOut, "Warning: %s is paused: what is shown happens once spec.paused is false.\n", name)
-	}
-	there := *c
-	there.Namespace = s.app.Namespace
-	outcomes, failure := prediction.Children(ctx, &there, s.app, s.stored, s.application)
-	for _, outcome := range outcomes {
-		if outcome.Effect == prediction.Unchanged && outcome.Reason != "" {
-			fmt.Fprintln(o.factory.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
-		}
-		if !outcome.Differs() {
-			continue
-		}
-		if comment := s.comment(); comment != "" && !differs {
-			fmt.Fprintln(o.factory.Out, printable.Text(comment))
-		}
-		differs = true
-		r := &report{Outcome: outcome, fromFile: len(o.input.Names()) > 0, isNew: s.isNew}
-		before, after, err := r.documents(o.redact)
-		if err != nil {
-			return false, err
-		}
-		if _, err := fmt.Fprint(o.factory.Out, r.comments(o.factory.Target(s.app.Namespace), o.redact)); err != nil {
-			return false, err
-		}
-		if err := d.write(ctx, outcome.Child.Reference(), before, after); err != nil {
-			return false, err
-		}
-	}
-	return differs, failure
 }

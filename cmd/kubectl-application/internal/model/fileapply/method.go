@@ -1,72 +1,62 @@
-package diff
+// Package fileapply predicts the Application that results from applying a user's file, client-side or server-side.
+package fileapply
 
 import (
 	"cmp"
-	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// applyMode is how kubectl applies a file.
-type applyMode string
+// Mode is the kind of apply, as its kubectl command.
+type Mode string
 
+// The modes.
 const (
-	serverSide applyMode = "kubectl apply --server-side"
-	clientSide applyMode = "kubectl apply"
+	ServerSide Mode = "kubectl apply --server-side"
+	ClientSide Mode = "kubectl apply"
 )
 
-// modes are what --server-side chooses.
-var modes = map[bool]applyMode{true: serverSide, false: clientSide}
-
-// way is how, and as whom, a file is applied.
-type way struct {
-	mode    applyMode
-	manager string
-}
-
-// String returns the command that applies a file in this way.
-func (w way) String() string {
-	if w.mode == clientSide || w.manager == kube.KubectlManager {
-		return string(w.mode)
+// ModeOf returns the mode for a value of --server-side.
+func ModeOf(serverSide bool) Mode {
+	if serverSide {
+		return ServerSide
 	}
-	return shell.Target{}.Kubectl("apply", "--"+serverSideFlag, "--"+fieldManagerFlag+"="+w.manager)
+	return ClientSide
 }
 
-// complete returns the way with what the user has not chosen as it was so far, and whether the Application was applied in that way.
-func (w way) complete(live *unstructured.Unstructured) (completed way, isRecorded bool) {
+// Method is how, and under which field manager, a file is applied.
+type Method struct {
+	Mode    Mode
+	Manager string
+}
+
+// String returns the command that applies a file by this method.
+func (m Method) String() string {
+	if m.Mode == ClientSide || m.Manager == tools.Kubectl.Manager {
+		return string(m.Mode)
+	}
+	return shell.Target{}.Kubectl("apply", "--server-side", "--field-manager="+m.Manager)
+}
+
+// complete fills the empty fields from the Application's earlier applies, and reports whether it was applied by the resulting method.
+func (m Method) complete(live *unstructured.Unstructured) (completed Method, isRecorded bool) {
 	managed := managedfields.Recorded(live)
 	var applier string
 	if entry, found := tools.FileManager(managed); found && entry.Operation == metav1.ManagedFieldsOperationApply {
 		applier = entry.Name
 	}
-	if !managed.Fields(managedfields.Applier(w.manager)).Empty() {
-		applier = w.manager
+	if !managed.Fields(managedfields.Applier(m.Manager)).Empty() {
+		applier = m.Manager
 	}
-	completed = way{mode: cmp.Or(w.mode, modes[applier != "" || w.manager != ""]), manager: cmp.Or(w.manager, applier, kube.KubectlManager)}
-	if completed.mode == clientSide {
+	completed = Method{Mode: cmp.Or(m.Mode, ModeOf(applier != "" || m.Manager != "")), Manager: cmp.Or(m.Manager, applier, tools.Kubectl.Manager)}
+	if completed.Mode == ClientSide {
 		return completed, live.GetAnnotations()[corev1.LastAppliedConfigAnnotation] != ""
 	}
-	return completed, completed.manager == applier
-}
-
-// comment tells, in a line that diff tools pass over, which kind of apply is foretold.
-func (s *subject) comment() string {
-	if s.way.mode == "" {
-		return ""
-	}
-	comment := fmt.Sprintf("# Application %s in namespace %s after \"%s\"", s.app.Name, s.app.Namespace, s.way)
-	if s.isChosen {
-		return comment
-	}
-	if s.isRecorded {
-		comment += ", as it was applied before"
-	}
-	return comment + fmt.Sprintf("; to choose, set --%s or --%[1]s=false", serverSideFlag)
+	return completed, completed.Manager == applier
 }

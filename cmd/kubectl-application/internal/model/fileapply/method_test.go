@@ -1,4 +1,4 @@
-package diff
+package fileapply
 
 import (
 	"testing"
@@ -11,8 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// TestCompleted: what the user does not choose is as whoever keeps the Application did it before.
-func TestCompleted(t *testing.T) {
+func TestMethodDefaultsToThatOfEarlierApplies(t *testing.T) {
 	const annotation = `"f:metadata":{"f:annotations":{"f:kubectl.kubernetes.io/last-applied-configuration":{}}}`
 	entry := func(manager string, operation metav1.ManagedFieldsOperationType, minute int, fields string) metav1.ManagedFieldsEntry {
 		at := metav1.NewTime(time.Unix(int64(60*minute), 0))
@@ -26,7 +25,7 @@ func TestCompleted(t *testing.T) {
 	flux := entry("flux", apply, 1, two)
 	byKubectl := entry("kubectl-client-side-apply", update, 1, annotation+","+two)
 	for name, tc := range map[string]struct {
-		chosen     way
+		chosen     Method
 		entries    []metav1.ManagedFieldsEntry
 		annotated  bool
 		want       string
@@ -42,11 +41,11 @@ func TestCompleted(t *testing.T) {
 		"the operator's own": {
 			entries: []metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManagerFinalizer, apply, 1, `"f:metadata":{"f:finalizers":{}}`)}, want: "kubectl apply",
 		},
-		"another manager, by choice":      {chosen: way{manager: "me"}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
-		"a lesser manager, by choice":     {chosen: way{manager: "images"}, entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
-		"Helm 3, before another tool":     {chosen: way{manager: "flux"}, entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
-		"server-side, by choice":          {chosen: way{mode: serverSide}, entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
-		"client-side, by choice, at last": {chosen: way{mode: clientSide}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
+		"another manager, by choice":      {chosen: Method{Manager: "me"}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
+		"a lesser manager, by choice":     {chosen: Method{Manager: "images"}, entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
+		"Helm 3, before another tool":     {chosen: Method{Manager: "flux"}, entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
+		"server-side, by choice":          {chosen: Method{Mode: ServerSide}, entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
+		"client-side, by choice, at last": {chosen: Method{Mode: ClientSide}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &unstructured.Unstructured{}

@@ -1,10 +1,11 @@
-package diff
+package fileapply
 
 import (
 	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -17,63 +18,66 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 	"mycompany.io/application-operator/applyconfigs/ownership"
+	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/wire"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// subject is the Application that the children are compared with.
-type subject struct {
-	app         *v1alpha1.Application
-	application *unstructured.Unstructured
-	// stored is the Application in the cluster, if the subject comes from a file.
-	stored *v1alpha1.Application
-	// isNew: it is not in the cluster yet, and its uid is of a dry run.
-	isNew bool
-	// warning is empty as a rule.
-	warning string
-	// way is how the file is applied, without a mode if that makes no difference. isChosen: the user says so; isRecorded: it was so before.
-	way                  way
-	isChosen, isRecorded bool
+// Result is an Application after the apply of a file.
+type Result struct {
+	App *v1alpha1.Application
+	// Application is the same object as the API server would send it.
+	Application *unstructured.Unstructured
+	// Stored is the Application before the apply, or nil.
+	Stored *v1alpha1.Application
+	// IsNew is set if the apply would create the Application, so that its UID stems from a dry run.
+	IsNew bool
+	// Warning names an assumption of the prediction, if there is one.
+	Warning string
+	// Method has no mode for a new Application, because the mode makes no difference there.
+	Method Method
+	// IsChosen is set if the user chose the mode, and IsRecorded if the Application was applied by this method before.
+	IsChosen, IsRecorded bool
 }
 
-// written returns the Application as it would be once the file is applied. The API server tells, in a dry run: it validates,
-// it knows the uid, and what others have set in the Application stays.
-func written(ctx context.Context, c *kube.Client, fromFile *manifest.Application, chosen way) (*subject, error) {
-	config := fromFile.Content.DeepCopy()
+// Predict applies a manifest in a dry run, so that validation, the UID and the fields of other managers count. The empty fields of the
+// chosen method default to those of earlier applies. Origin names the file in errors.
+func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured, origin string, chosen Method) (*Result, error) {
+	config := manifest.DeepCopy()
 	for _, field := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation"} {
 		unstructured.RemoveNestedField(config.Object, "metadata", field)
 	}
 	stored, live, err := c.Application(ctx, config.GetName())
-	s := &subject{stored: stored, isNew: apierrors.IsNotFound(err), isChosen: chosen.mode != "", way: way{manager: cmp.Or(chosen.manager, kube.KubectlManager)}}
-	if err != nil && !s.isNew {
+	r := &Result{Stored: stored, IsNew: apierrors.IsNotFound(err), IsChosen: chosen.Mode != "", Method: Method{Manager: cmp.Or(chosen.Manager, tools.Kubectl.Manager)}}
+	if err != nil && !r.IsNew {
 		return nil, err
 	}
 	if live != nil {
-		s.way, s.isRecorded = chosen.complete(live)
+		r.Method, r.IsRecorded = chosen.complete(live)
 	}
-	if s.way.mode == clientSide {
-		s.application, err = appliedClientSide(ctx, c, live, config)
-		if !s.isChosen && !s.isRecorded {
-			s.warning = "it has not been applied so far, so diff assumes that fields which the file leaves out stay. Helm 3 would remove them"
+	if r.Method.Mode == ClientSide {
+		r.Application, err = appliedClientSide(ctx, c, live, config)
+		if !r.IsChosen && !r.IsRecorded {
+			r.Warning = "it has not been applied so far, so diff assumes that fields which the file leaves out stay. Helm 3 would remove them"
 		}
 	} else {
-		err = s.applyServerSide(ctx, c, live, config)
+		err = r.applyServerSide(ctx, c, live, config)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", fromFile.Origin, err)
+		return nil, fmt.Errorf("%s: %w", origin, err)
 	}
-	s.app, err = kube.AsApplication(s.application)
-	return s, err
+	r.App, err = kube.AsApplication(r.Application)
+	return r, err
 }
 
-// applyServerSide lets the API server answer an unforced apply. What that cannot tell is computed: what comes of the file if it wins over
-// the managers that it conflicts with, of which the user is warned, and if its manager takes over from client-side apply.
-func (s *subject) applyServerSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) error {
-	s.application = config.DeepCopy()
-	err := c.Apply(ctx, wire.NewConfiguration(s.application, s.application), client.FieldOwner(s.way.manager), client.DryRunAll)
+// applyServerSide sends an unforced dry run. It computes the result locally in the two cases that such a dry run cannot show: the file
+// conflicts with other managers, or its manager takes over from client-side apply.
+func (r *Result) applyServerSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) error {
+	r.Application = config.DeepCopy()
+	err := c.Apply(ctx, wire.NewConfiguration(r.Application, r.Application), client.FieldOwner(r.Method.Manager), client.DryRunAll)
 	conflicts := apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict)
 	if live == nil || err != nil && !conflicts {
 		return err
@@ -81,7 +85,7 @@ func (s *subject) applyServerSide(ctx context.Context, c *kube.Client, live, con
 	if !conflicts && !slices.ContainsFunc(managedfields.Recorded(live), tools.IsClientSide) {
 		return nil
 	}
-	intent, err := ownership.NewIntent(appobject.TypesOf(appobject.Application), managedfields.Applier(s.way.manager), config)
+	intent, err := ownership.NewIntent(appobject.TypesOf(appobject.Application), managedfields.Applier(r.Method.Manager), config)
 	if err != nil {
 		return err
 	}
@@ -90,15 +94,14 @@ func (s *subject) applyServerSide(ctx context.Context, c *kube.Client, live, con
 		if err != nil {
 			return err
 		}
-		s.warning = fmt.Sprintf("fields of the Application itself are owned by others, so an apply as %q would conflict: %s. "+
-			"Shown is what comes of it if the file wins; if another manager applies the file, name it with --%s", s.way.manager, list(found), fieldManagerFlag)
+		r.Warning = fmt.Sprintf("fields of the Application itself are owned by others, so an apply as %q would conflict: %s. "+
+			"Shown is what comes of it if the file wins; if another manager applies the file, name it with --field-manager", r.Method.Manager, list(found))
 	}
-	s.application, err = overwritten(live, intent)
+	r.Application, err = overwritten(live, intent)
 	return err
 }
 
-// appliedClientSide lets the API server answer the patch that kubectl apply makes of what was applied last, what is to be
-// applied and what is there.
+// appliedClientSide sends the three-way merge patch of kubectl apply as a dry run.
 func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	modified, err := config.MarshalJSON()
 	if err != nil {
@@ -142,7 +145,15 @@ func overwritten(live *unstructured.Unstructured, intent *ownership.Intent) (*un
 		return nil, err
 	}
 	if len(conflicts) > 0 {
-		return nil, fmt.Errorf("foretelling an apply of Application %s: %s", live.GetName(), list(conflicts))
+		return nil, fmt.Errorf("predicting an apply of Application %s: %s", live.GetName(), list(conflicts))
 	}
 	return merged.Object(), nil
+}
+
+func list(conflicts []ownership.Conflict) string {
+	var parts []string
+	for _, field := range ownership.GroupByField(conflicts) {
+		parts = append(parts, printable.Text(field.Field)+" by "+words.Owners(field))
+	}
+	return strings.Join(parts, "; ")
 }

@@ -1,4 +1,4 @@
-package diff
+package diffview
 
 import (
 	"fmt"
@@ -79,14 +79,6 @@ func (o *report) value(path fieldpath.Path, hide bool) string {
 		return ""
 	}
 	return ": " + redact.Text(hide, path, value, "absent")
-}
-
-func list(conflicts []ownership.Conflict) string {
-	var parts []string
-	for _, field := range ownership.GroupByField(conflicts) {
-		parts = append(parts, printable.Text(field.Field)+" by "+words.Owners(field))
-	}
-	return strings.Join(parts, "; ")
 }
 
 // documents returns both sides as YAML, without what is not the Application's to change.

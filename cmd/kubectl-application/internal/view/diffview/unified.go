@@ -1,4 +1,4 @@
-package diff
+package diffview
 
 import (
 	"context"
@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-// externalVariable names the variable by which users of kubectl diff choose their own program.
-const externalVariable = "KUBECTL_EXTERNAL_DIFF"
+// ExternalVariable names the variable by which users of kubectl diff choose their own program.
+const ExternalVariable = "KUBECTL_EXTERNAL_DIFF"
 
 // differ writes the differences between two states of objects.
 type differ struct {
@@ -38,7 +38,7 @@ func (d *differ) write(ctx context.Context, name string, before, after []byte) e
 func (d *differ) run(ctx context.Context, name string, before, after []byte) error {
 	folder, err := os.MkdirTemp("", "kubectl-application-")
 	if err != nil {
-		return fmt.Errorf("making room for %s: %w", externalVariable, err)
+		return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
 	}
 	defer os.RemoveAll(folder)
 	file := strings.ReplaceAll(name, "/", ".") + ".yaml"
@@ -49,10 +49,10 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 	words := strings.Fields(d.external)
 	for _, side := range sides {
 		if err := os.Mkdir(side.folder, 0o700); err != nil {
-			return fmt.Errorf("making room for %s: %w", externalVariable, err)
+			return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
 		}
 		if err := os.WriteFile(filepath.Join(side.folder, file), side.content, 0o600); err != nil {
-			return fmt.Errorf("making room for %s: %w", externalVariable, err)
+			return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
 		}
 		words = append(words, side.folder)
 	}
@@ -65,7 +65,7 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 		return nil // as diff says that there are differences
 	}
 	if err != nil {
-		return fmt.Errorf("running %q, as %s says: %w", d.external, externalVariable, err)
+		return fmt.Errorf("running %q, as %s says: %w", d.external, ExternalVariable, err)
 	}
 	return nil
 }

@@ -1,0 +1,86 @@
+// Package diffview prints predicted changes of children as unified diffs with comments, or through an external program.
+package diffview
+
+import (
+	"context"
+	"fmt"
+
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"mycompany.io/application-operator/applyconfigs/printable"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fileapply"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/prediction"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
+)
+
+// Printer prints the predicted changes of children.
+type Printer struct {
+	Streams genericiooptions.IOStreams
+	// External is the value of ExternalVariable.
+	External string
+	// Target selects the cluster in suggested commands.
+	Target func(namespace string) shell.Target
+	// FromFile is set if the Applications come from files.
+	FromFile bool
+	// Redact hides the values of environment variables.
+	Redact bool
+}
+
+// Warn prints the assumptions of the prediction for an Application.
+func (p *Printer) Warn(subject *fileapply.Result) {
+	app, errOut := subject.App, p.Streams.ErrOut
+	name := printable.Text(fmt.Sprintf("Application %s in namespace %s", app.Name, app.Namespace))
+	if subject.Warning != "" {
+		fmt.Fprintf(errOut, "Warning: %s: %s.\n", name, printable.Text(subject.Warning))
+	}
+	switch {
+	case !app.DeletionTimestamp.IsZero():
+		fmt.Fprintf(errOut, "Warning: %s is being deleted: the operator applies nothing any more.\n", name)
+	case app.Spec.Paused:
+		fmt.Fprintf(errOut, "Warning: %s is paused: what is shown happens once spec.paused is false.\n", name)
+	}
+}
+
+// Print prints comments and a diff for each child of an Application that differs.
+func (p *Printer) Print(ctx context.Context, subject *fileapply.Result, outcomes []*prediction.Outcome) error {
+	d, heading := &differ{streams: p.Streams, external: p.External}, methodComment(subject)
+	for _, outcome := range outcomes {
+		if outcome.Effect == prediction.Unchanged && outcome.Reason != "" {
+			fmt.Fprintln(p.Streams.ErrOut, printable.Text(fmt.Sprintf("%s %s: %s.", outcome.Child.Reference(), outcome.Effect, outcome.Reason)))
+		}
+		if !outcome.Differs() {
+			continue
+		}
+		if heading != "" {
+			fmt.Fprintln(p.Streams.Out, printable.Text(heading))
+			heading = ""
+		}
+		r := &report{Outcome: outcome, fromFile: p.FromFile, isNew: subject.IsNew}
+		before, after, err := r.documents(p.Redact)
+		if err != nil {
+			return err
+		}
+		if _, err := fmt.Fprint(p.Streams.Out, r.comments(p.Target(subject.App.Namespace), p.Redact)); err != nil {
+			return err
+		}
+		if err := d.write(ctx, outcome.Child.Reference(), before, after); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// methodComment names the assumed kind of apply, in a line that diff tools ignore.
+func methodComment(subject *fileapply.Result) string {
+	if subject.Method.Mode == "" {
+		return ""
+	}
+	comment := fmt.Sprintf("# Application %s in namespace %s after \"%s\"", subject.App.Name, subject.App.Namespace, subject.Method)
+	if subject.IsChosen {
+		return comment
+	}
+	if subject.IsRecorded {
+		comment += ", as it was applied before"
+	}
+	return comment + "; to choose, set --server-side or --server-side=false"
+}
