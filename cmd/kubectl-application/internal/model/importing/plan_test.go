@@ -11,10 +11,10 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/yaml"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/managedfields"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli/manifest"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
@@ -28,19 +28,19 @@ import (
 // adopted simulates the creation of a manifest's Deployment by kubectl apply, and its adoption by the imported Application.
 func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *prediction.Outcome {
 	t.Helper()
-	objects, err := new(manifest.Input).Objects(manifest.Stdin, strings.NewReader(text))
-	if err != nil {
+	deployment := &unstructured.Unstructured{}
+	if err := yaml.NewYAMLToJSONDecoder(strings.NewReader(text)).Decode(deployment); err != nil {
 		t.Fatal(err)
 	}
 	types := appobject.TypesOf(appobject.Deployment)
-	result, err := conversion.FromChildren(nil, types, objects[0].Unstructured, nil)
+	result, err := conversion.FromChildren(nil, types, deployment, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	result.App.UID = "u-1"
 	edit(result.App)
 	server := fieldserver.New(types, appobject.Deployment.GroupVersionKind())
-	if err := server.Update("kubectl-client-side-apply", func(content map[string]any) { maps.Copy(content, stored(t, objects[0].Unstructured)) }); err != nil {
+	if err := server.Update("kubectl-client-side-apply", func(content map[string]any) { maps.Copy(content, stored(t, deployment)) }); err != nil {
 		t.Fatal(err)
 	}
 	before, err := server.Live()
