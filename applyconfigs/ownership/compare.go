@@ -37,55 +37,38 @@ func (i *Intent) Compare(live Object) (Difference, error) {
 			diff.OldVersion = entry.APIVersion
 		}
 	}
-	if err := i.compareValues(&diff, object, owned); err != nil {
+	if err := i.compareValues(&diff, live, object, owned); err != nil {
 		return Difference{}, fmt.Errorf("comparing %s: %w", i.kind.gvk.Kind, err)
 	}
 	return diff, nil
 }
 
-// compareValues adds to a difference the desired fields that a merge would change in live and, if there are none, the lists
+// compareValues adds to a difference the desired fields that an apply would change in live and, if there are none, the lists
 // that it would put into another order.
-func (i *Intent) compareValues(diff *Difference, live *typed.TypedValue, owned *fieldpath.Set) error {
-	merged, err := live.Merge(i.config)
+func (i *Intent) compareValues(diff *Difference, live Object, object *typed.TypedValue, owned *fieldpath.Set) error {
+	merged, err := object.Merge(i.config)
 	if err != nil {
 		return err
 	}
-	if value.Equals(live.AsValue(), merged.AsValue()) {
+	if value.Equals(object.AsValue(), merged.AsValue()) {
 		return nil
 	}
-	comparison, err := live.Compare(merged)
+	comparison, err := object.Compare(merged)
 	if err != nil {
 		return err
 	}
-	omitted := i.omittedTexts(comparison.Added.Intersection(owned).Intersection(i.fields))
-	if !omitted.Empty() {
-		diff.Omitted = omitted
-		rest, err := i.WithoutFields(omitted)
-		if err != nil {
-			return err
-		}
-		return rest.compareValues(diff, live, fieldpath.NewSet())
-	}
 	differing := comparison.Modified.Union(comparison.Added)
-	if differing.Empty() {
-		diff.Reordered = i.reorderedLists(live, merged)
+	desired, lists := differing.Intersection(i.fields), i.emptyLists(differing.Difference(i.fields))
+	// Whoever removes or changes a field takes it from all its owners, so only an owned field can still be as it was applied.
+	omitted := i.omitted(desired.Intersection(owned).Union(lists), live, object, merged)
+	diff.Omitted, diff.Changed = omitted.Difference(lists), desired.Union(lists).Difference(omitted)
+	if diff.Changed.Empty() {
+		diff.Reordered = i.reorderedLists(object, merged)
 	}
-	diff.Changed = differing.Intersection(i.fields)
+	if differing.Empty() && diff.Reordered.Empty() {
+		diff.Reordered.Insert(fieldpath.MakePathOrDie("spec")) // of a list that others own
+	}
 	return nil
-}
-
-// omittedTexts returns those of the absent fields for which the intent wants an empty text. The API server stores none of an omitempty
-// field (an env entry with value ""): the manager owns the field, but no live object ever shows it. Absent and yet owned means nothing
-// else, since whoever removes a field that was there takes it from all its owners. Where an intent has a false or a 0, the API server
-// tells it from none, so that an absent one was dropped by admission.
-func (i *Intent) omittedTexts(absent *fieldpath.Set) *fieldpath.Set {
-	omitted := fieldpath.NewSet()
-	absent.Iterate(func(path fieldpath.Path) {
-		if wanted, _ := i.Value(path); wanted == "" {
-			omitted.Insert(path.Copy())
-		}
-	})
-	return omitted
 }
 
 // filled returns the fields of an object whose value is not empty.

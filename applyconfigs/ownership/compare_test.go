@@ -110,6 +110,16 @@ func TestCompare(t *testing.T) {
 			desired: podSpec("hostUsers: false, terminationGracePeriodSeconds: 0"),
 			want:    "value differs: .spec.template.spec.hostUsers .spec.template.spec.terminationGracePeriodSeconds",
 		},
+		"a null over a stored value": {
+			live:    newHistory(t).apply(us.Name, container("args: [x]")).live(),
+			desired: container("args: null"),
+			want:    "value differs: " + inApp + ".args",
+		},
+		"another order beside an empty list": {
+			live:    newHistory(t).apply(us.Name, container("ports: [], env: [{name: A}, {name: B}]")).live(),
+			desired: container("ports: [], env: [{name: B}, {name: A}]"),
+			want:    "list order differs: " + inApp + ".env",
+		},
 		"empty values over stored ones": {
 			live:    newHistory(t).apply(us.Name, container("env: [{name: A, value: x}], workingDir: /a")).live(),
 			desired: empty,

@@ -14,8 +14,8 @@ type Difference struct {
 	Changed *fieldpath.Set
 	// Reordered are the lists whose items stand in another order, if all values are as desired.
 	Reordered *fieldpath.Set
-	// Omitted are desired fields with an empty text that the manager owns and live does not show, as it stores none. They
-	// are no difference, but another field may have come to exclude them: the API server accepts that.
+	// Omitted are desired fields with a null or empty value that the manager owns and live does not show, because the API server does
+	// not store it. They are no difference, but another field may have come to exclude them: the API server accepts that.
 	Omitted *fieldpath.Set
 	// OldVersion is the API version at which the manager applied last, if that is not the intent's.
 	OldVersion string

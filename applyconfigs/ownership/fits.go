@@ -61,7 +61,7 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 		case !isWanted:
 			return true
 		}
-		return f.field(name, wanted, live, field.Type)
+		return (!isWanted || !f.clears(wanted, live, field.Type)) && f.field(name, wanted, live, field.Type)
 	})
 	fits = fits && matched == len(i.content())-len([]string{"apiVersion", "kind"})
 	for _, path := range f.changed {
@@ -100,6 +100,23 @@ type fit struct {
 	exact bool
 	// changed are the paths of the fields that have another value, each from its end to where the comparison is.
 	changed []fieldpath.Path
+}
+
+// clears reports whether wanted is an explicit null that replaces the live value in a merge. Only the entries of a granular map or list
+// survive a null. Compare decides whether the stored object changes.
+func (f *fit) clears(wanted any, live value.Value, ref smdschema.TypeRef) bool {
+	if wanted != nil || live.IsNull() {
+		return false
+	}
+	atom, _ := f.schema.Resolve(ref)
+	switch {
+	case atom.Map != nil && atom.Map.ElementRelationship != smdschema.Atomic && live.IsMap():
+		return live.AsMap().Empty()
+	case atom.List != nil && atom.List.ElementRelationship == smdschema.Associative && live.IsList():
+		return live.AsList().Length() == 0
+	default:
+		return true
+	}
 }
 
 // field is value for a field of an object.
@@ -154,7 +171,7 @@ func (f *fit) fields(wanted map[string]any, live value.Value, t *smdschema.Map) 
 			return true
 		}
 		field, _ := t.FindField(name)
-		return f.field(name, wanted, live, field.Type)
+		return (!isWanted || !f.clears(wanted, live, field.Type)) && f.field(name, wanted, live, field.Type)
 	})
 	return fits && matched == len(wanted)
 }

@@ -37,8 +37,7 @@ type Intent struct {
 
 // NewIntent makes an intent of an apply configuration, a typed one or an *unstructured.Unstructured, with quantities
 // brought to the API server's own form. The manager's Subresource is the one that the configuration is applied to.
-// Neither the configuration nor types is changed or kept. A 0 or false that the kind's Go type does not tell from none, such as
-// minReadySeconds: 0, has no place in it: no live object would ever be in sync.
+// Neither the configuration nor types is changed or kept.
 //
 // The error wraps ErrInvalid if the configuration does not fit its schema. Any other error means that types does not
 // know the kind, or that it is no apply configuration at all.

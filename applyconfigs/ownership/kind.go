@@ -16,6 +16,8 @@ type kind struct {
 	gvk schema.GroupVersionKind
 	// empty is an object of the kind with nothing in it.
 	empty *typed.TypedValue
+	// afterNulls is set by Intent.AfterNulls. It is kept here so that every derived intent inherits it.
+	afterNulls bool
 }
 
 func resolveKind(types apimanagedfields.TypeConverter, gvk schema.GroupVersionKind) (kind, error) {

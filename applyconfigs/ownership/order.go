@@ -23,9 +23,6 @@ func (i *Intent) reorderedLists(live, merged *typed.TypedValue) *fieldpath.Set {
 			lists.Insert(list.Copy())
 		}
 	})
-	if lists.Empty() {
-		lists.Insert(fieldpath.MakePathOrDie("spec")) // of a list that others own
-	}
 	return lists
 }
 

@@ -71,11 +71,20 @@ func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
 	if !holdsEmpty(i.content()) {
 		return i, nil
 	}
-	_, shown, err := i.kind.liveFields(live)
+	object, shown, err := i.kind.liveFields(live)
 	if err != nil {
 		return nil, err
 	}
-	return i.WithoutFields(i.omittedTexts(managedfields.Recorded(live).OtherFields(i.manager).Intersection(i.fields).Difference(shown)))
+	absent := managedfields.Recorded(live).OtherFields(i.manager).Intersection(i.fields).Difference(shown)
+	texts := i.fieldsWith(absent, func(wanted any) bool { return wanted == "" })
+	if texts.Empty() {
+		return i, nil
+	}
+	merged, err := object.Merge(i.config)
+	if err != nil {
+		return nil, fmt.Errorf("merging %s: %w", i.kind.gvk.Kind, err)
+	}
+	return i.WithoutFields(i.omitted(texts, live, object, merged))
 }
 
 // holdsEmpty reports whether there is an empty value somewhere.

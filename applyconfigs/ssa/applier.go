@@ -115,9 +115,25 @@ func (a *Applier) Apply(ctx context.Context, desired runtime.ApplyConfiguration,
 	}
 	result, err := a.Execute(ctx, plan, o)
 	if err == nil && len(plan.Steps) > 0 && !o.DryRun {
+		if prunedParent(plan, result) {
+			*o.Memo = Memo{}
+		}
 		a.memos.keep(result, o.Memo)
 	}
 	return result, err
+}
+
+// prunedParent reports whether the API server has removed a desired empty map or list together with its last entry. Such an apply is not
+// idempotent: the next one stores the empty value.
+func prunedParent(plan *Plan, result Result) (pruned bool) {
+	result.Remaining.Changed.Iterate(func(path fieldpath.Path) {
+		released := plan.Difference.Extra
+		for _, element := range path {
+			released = released.WithPrefix(element)
+		}
+		pruned = pruned || !released.Empty()
+	})
+	return pruned
 }
 
 // Intent validates an apply configuration against its schema, and binds it to the field manager. The result can be reused for many plans.
@@ -129,7 +145,10 @@ func (a *Applier) Intent(desired runtime.ApplyConfiguration) (*ownership.Intent,
 	if err != nil {
 		return nil, err
 	}
-	return planner.Normalize(a.types(), intent)
+	if intent, err = planner.Normalize(a.types(), intent); err != nil {
+		return nil, err
+	}
+	return intent.AfterNulls(), nil
 }
 
 // Plan computes the requests that Execute would send, without sending any.

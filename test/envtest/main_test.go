@@ -8,11 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/util/managedfields"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
@@ -34,6 +36,7 @@ func TestMain(m *testing.M) {
 }
 
 func run(m *testing.M) (err error) {
+	logf.SetLogger(logr.Discard()) // without a logger, controller-runtime prints a stack trace after 30 seconds
 	env := &envtest.Environment{
 		CRDInstallOptions:        envtest.CRDInstallOptions{Paths: []string{"testdata"}, MaxTime: timeout},
 		ErrorIfCRDPathMissing:    true,
@@ -61,10 +64,11 @@ func run(m *testing.M) (err error) {
 // waitForSchemas sets serverTypes. The API server publishes the schema of a CRD shortly after it starts to serve the resource.
 func waitForSchemas() error {
 	var last error
+	all := append([]kind{{gvk: shape}}, kinds...)
 	err := wait.PollUntilContextTimeout(context.Background(), 100*time.Millisecond, timeout, true, func(context.Context) (bool, error) {
 		serverTypes, last = ssa.ServerTypes(config)
-		for i := 0; i < len(kinds) && last == nil; i++ {
-			_, last = serverTypes.ObjectToTyped(kinds[i].identity("probe"))
+		for i := 0; i < len(all) && last == nil; i++ {
+			_, last = serverTypes.ObjectToTyped(all[i].identity("probe"))
 		}
 		return last == nil, nil
 	})

@@ -66,3 +66,31 @@ spec:
       storage: false
       subresources: {status: {}}
       schema: *schema
+---
+# A Shape has a field of each type that Server-Side Apply merges in its own way.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: shapes.example.com
+spec:
+  group: example.com
+  scope: Namespaced
+  names: {kind: Shape, plural: shapes}
+  versions:
+    - name: v1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              properties:
+                fixed: {type: string}
+                text: {type: string, nullable: true}
+                count: {type: integer, default: 1}
+                list: {type: array, nullable: true, items: {type: string}}
+                set: {type: array, nullable: true, x-kubernetes-list-type: set, items: {type: string}}
+                map: {type: object, nullable: true, additionalProperties: {type: string}}
+                free: {type: object, x-kubernetes-preserve-unknown-fields: true}
