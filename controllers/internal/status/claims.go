@@ -41,7 +41,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		}
 		owners := map[string][]string{}
 		for _, c := range sources.Shared(result.Kind, result.Live) {
-			if c.Owner() == managedfields.Autoscaler {
+			if c.Owner().IsAutoscaler() {
 				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec", result.Describe(), effect)
 				continue
 			}

@@ -62,6 +62,12 @@ var _ = Describe("the commands that change ownership", func() {
 		given(ctx, "{image: 'a:1', replicas: 4}")
 		Expect(succeeds(ctx, "take", "web", "--shared", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
 		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
+		Expect(syncedMessage(ctx)).To(And(ContainSubstring("remove replicas from the spec"), Not(ContainSubstring("--shared"))))
+
+		By("taking the count once the command names the autoscaler, as status suggests")
+		Expect(plugin(ctx, "status", "web").stdout).To(ContainSubstring("take web --shared --manager=keda"))
+		succeeds(ctx, "take", "web", "--shared", "--manager=keda", "--yes")
+		given(ctx, "{image: 'a:1', replicas: 5}")
 	})
 
 	It("warn and succeed if import --adopt or keep has taken the manager's fields already", func(ctx SpecContext) {

@@ -12,9 +12,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
 // claimMove takes claims on fields whose live value the spec has, too. It changes no value, now or at the operator's next apply.
@@ -80,11 +80,23 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
 }
 
-// TakeShared plans "take --shared". An autoscaler keeps its claim, because it would write the field again. A kept hotfix loses its
-// protection only if the command names its manager.
+// isSpared reports whether a manager keeps its shared fields unless the command names it. An autoscaler would write the count again, and
+// application-kept protects a hotfix.
+func isSpared(m managedfields.Manager) bool { return m.IsAutoscaler() || m == operatorrecord.Kept }
+
+// TakeSharedCommand returns the command that takes shared fields from some managers. If all of them are spared by default, it names the
+// first.
+func TakeSharedCommand(target shell.Target, name string, managers []managedfields.Manager) string {
+	if len(managers) == 0 || slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !isSpared(m) }) {
+		return target.Kubectl("application", "take", name, "--shared")
+	}
+	return target.Kubectl("application", "take", name, "--shared", "--manager="+managers[0].Name)
+}
+
+// TakeShared plans "take --shared".
 func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
 	from := func(m managedfields.Manager) bool {
-		return !conversion.IsAutoscaler(m) && (selection.Manager == "" && m != operatorrecord.Kept || m.Name == selection.Manager)
+		return selection.Manager == "" && !isSpared(m) || selection.Manager != "" && m.Name == selection.Manager
 	}
 	var changes []*Change
 	for _, child := range s.Children {

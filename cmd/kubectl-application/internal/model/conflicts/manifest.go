@@ -34,7 +34,7 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 		resolution := Resolution{Outcome: GetWanted, Description: fmt.Sprintf("Transfer the field to %q, whose next apply then decides its value", manager)}
 		for _, owner := range field.Conflicts {
 			conflict.Owners = append(conflict.Owners, newOwner(owner, timeOf(managed, owner)))
-			if owner.Owner() == managedfields.Autoscaler { // after a transfer, removing the count from the manifest would scale to one
+			if owner.Owner().IsAutoscaler() { // after a transfer, removing the count from the manifest would scale to one
 				continue
 			}
 			if flag := "--field=" + field.Field; !slices.Contains(fields[owner.Manager], flag) {
@@ -68,7 +68,7 @@ func (c Contested) forecastNotes() (notes []string) {
 		if !c.Conflicts[i].Leftover {
 			conflicts++
 		}
-		isScaled = isScaled || slices.ContainsFunc(c.Conflicts[i].Owners, func(o Owner) bool { return o.Identity() == managedfields.Autoscaler })
+		isScaled = isScaled || slices.ContainsFunc(c.Conflicts[i].Owners, func(o Owner) bool { return o.Identity().IsAutoscaler() })
 	}
 	first := &c.Conflicts[0]
 	if conflicts > 0 && c.forces {

@@ -15,7 +15,7 @@ import (
 func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) (*unstructured.Unstructured, bool) {
 	managed, _ := managedfields.Parse(deployment.GetManagedFields()) // of a broken record nothing is known
 	owners := managed.Owners(fieldpath.MakePathOrDie("spec", "replicas"))
-	isScaled := slices.ContainsFunc(owners, func(owner managedfields.Entry) bool { return IsAutoscaler(owner.Manager) }) ||
+	isScaled := slices.ContainsFunc(owners, func(owner managedfields.Entry) bool { return owner.IsAutoscaler() }) ||
 		slices.ContainsFunc(autoscalers, func(autoscaler *unstructured.Unstructured) bool { return scales(autoscaler, deployment) })
 	if !isScaled {
 		return deployment, false
@@ -23,11 +23,6 @@ func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstruct
 	rest := deployment.DeepCopy()
 	unstructured.RemoveNestedField(rest.Object, "spec", "replicas")
 	return rest, true
-}
-
-// IsAutoscaler reports whether a manager writes through the scale subresource and is not one of the tools that people use.
-func IsAutoscaler(m managedfields.Manager) bool {
-	return m.Subresource == managedfields.Autoscaler.Subresource && !actsForPeople(m.Name)
 }
 
 func scales(autoscaler, deployment *unstructured.Unstructured) bool {

@@ -20,9 +20,6 @@ var (
 
 	// reloaderVariable matches the variables by which Reloader restarts pods: each has the hash of a ConfigMap or Secret.
 	reloaderVariable = regexp.MustCompile(`^STAKATER_.+_(CONFIGMAP|SECRET|SECRETPROVIDERCLASS)$`)
-
-	// authors are in the names of managers that write what somebody wants, even if that is just an annotation. The last two are dashboards.
-	authors = []string{"kubectl", "helm", "argocd", managedfields.AncientChanges, "mozilla", "node-fetch"}
 )
 
 // leaveRewritten leaves out what other programs go on writing. An adopted object keeps it, and their next write is no conflict.
@@ -61,15 +58,11 @@ func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
 
 // isAuthor reports whether a manager has written more of an object than annotations and its status, or is known to write for people.
 func isAuthor(managed managedfields.Entries, name string) bool {
-	return actsForPeople(name) ||
+	return (managedfields.Manager{Name: name}).ActsForPeople() ||
 		slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
 			return entry.Name == name && slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, fieldpath.MakePathOrDie("spec")),
 				func(path fieldpath.Path) bool { return !managedfields.IsWithin(path, annotationsOfPods) })
 		})
-}
-
-func actsForPeople(manager string) bool {
-	return slices.ContainsFunc(authors, func(author string) bool { return strings.Contains(strings.ToLower(manager), author) })
 }
 
 // leaveVariables does for a container what leaveRewritten does for annotations.

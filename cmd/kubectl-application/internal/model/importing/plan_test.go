@@ -125,7 +125,7 @@ func TestAdoptionChangesNothing(t *testing.T) {
 			if want := "Adopting " + reference + " changes nothing in its spec. No pods will restart.\n" + reference + " gets the labels "; !strings.HasPrefix(out, want) || p.Changes {
 				t.Errorf("output: %s", out)
 			}
-			planned := claims.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), conversion.IsAutoscaler)
+			planned := claims.PlanTakeover(outcome.Child, outcome.Child.Intent.Object(), managedfields.Manager.IsAutoscaler)
 			if want := []managedfields.Manager{{Name: "kubectl-client-side-apply", Operation: "Update"}}; !slices.Equal(planned.From, want) {
 				t.Errorf("former owners: %v", planned.From)
 			}

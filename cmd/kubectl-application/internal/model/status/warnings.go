@@ -13,6 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
@@ -64,7 +65,7 @@ func competingAutoscaler(target shell.Target, s *state.State) *Warning {
 	who := "An autoscaler"
 	if s.Autoscaler != "" {
 		who = "HorizontalPodAutoscaler " + s.Autoscaler
-	} else if !managedfields.Recorded(deployment.Live).Fields(managedfields.Autoscaler).Has(replicasPath) {
+	} else if !slices.ContainsFunc(managedfields.Recorded(deployment.Live).Owners(replicasPath), managedfields.Entry.IsAutoscaler) {
 		return nil
 	}
 	// The operator hands the count over, so removing it loses nothing.
@@ -120,7 +121,7 @@ func shared(target shell.Target, s *state.State) *Warning {
 	w := &Warning{
 		Message: fmt.Sprintf("These fields are shared with %s, so their next change in the spec would %s: %s.", words.Managers(managers),
 			map[bool]string{false: "conflict", true: "be yielded"}[yields], listPaths(slices.CompactFunc(fields, fieldpath.Path.Equals))),
-		Remedy: Next{Why: "take the shared fields, which changes no value", Command: target.Kubectl("application", "take", s.App.Name, "--shared")},
+		Remedy: Next{Why: "take the shared fields, which changes no value", Command: claims.TakeSharedCommand(target, s.App.Name, managers)},
 	}
 	switch {
 	case slices.Contains(managers, record.Kept):

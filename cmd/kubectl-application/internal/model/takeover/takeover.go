@@ -17,11 +17,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
 func isSpared(m managedfields.Manager) bool {
-	return conversion.IsAutoscaler(m) || m.Name == v1alpha1.FieldManagerKept
+	return m.IsAutoscaler() || m.Name == v1alpha1.FieldManagerKept
 }
 
 // Plan plans how the former owners lose their claims on a child. Defaulted is the result of WithDefaults.

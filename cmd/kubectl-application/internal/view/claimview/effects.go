@@ -61,7 +61,7 @@ func (p Printer) warnOfControllers(plan *claims.Plan) {
 	if app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
 		fmt.Fprintf(p.Factory.Out, "If that manager keeps writing them, do not keep the values, but yield the fields:\n  %s\n", conflicts.YieldCommand(target, app.Name))
 	}
-	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n", target.Kubectl("application", "take", app.Name, "--shared"))
+	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n", claims.TakeSharedCommand(target, app.Name, managers))
 }
 
 // maxNamedValues is how many changed values a summary names.

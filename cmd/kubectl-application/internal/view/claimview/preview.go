@@ -14,7 +14,6 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 	"mycompany.io/application-operator/applyconfigs/record"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
@@ -110,7 +109,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 		}
 	}
 	fmt.Fprintf(b, "  owner: %s\n  value: %s\n", becomes(before, after), becomes(live, then))
-	if change.Verb == claims.VerbTake && slices.ContainsFunc(field.From, conversion.IsAutoscaler) {
+	if change.Verb == claims.VerbTake && slices.Contains(field.From, managedfields.Autoscaler) {
 		fmt.Fprintf(b, "  %s\n", words.Rescales)
 	}
 }

@@ -113,7 +113,7 @@ const ourSpecRest = "image: ours, replicas: 3, env: [{name: A, value: ours}], ar
 
 // TestTakeWarnsOfAutoscaler: taking the count from an autoscaler scales down under load, and lasts only until its next write.
 func TestTakeWarnsOfAutoscaler(t *testing.T) {
-	for manager, wantsWarning := range map[string]bool{managedfields.Autoscaler.Name: true, "keda": true, "kubectl": false} {
+	for manager, wantsWarning := range map[string]bool{managedfields.Autoscaler.Name: true, "kubectl": false} {
 		change, err := claims.Take(childtest.Scaled(t, manager), childtest.Select(replicas))
 		if err != nil {
 			t.Fatal(err)

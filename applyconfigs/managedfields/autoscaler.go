@@ -1,0 +1,21 @@
+package managedfields
+
+import (
+	"slices"
+	"strings"
+)
+
+// IsAutoscaler reports whether a manager writes through the scale subresource, as a HorizontalPodAutoscaler and KEDA do, and is not one
+// of the tools that people use.
+func (m Manager) IsAutoscaler() bool {
+	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople()
+}
+
+// peoplesTools are parts of the names of managers that write on a person's request. The last two are dashboards.
+var peoplesTools = []string{"kubectl", "helm", "argocd", AncientChanges, "mozilla", "node-fetch"}
+
+// ActsForPeople reports whether a manager's name is that of a well-known command, deployment tool or dashboard, and not of a controller
+// that chooses its own values.
+func (m Manager) ActsForPeople() bool {
+	return slices.ContainsFunc(peoplesTools, func(tool string) bool { return strings.Contains(strings.ToLower(m.Name), tool) })
+}
