@@ -432,6 +432,91 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: the plugin stands on the pure rooms
+        # The layers of the plugin. See cmd/kubectl-application/README.md.
+        plugin-command:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/command/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/write
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/view
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/cli
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/model
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/kube
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports another command
+        plugin-write:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/write/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/cli
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/model
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/kube
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer, or a view
+        plugin-view:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/view/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/view
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/cli
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/model
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer, or the client
+        plugin-cli:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/cli/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/cli
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/model
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/kube
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer
+        plugin-model:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/model/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/model
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/kube
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer
+            - pkg: github.com/spf13
+              desc: flags and commands belong to a higher layer
+            - pkg: k8s.io/cli-runtime/pkg/genericiooptions
+              desc: this layer prints nothing
+        plugin-kube:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/kube/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer
+            - pkg: github.com/spf13
+              desc: flags and commands belong to a higher layer
+            - pkg: k8s.io/cli-runtime/pkg/genericiooptions
+              desc: this layer prints nothing
+        plugin-text:
+          list-mode: lax
+          files: ["**/cmd/kubectl-application/internal/text/**", "!$test"]
+          allow:
+            - mycompany.io/application-operator/cmd/kubectl-application/internal/text
+          deny:
+            - pkg: mycompany.io/application-operator/cmd/kubectl-application/internal
+              desc: imports a higher layer
+            - pkg: github.com/spf13
+              desc: flags and commands belong to a higher layer
+            - pkg: k8s.io/cli-runtime/pkg/genericiooptions
+              desc: this layer prints nothing
         operator:
           list-mode: lax
           files: ["**/controllers/**", "**/cmd/application-operator/**", "!$test"]
@@ -440,7 +525,7 @@ linters:
               desc: no linter sees what another program writes
         production:
           list-mode: lax
-          files: ["!$test", "!**/test/**"]
+          files: ["!$test", "!**/test/**", "!**/cmd/kubectl-application/internal/**/*test/*.go"] # the last are helpers of tests
           deny:
             - pkg: github.com/onsi
               desc: for tests only
@@ -463,6 +548,9 @@ linters:
         - pattern: \.(Create|DeleteAllOf|Patch|Update|UpdateStatus)$
           pkg: ^(k8s\.io/client-go|sigs\.k8s\.io/controller-runtime|mycompany\.io/application-operator)/
           msg: "apply or delete: the operator writes by Server-Side Apply and removes by Delete, nothing else"
+        - pattern: \.(Apply|Create|Delete|DeleteAllOf|Patch|Update)$
+          pkg: ^(sigs\.k8s\.io/controller-runtime/pkg/client|mycompany\.io/application-operator/cmd/kubectl-application/internal/kube)$
+          msg: "only package write changes the cluster: for a dry run, use the DryRun methods of kube.Client"
         # Requests without a type, which could say anything.
         - pattern: \.(Post|Put|Verb)$
           pkg: ^k8s\.io/client-go/rest$
@@ -573,6 +661,10 @@ linters:
       - path-except: ^(applyconfigs/ssa|controllers|cmd/application-operator)/
         linters: [forbidigo]
         text: "apply or delete:"
+      # This rule is for the plugin, apart from the two packages that send its requests.
+      - path-except: ^cmd/kubectl-application/internal/(cli|command|model|text|view)/
+        linters: [forbidigo]
+        text: "only package write"
       # Upstream releases its libraries as v0.0.0 to itself, and so do we; nobody imports these modules.
       - path: ^test/(bench|suites/(browser|gitops|oracle)|tools/(dev/controlplane|release/image))/go\.mod$
         linters: [gomoddirectives]

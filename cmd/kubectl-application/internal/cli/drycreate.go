@@ -28,7 +28,7 @@ func (f *Factory) DryCreate(c *kube.Client) (func(context.Context, *unstructured
 		if object.GetNamespace() == "" {
 			object.SetNamespace(c.Namespace)
 		}
-		err := quiet.Create(ctx, object, client.DryRunAll)
+		err := quiet.Create(ctx, object, client.DryRunAll) //nolint:forbidigo // a dry run, by a client without warnings
 		return object, err
 	}, nil
 }

@@ -56,7 +56,7 @@ func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 		answer, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
-		err := c.Patch(ctx, answer, patch, client.FieldOwner(kube.PluginManager), client.DryRunAll)
+		err := c.DryRunPatch(ctx, answer, patch, kube.PluginManager)
 		switch {
 		case err == nil:
 			return answer, nil
@@ -70,6 +70,6 @@ func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unst
 // try returns a func that lets the API server check an apply of the operator's in a dry run.
 func try(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
 	return func(object *unstructured.Unstructured) error {
-		return c.Apply(ctx, wire.NewConfiguration(object, object), client.FieldOwner(operator.Name), client.DryRunAll)
+		return c.DryRunApply(ctx, wire.NewConfiguration(object, object), operator.Name)
 	}
 }

@@ -77,7 +77,7 @@ func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstruc
 // conflicts with other managers, or its manager takes over from client-side apply.
 func (r *Result) applyServerSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) error {
 	r.Application = config.DeepCopy()
-	err := c.Apply(ctx, wire.NewConfiguration(r.Application, r.Application), client.FieldOwner(r.Method.Manager), client.DryRunAll)
+	err := c.DryRunApply(ctx, wire.NewConfiguration(r.Application, r.Application), r.Method.Manager)
 	conflicts := apierrors.HasStatusCause(err, metav1.CauseTypeFieldManagerConflict)
 	if live == nil || err != nil && !conflicts {
 		return err
@@ -117,7 +117,7 @@ func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstru
 		return nil, fmt.Errorf("comparing with the annotation %s: %w", corev1.LastAppliedConfigAnnotation, err)
 	}
 	answer := live.DeepCopy()
-	err = c.Patch(ctx, answer, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(tools.ClientSideManager), client.DryRunAll)
+	err = c.DryRunPatch(ctx, answer, client.RawPatch(types.MergePatchType, patch), tools.ClientSideManager)
 	return answer, err
 }
 

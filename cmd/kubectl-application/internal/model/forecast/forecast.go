@@ -59,7 +59,7 @@ func Of(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured
 	if err != nil {
 		return nil, err
 	}
-	err = c.Patch(ctx, live.DeepCopy(), client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(manager), client.DryRunAll)
+	err = c.DryRunPatch(ctx, live.DeepCopy(), client.RawPatch(types.ApplyPatchType, body), manager)
 	var rejection apierrors.APIStatus
 	switch {
 	case err == nil:

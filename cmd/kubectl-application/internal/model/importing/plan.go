@@ -12,7 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 	"mycompany.io/application-operator/applyconfigs/adoption"
@@ -123,7 +122,7 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 		return err
 	}
 	created := p.Application.DeepCopy() // gets the UID that the children's owner references need
-	if err := p.Client.Create(ctx, created, client.DryRunAll); apierrors.IsAlreadyExists(err) {
+	if err := p.Client.DryRunCreate(ctx, created); apierrors.IsAlreadyExists(err) {
 		return fmt.Errorf("there is an Application %s already; to see its state, run: %s",
 			p.Name, pl.Target(p.Client.Namespace).Kubectl("application", "status", p.Name))
 	} else if err != nil {

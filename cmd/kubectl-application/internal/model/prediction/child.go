@@ -209,13 +209,13 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Pl
 		setBlocking(config, child.App, nil)
 	}
 	if short.net == nil {
-		err = c.Apply(ctx, wire.NewConfiguration(config, config), client.FieldOwner(operator.Name), client.DryRunAll)
+		err = c.DryRunApply(ctx, wire.NewConfiguration(config, config), operator.Name)
 	} else {
 		patch := client.MergeFrom(child.Live)
 		if pinned {
 			patch = client.MergeFromWithOptions(child.Live, client.MergeFromWithOptimisticLock{})
 		}
-		err = c.Patch(ctx, config, patch, client.FieldOwner(operator.Name), client.DryRunAll)
+		err = c.DryRunPatch(ctx, config, patch, operator.Name)
 	}
 	if err != nil {
 		return nil, refusal(err)

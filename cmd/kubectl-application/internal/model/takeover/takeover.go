@@ -46,7 +46,7 @@ func WithDefaults(ctx context.Context, c *kube.Client, child *children.Child) (*
 		return nil, err
 	}
 	patch := fmt.Appendf(nil, `[{"op":"replace","path":"/spec","value":%s}]`, spec)
-	switch err := c.Patch(ctx, replaced, client.RawPatch(types.JSONPatchType, patch), client.FieldOwner(kube.PluginManager), client.DryRunAll); {
+	switch err := c.DryRunPatch(ctx, replaced, client.RawPatch(types.JSONPatchType, patch), kube.PluginManager); {
 	case kube.IsRejection(err):
 		return desired, nil
 	case err != nil:
