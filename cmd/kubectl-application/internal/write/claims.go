@@ -176,7 +176,7 @@ func patchOf(change *claims.Change) *patch {
 		p.event.fields = append(p.event.fields, change.Fields[i].Path)
 	}
 	if change.Kept != nil {
-		p.edited, p.recipients = change.Kept.Edited, nearestAppliers
+		p.edited = change.Kept.Edited
 	}
 	return p
 }

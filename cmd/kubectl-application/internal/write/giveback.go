@@ -25,6 +25,9 @@ func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured
 	if w.options.IsDryRun() {
 		return
 	}
+	if recipientsOf == nil {
+		recipientsOf = nearestAppliers
+	}
 	err := w.rewrite(ctx, before, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
 		return givenBack(before, live, recipientsOf)
 	})

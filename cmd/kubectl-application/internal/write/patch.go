@@ -27,7 +27,7 @@ type patch struct {
 	live *unstructured.Unstructured
 	// managedFields replace those of the object, unless edited is set.
 	managedFields []metav1.ManagedFieldsEntry
-	// edited is an Application with a changed spec. Its recipients get the fields that the patch adds.
+	// edited is an Application with a changed spec. Its recipients get the fields that the patch adds; nil means nearestAppliers.
 	edited     *unstructured.Unstructured
 	recipients recipients
 	// event is recorded after the patch, if it is set.
