@@ -2,9 +2,11 @@ package plugin
 
 import (
 	"context"
+	"os"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	policyv1 "k8s.io/api/policy/v1"
 
@@ -43,6 +45,41 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		predicted := plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3", `+rest+`replicas: 3}`)))
 		Expect(predicted.stdout).To(And(ContainSubstring("+  replicas: 3"), ContainSubstring("horizontalpodautoscaler/web in namespace "+namespace+" would be deleted")), predicted.stderr)
 		Expect(plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3"}`))).stdout).To(ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
+	})
+
+	It("are on the page that owners makes of files", func(ctx SpecContext) {
+		given(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
+		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
+		contested(ctx)
+		saved := kubectl(ctx, "", "get", "appl/web", "deployment/web", "service/front", "pdb/web", "--show-managed-fields", "--output=yaml", "--namespace="+namespace)
+		Expect(saved.code).To(BeZero(), saved.stderr)
+
+		page := succeeds(ctx, "owners", "--filename="+writeFile(saved.stdout), "--output=html")
+		Expect(page).To(MatchRegexp(`<small>Service</small> front</td><td></td><td class="\w*">NodePort `))
+		Expect(page).To(ContainSubstring(`<small>service/front</small></td><td data-is="wanted"><code>ClusterIP</code>`))
+		Expect(page).To(ContainSubstring("<small>PodDisruptionBudget</small> web"))
+		Expect(page).NotTo(ContainSubstring("not readable"), "the Application has no autoscaler and no route")
+	})
+
+	It("are watched, also if they are added later and the operator is down", func(ctx SpecContext) {
+		given(ctx, `{image: "a:1"}`)
+		command, err := env.KubectlCommand(ctx, "application", "conflicts", "web", "--watch", "--output=table", "--namespace="+namespace)
+		Expect(err).NotTo(HaveOccurred())
+		shown := gbytes.NewBuffer()
+		command.Stdout, command.Stderr = shown, shown
+		Expect(command.Start()).To(Succeed())
+		DeferCleanup(func() { _ = command.Wait() })
+		Eventually(ctx, shown).Should(gbytes.Say("No conflicts"))
+
+		given(ctx, `{image: "a:1", disruptionBudget: {}}`)
+		succeeds(ctx, "wait", "web")
+		Expect(env.StopOperator()).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) { Expect(env.StartOperator(ctx)).To(Succeed()) })
+		for _, count := range []string{"7", "8"} { // the first may be seen after an earlier change of another kind
+			mustKubectl(ctx, "patch", "pdb/web", `--patch={"spec": {"maxUnavailable": `+count+`}}`)
+			Eventually(ctx, shown).Should(gbytes.Say(`poddisruptionbudget/web +\.spec\.maxUnavailable +1 +` + count))
+		}
+		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
 	It("come along in an import, after which each can change", func(ctx SpecContext) {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // ReportOptions holds the flags of the read-only commands that show one Application or many, once or after each change.
@@ -24,6 +25,14 @@ type ReportOptions struct {
 
 	Redact bool
 	watch  bool
+	kinds  state.Kinds
+}
+
+// Find loads the Applications that the command line selects, and makes --watch cover their children.
+func (o *ReportOptions) Find(ctx context.Context, c *kube.Client, args []string) ([]*state.State, error) {
+	states, err := state.Find(ctx, c, args, o.Scope)
+	o.kinds.Add(states...)
+	return states, err
 }
 
 // Bind adds the flags to a command and makes it call show: once or, with --watch, after each change.
@@ -38,18 +47,16 @@ func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, 
 		if !o.watch {
 			return show(cmd.Context(), c, args)
 		}
-		scope, kinds := c, Summarized
+		scope := c
 		if o.AllNamespaces {
 			scope = c.In("")
 		}
-		if o.ShowsPods != nil && o.ShowsPods(args) {
-			kinds = Detailed
-		}
+		o.kinds.Details = o.ShowsPods != nil && o.ShowsPods(args)
 		separator := "\n"
 		if o.Format == "yaml" {
 			separator = "---\n"
 		}
-		return o.Factory.Watch(cmd.Context(), scope, kinds, separator, func() error { return show(cmd.Context(), c, args) })
+		return o.Factory.Watch(cmd.Context(), scope, o.kinds.List, separator, func() error { return show(cmd.Context(), c, args) })
 	}
 	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Show it again after each change.")
 	o.AddScope(cmd)

@@ -5,33 +5,18 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-	discoveryv1 "k8s.io/api/discovery/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
-
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
 // emptied clears a terminal.
 const emptied = "\x1b[H\x1b[2J"
 
-// What is shown decides which kinds are watched: in a busy cluster there is always a pod that changes.
-var (
-	// Summarized are the kinds that a list of Applications tells of.
-	Summarized = []schema.GroupVersionKind{appobject.Application.GroupVersionKind(), appobject.Deployment.GroupVersionKind(), appobject.Service.GroupVersionKind()}
-	// Detailed are those that a look at one Application tells of.
-	Detailed = append(slices.Clone(Summarized), corev1.SchemeGroupVersion.WithKind("Pod"), corev1.SchemeGroupVersion.WithKind("Event"),
-		discoveryv1.SchemeGroupVersion.WithKind("EndpointSlice"))
-)
-
 // Watch calls show, and calls it again after changes of these kinds in the client's namespace, until the user ends it. What it prints
 // is written if it differs from the last time, after a separator or, on a terminal, in its place. An error of the first call ends it as
 // well; later ones pass, as when an API server restarts.
-func (f *Factory) Watch(ctx context.Context, c *kube.Client, kinds []schema.GroupVersionKind, separator string, show func() error) error {
+func (f *Factory) Watch(ctx context.Context, c *kube.Client, kinds kube.KindsFunc, separator string, show func() error) error {
 	last, err := f.printed(show)
 	fmt.Fprint(f.Out, f.fitting(last))
 	fmt.Fprint(f.ErrOut, last.errOut)

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // TestWatchShowsWhatDiffers: what is as it was printed last is not printed again.
@@ -28,7 +29,7 @@ func TestWatchShowsWhatDiffers(t *testing.T) {
 			},
 		})}
 		shown := 0
-		err := f.Watch(ctx, c, Summarized[:1], "---\n", func() error {
+		err := f.Watch(ctx, c, (&state.Kinds{}).List, "---\n", func() error {
 			shown++
 			fmt.Fprintf(f.Out, "a: %d\n", shown/4)
 			fmt.Fprintln(f.ErrOut, "No conflicts.")

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,17 +22,24 @@ const (
 	longestPause = 15 * time.Second
 )
 
+// KindsFunc returns the kinds to watch. AfterChanges calls it again after each change, and begins to watch the new ones.
+type KindsFunc func() []schema.GroupVersionKind
+
 // AfterChanges calls do soon after changes of these kinds in the client's namespace, until the context ends. That the API server has
 // gone, or has come back, is a change as well. What do reads may be a whole cluster, where something always changes: it rests ten times
 // as long as do took. If do took long because nobody answered, a minute is enough. A single slow call tells nothing about the cluster's
 // size: an API server that starts lets its clients wait.
-func (c *Client) AfterChanges(ctx context.Context, kinds []schema.GroupVersionKind, do func()) {
+func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 	changed := make(chan struct{}, 1)
-	for _, kind := range kinds {
-		go c.signal(ctx, kind, changed)
-	}
+	watched := map[schema.GroupVersionKind]bool{}
 	var before time.Duration // how long do took the last time
 	for rested := time.Now(); ; {
+		for _, kind := range kinds() {
+			if !watched[kind] {
+				watched[kind] = true
+				go c.signal(ctx, kind, changed)
+			}
+		}
 		select {
 		case <-ctx.Done():
 			return
@@ -70,6 +78,8 @@ func (c *Client) signal(ctx context.Context, kind schema.GroupVersionKind, chang
 		case apierrors.IsForbidden(err):
 			pause = min(2*pause, longestPause)
 			tell() // there may be something new
+		case meta.IsNoMatchError(err): // each attempt repeats the discovery
+			pause = min(2*pause, longestPause)
 		case err == nil:
 			pause = reconnecting
 			tell()

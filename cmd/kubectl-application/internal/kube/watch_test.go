@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-var oneKind = []schema.GroupVersionKind{AutoscalerKind}
+func oneKind() []schema.GroupVersionKind { return []schema.GroupVersionKind{AutoscalerKind} }
 
 // TestAfterChangesRests: however much changes, what takes long is not done without a pause.
 func TestAfterChangesRests(t *testing.T) {

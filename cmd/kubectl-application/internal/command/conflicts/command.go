@@ -108,7 +108,7 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 	if o.manager != "" {
 		return o.ofFiles(ctx, c)
 	}
-	states, err := state.Find(ctx, c, args, o.Scope)
+	states, err := o.Find(ctx, c, args)
 	if err != nil {
 		return nil, err
 	}

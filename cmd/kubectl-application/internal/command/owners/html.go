@@ -2,14 +2,12 @@ package owners
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/owners"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
@@ -40,30 +38,25 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 	return page.Write(o.factory.Out, p)
 }
 
-var errNotInFiles = errors.New("no file has it")
-
-// stateOf returns all that there is of the subject's Application: in the cluster or, if the subjects are from files, in these.
+// stateOf loads the subject's Application from the cluster or, if the subjects are from files, from them.
 func (o *options) stateOf(ctx context.Context, s *owners.Subject, subjects []*owners.Subject) (*state.State, error) {
-	if len(o.input.Names()) == 0 {
-		c, err := o.factory.Client()
-		if err != nil {
-			return nil, err
-		}
-		found, err := state.Read(ctx, c, s.Application.Name)
-		if err != nil {
-			return nil, err
-		}
-		if err := found.ReadPods(ctx, c); err != nil {
-			fmt.Fprintf(o.factory.ErrOut, "Warning: %v\n", err)
-		}
-		return found, nil
-	}
-	return state.Of(s.Object, func(object appobject.ID) (*unstructured.Unstructured, error) {
+	if len(o.input.Names()) > 0 {
+		objects := make([]*unstructured.Unstructured, 0, len(subjects))
 		for _, other := range subjects {
-			if other.Object.GroupVersionKind() == object.GroupVersionKind() && other.Object.GetName() == s.Object.GetName() && other.Object.GetNamespace() == s.Object.GetNamespace() {
-				return other.Object, nil
-			}
+			objects = append(objects, other.Object)
 		}
-		return nil, errNotInFiles
-	})
+		return state.FromObjects(s.Object, objects)
+	}
+	c, err := o.factory.Client()
+	if err != nil {
+		return nil, err
+	}
+	found, err := state.Read(ctx, c, s.Application.Name)
+	if err != nil {
+		return nil, err
+	}
+	if err := found.ReadPods(ctx, c); err != nil {
+		fmt.Fprintf(o.factory.ErrOut, "Warning: %v\n", err)
+	}
+	return found, nil
 }

@@ -12,7 +12,6 @@ import (
 
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/statusview"
 )
@@ -69,7 +68,7 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 }
 
 func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([]*status.Report, error) {
-	states, err := state.Find(ctx, c, args, o.Scope)
+	states, err := o.Find(ctx, c, args)
 	if err != nil {
 		return nil, err
 	}

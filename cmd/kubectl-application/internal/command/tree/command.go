@@ -42,7 +42,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 
 // show prints a tree, or those of all Applications in the scope. What could be read is shown, whatever went wrong with the rest.
 func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []string) error {
-	all, err := state.Find(ctx, c, args, o.Scope)
+	all, err := o.Find(ctx, c, args)
 	if err != nil {
 		return err
 	}

@@ -12,9 +12,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/status"
@@ -41,11 +39,13 @@ func (s *server) handler() http.Handler {
 		if s.scope.AllNamespaces {
 			there = there.In("")
 		}
-		s.answer(w, r, there, cli.Summarized, s.list)
+		s.answer(w, r, there, &state.Kinds{}, s.list)
 	})
 	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
 		there := s.client.In(r.PathValue("namespace"))
-		s.answer(w, r, there, cli.Detailed, func(ctx context.Context) (page.Page, error) { return s.application(ctx, there, r.PathValue("name")) })
+		s.answer(w, r, there, &state.Kinds{Details: true}, func(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
+			return s.application(ctx, there, r.PathValue("name"), kinds)
+		})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Cache-Control", "no-store")
@@ -69,11 +69,11 @@ func hostOf(r *http.Request) string {
 	return r.Host
 }
 
-// reader reads what a page shows.
-type reader func(context.Context) (page.Page, error)
+// reader reads the content of a page, and adds the kinds that it shows.
+type reader func(context.Context, *state.Kinds) (page.Page, error)
 
 // answer sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
-func (s *server) answer(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds []schema.GroupVersionKind, read reader) {
+func (s *server) answer(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
 		return
@@ -82,7 +82,7 @@ func (s *server) answer(w http.ResponseWriter, r *http.Request, c *kube.Client, 
 		s.follow(w, r, c, kinds, read)
 		return
 	}
-	p, err := read(r.Context())
+	p, err := read(r.Context(), kinds)
 	content, renderErr := s.render(p, err)
 	if renderErr != nil {
 		http.Error(w, renderErr.Error(), http.StatusInternalServerError)
@@ -107,12 +107,12 @@ func codeOf(p page.Page, err error) int {
 }
 
 // follow sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
-func (s *server) follow(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds []schema.GroupVersionKind, read reader) {
+func (s *server) follow(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	var last page.Page
 	var sent []byte
 	send := func() {
-		p, err := read(r.Context())
+		p, err := read(r.Context(), kinds)
 		if p.Title == "" {
 			p = last
 		}
@@ -130,7 +130,7 @@ func (s *server) follow(w http.ResponseWriter, r *http.Request, c *kube.Client, 
 		sent = content
 	}
 	send()
-	c.AfterChanges(r.Context(), kinds, send)
+	c.AfterChanges(r.Context(), kinds.List, send)
 }
 
 // render makes a page that says what could not be found out.
@@ -147,11 +147,12 @@ func (s *server) render(p page.Page, err error) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-func (s *server) list(ctx context.Context) (page.Page, error) {
+func (s *server) list(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
 	states, err := state.List(ctx, s.client, s.scope)
 	if err != nil {
 		return page.Page{}, err
 	}
+	kinds.Add(states...)
 	p := page.Page{Title: "Applications", Redacted: s.redact, Now: s.now()}
 	if !s.scope.AllNamespaces {
 		p.Title += " in " + s.client.Namespace
@@ -160,11 +161,12 @@ func (s *server) list(ctx context.Context) (page.Page, error) {
 	return p, err
 }
 
-func (s *server) application(ctx context.Context, c *kube.Client, name string) (page.Page, error) {
+func (s *server) application(ctx context.Context, c *kube.Client, name string, kinds *state.Kinds) (page.Page, error) {
 	found, err := state.Read(ctx, c, name)
 	if err != nil {
 		return page.Page{}, err
 	}
+	kinds.Add(found)
 	err = found.ReadDetails(ctx, c)
 	p, pageErr := page.Detail(s.target(c.Namespace), found, s.redact, s.now())
 	p.Up = "All Applications"

@@ -28,8 +28,11 @@ const (
 	readTimeout = 15 * time.Second
 )
 
-var watchedKinds = []schema.GroupVersionKind{
-	appobject.Application.GroupVersionKind(), appobject.Deployment.GroupVersionKind(), corev1.SchemeGroupVersion.WithKind("Pod"),
+// watchedKinds omits the other children, whose state reaches the verdict through the Application's status, or with the next resync.
+func watchedKinds() []schema.GroupVersionKind {
+	return []schema.GroupVersionKind{
+		appobject.Application.GroupVersionKind(), appobject.Deployment.GroupVersionKind(), corev1.SchemeGroupVersion.WithKind("Pod"),
+	}
 }
 
 // target is an Application that has not rolled out yet.

@@ -3,6 +3,7 @@ package state
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -117,4 +118,26 @@ func listObjects(
 		return nil
 	}, append(options, client.InNamespace(c.Namespace))...)
 	return found, err
+}
+
+// errNotGiven marks a desired child that is not among the objects of FromObjects. It may exist in the cluster all the same.
+var errNotGiven = errors.New("no file has it")
+
+// FromObjects finds the children of an Application among objects from files, and needs no cluster.
+func FromObjects(application *unstructured.Unstructured, objects []*unstructured.Unstructured) (*State, error) {
+	app, err := kube.AsApplication(application)
+	if err != nil {
+		return nil, err
+	}
+	return Of(application, func(child appobject.ID) (*unstructured.Unstructured, error) {
+		for _, object := range objects {
+			if object.GroupVersionKind() == child.GroupVersionKind() && object.GetName() == child.Name(app) && object.GetNamespace() == app.Namespace {
+				return object, nil
+			}
+		}
+		if !child.Row().Wanted(app) {
+			return nil, nil
+		}
+		return nil, errNotGiven
+	})
 }
