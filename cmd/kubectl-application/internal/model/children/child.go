@@ -1,13 +1,11 @@
 package children
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -44,37 +42,6 @@ type Child struct {
 	// values reads those of the live object that it was made for.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured
-}
-
-// Read reads all children of an Application, those that are neither wanted nor there left out.
-func Read(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured) ([]*Child, error) {
-	var all []*Child
-	for _, object := range Objects {
-		child, err := ReadOne(ctx, c, app, application, object)
-		if err != nil {
-			return nil, err
-		}
-		if child.Intent != nil || child.Live != nil {
-			all = append(all, child)
-		}
-	}
-	return all, nil
-}
-
-// ReadOne reads one child, which may be neither wanted nor there.
-func ReadOne(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID) (*Child, error) {
-	live, err := appobject.Read(ctx, c, application, object)
-	if err != nil && !apierrors.IsNotFound(err) && !IsDispensable(err, app, object) {
-		return nil, err
-	}
-	return New(app, object, live)
-}
-
-// IsDispensable reports whether a child need not be known that could not be read: the spec wants none, and the user has no right to
-// look whether there is one.
-func IsDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
-	intent, invalid := Wanted(app, object)
-	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 
 // New returns the child of an Application. Live is nil if there is no object of its name.

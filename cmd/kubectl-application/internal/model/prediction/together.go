@@ -20,6 +20,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/together"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
 // Children predicts one reconcile: the outcome of each child that an Application wants or has, after the check across children. Application
@@ -32,7 +33,7 @@ func Children(
 	var all []candidate
 	for i, row := range desired.Table {
 		outcome, err := Child(ctx, c, func() (*children.Child, error) {
-			return children.ReadOne(ctx, c, app, application, children.Objects[i])
+			return state.ReadChild(ctx, c, app, application, children.Objects[i])
 		})
 		if outcome != nil || err != nil {
 			all = append(all, candidate{row: row, outcome: outcome, err: err})

@@ -55,12 +55,32 @@ func Read(ctx context.Context, c *kube.Client, name string) (*State, error) {
 // and an invalid spec are not errors: see State.Err and State.Invalid.
 func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) (*State, error) {
 	return Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
-		live, err := appobject.Read(ctx, c, application, object)
-		if apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse) { // as from a proxy
-			return nil, nil
-		}
-		return live, err
+		return readLive(ctx, c, application, object)
 	})
+}
+
+// ReadChild reads one child again, for a caller that retries. App is the typed form of application. The child may be neither wanted nor there.
+func ReadChild(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID) (*children.Child, error) {
+	live, err := readLive(ctx, c, application, object)
+	if err != nil && !isDispensable(err, app, object) {
+		return nil, err
+	}
+	return children.New(app, object, live)
+}
+
+// readLive returns nil for a child that does not exist. A 404 from a proxy does not prove that, and stays an error.
+func readLive(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, object appobject.ID) (*unstructured.Unstructured, error) {
+	live, err := appobject.Read(ctx, c, application, object)
+	if apierrors.IsNotFound(err) && !apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse) {
+		return nil, nil
+	}
+	return live, err
+}
+
+// isDispensable reports whether a failed read can be ignored: the spec wants no such child, and the user may not read the kind.
+func isDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
+	intent, invalid := children.Wanted(app, object)
+	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 
 // List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for each kind. They are

@@ -57,7 +57,7 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 	s := &State{App: app, Application: application, HasNewer: newer != nil, Unreadable: map[appobject.ID]error{}}
 	for _, object := range children.Objects {
 		there, err := live(object)
-		if err != nil && !children.IsDispensable(err, app, object) {
+		if err != nil && !isDispensable(err, app, object) {
 			s.Unreadable[object] = err
 			continue
 		}
