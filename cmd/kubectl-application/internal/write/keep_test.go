@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"strings"
 	"testing"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -110,5 +111,23 @@ func TestKeepInterrupted(t *testing.T) {
 	}
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: newer}}"); err != nil {
 		t.Errorf("a later apply: %v", err)
+	}
+}
+
+// TestPartlyDiscardedPatch: the steps after the patch must run, because the rest of the spec has changed, but the command must not succeed.
+func TestPartlyDiscardedPatch(t *testing.T) {
+	s, c, _ := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
+		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
+	})
+	edited := s.Application.DeepCopy()
+	edited.Object["spec"] = map[string]any{"image": "theirs", "replicas": int64(2)}
+	w := New(cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard()), c, cli.WriteOptions{Yes: true})
+	var sendErr error
+	err := w.Run(t.Context(), Flow{Jobs: []*Job{{Send: func(ctx context.Context) error {
+		sendErr = w.send(ctx, &patch{live: s.Application, edited: edited}, nil)
+		return sendErr
+	}}}})
+	if sendErr != nil || err == nil || !strings.Contains(err.Error(), "only a part of the change: .spec.replicas of application/web") {
+		t.Errorf("the patch returned %v, and the job %v", sendErr, err)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"reflect"
 	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -30,7 +31,7 @@ type patch struct {
 	// edited is an Application with a changed spec. Its recipients get the fields that the patch adds; nil means nearestAppliers.
 	edited     *unstructured.Unstructured
 	recipients recipients
-	// event is recorded after the patch, if it is set.
+	// event is recorded at the end of the job, if it is set.
 	event *event
 }
 
@@ -89,10 +90,13 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 		w.giveBack(ctx, p.live, p.recipients)
 	}
 	if err := p.verify(response); err != nil {
-		return false, err
+		if p.edited == nil || reflect.DeepEqual(response.Object["spec"], p.live.Object["spec"]) {
+			return false, err
+		}
+		w.incomplete = fmt.Errorf("the API server accepts only a part of the change: %w", err)
 	}
 	if p.event != nil && !w.options.IsDryRun() {
-		w.record(ctx, p.event, p.live)
+		w.patched = append(w.patched, p)
 	}
 	return false, nil
 }

@@ -23,6 +23,10 @@ type Writer struct {
 	// sender sends the changes. In a dry run, it sends them as dry runs.
 	sender  client.Writer
 	options cli.WriteOptions
+	// patched are the stored patches of the running job, whose Events are yet to be recorded.
+	patched []*patch
+	// incomplete names a field of a patched spec that admission has restored. The running job finishes, and then fails with it.
+	incomplete error
 	// user is the name for Events, once it has been read.
 	user string
 }
@@ -73,7 +77,7 @@ func (w *Writer) Run(ctx context.Context, flow Flow) error {
 		flow.Begin(ctx)
 	}
 	for n, job := range pending {
-		job.Err = job.Send(ctx)
+		job.Err = w.runJob(ctx, job)
 		if flow.Progress == nil {
 			if job.Err != nil {
 				return job.Err
@@ -86,6 +90,17 @@ func (w *Writer) Run(ctx context.Context, flow Flow) error {
 		}
 	}
 	return nil
+}
+
+// runJob records the Events last, so that they do not delay the patches of an interrupted command.
+func (w *Writer) runJob(ctx context.Context, job *Job) error {
+	err := job.Send(ctx)
+	err = errors.Join(err, w.incomplete)
+	for _, p := range w.patched {
+		w.record(context.WithoutCancel(ctx), p.event, p.live)
+	}
+	w.patched, w.incomplete = nil, nil
+	return err
 }
 
 // RunBatch is Run for many Applications. It prints a line for each job that it sends and a total, and fails if any job has failed. Done

@@ -20,7 +20,7 @@ import (
 )
 
 // CheckManager checks the value of --manager. A manager that owns no field gets a warning, because "import --adopt", "keep" or an earlier
-// run may have taken its fields already. It is an error if the name looks wrong, since success would then hide the remaining claims.
+// run may have taken its fields already. It is an error if the name looks misspelt or a conflict remains, which success would hide.
 func CheckManager(s *state.State, selection *children.Selection) (warning string, err error) {
 	name := selection.Manager
 	if name == "" {
@@ -41,7 +41,7 @@ func CheckManager(s *state.State, selection *children.Selection) (warning string
 	message := fmt.Sprintf("no manager %q owns anything of the objects of Application %s: the other managers there are %s",
 		name, s.App.Name, cmp.Or(strings.Join(quoted, ", "), "none"))
 	suggestion := words.DidYouMean(name, known)
-	if !isDroppedByPlugin(name) && (suggestion != "" || len(conflicting) > 0) {
+	if len(conflicting) > 0 || suggestion != "" && !isDroppedByPlugin(name) {
 		return "", refuse("%s%s", message, suggestion)
 	}
 	return message, nil

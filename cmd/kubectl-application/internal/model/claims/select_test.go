@@ -38,8 +38,8 @@ func TestCheckManager(t *testing.T) {
 		"a misspelt owner":                       {helm: sharing, manager: "hlem", err: `no manager "hlem"` + none + "; did you mean helm?"},
 		"a former owner":                         {helm: sharing, manager: "terraform", warning: `no manager "terraform"` + none},
 		"an unknown name beside a conflict":      {helm: conflicting, manager: "terraform", err: `no manager "terraform"` + none},
-		"a kubectl command beside a conflict":    {helm: conflicting, manager: "kubectl-edit", warning: `no manager "kubectl-edit"` + none},
-		"the manager of hotfixes, a second time": {helm: conflicting, manager: "application-kept", warning: `no manager "application-kept"` + none},
+		"a kubectl command beside a conflict":    {helm: conflicting, manager: "kubectl-edit", err: `no manager "kubectl-edit"` + none},
+		"the manager of hotfixes, a second time": {helm: sharing, manager: "application-kept", warning: `no manager "application-kept"` + none},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := childtest.StateOf(t, childtest.New(t).Overwrite("helm", tc.helm).Child(ourSpec))
