@@ -423,7 +423,7 @@ linters:
               desc: is no room below this one
         room-plugin:
           list-mode: lax
-          files: ["**/cmd/kubectl-application/**", "!$test"]
+          files: ["**/cmd/kubectl-application/**", "!$test", "!**/cmd/kubectl-application/internal/**/*test/*.go"]
           allow:
             - mycompany.io/application-operator/applyconfigs
             - mycompany.io/application-operator/cmd/internal
