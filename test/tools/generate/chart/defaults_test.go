@@ -1,0 +1,71 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"reflect"
+	"strings"
+	"testing"
+	gotemplate "text/template"
+
+	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
+)
+
+// helmFunctions are the functions of Helm that the defaults use. The upgrade suite renders the real chart with Helm itself.
+var helmFunctions = gotemplate.FuncMap{
+	"hasKey": func(in fields, key string) bool { _, found := in[key]; return found },
+	"set":    func(in fields, key string, value any) fields { in[key] = value; return in },
+	"kindIs": func(kind string, value any) bool { return reflect.ValueOf(value).Kind().String() == kind },
+	"fromJson": func(text string) (content fields, err error) {
+		err = json.Unmarshal([]byte(text), &content)
+		return content, err
+	},
+}
+
+func TestDefaultsTemplate(t *testing.T) {
+	const defaults = `{old: {a: 1, added: true}, labels: {a: b, c: d}, new-group: {inner: {text: 'a "}}"', list: [1]}}}`
+	folder := t.TempDir()
+	for name, content := range map[string]string{
+		"first.yaml":         "{old: {a: 1}, labels: {a: b}}",
+		"values.yaml":        defaults,
+		"values.schema.json": "properties: {old: {properties: {a: {}, added: {}}}, labels: {}, new-group: {properties: {inner: {properties: {text: {}, list: {}}}}}}",
+	} {
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	text, err := defaultsTemplate(folder, filepath.Join(folder, "first.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	parsed := gotemplate.Must(gotemplate.New("").Funcs(helmFunctions).Parse(text))
+
+	const group = `new-group: {inner: {text: 'a "}}"', list: [1]}}`
+	for name, tc := range map[string]struct{ given, want string }{
+		"later values are added at any depth":  {"{old: {a: 2}}", "{old: {a: 2, added: true}, " + group + "}"},
+		"a later group is completed":           {"{new-group: {inner: {list: [1]}}}", "{" + group + "}"},
+		"empty values stay":                    {"{old: {added: false}, new-group: {inner: {text: '', list: []}}}", "{old: {added: false}, new-group: {inner: {text: '', list: []}}}"},
+		"removed values of the first stay out": {"{old: {}}", "{old: {added: true}, " + group + "}"},
+		"a free-form map gets no keys":         {"{labels: {}}", "{labels: {}, " + group + "}"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var got, want fields
+			var output strings.Builder
+			for _, err := range []error{
+				yaml.Unmarshal([]byte(tc.given), &got), yaml.Unmarshal([]byte(tc.want), &want),
+			} {
+				if err != nil {
+					t.Fatal(err)
+				}
+			}
+			if err := parsed.ExecuteTemplate(&output, defaultsName, fields{"Values": got}); err != nil || output.Len() > 0 {
+				t.Fatalf("got error %v and output %q", err, output.String())
+			}
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("values differ (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
