@@ -25,13 +25,18 @@ const (
 )
 
 var _ = Describe("Recording a release", func() {
-	It("stores its manifests and the objects that its operator wrote", func(ctx SpecContext) {
+	It("stores its manifests, its chart values and the objects that its operator wrote", func(ctx SpecContext) {
 		r, deploy := release(os.Getenv(envRelease)), filepath.Join(os.Getenv(envSource), "deploy")
 		if r == "" {
 			Skip("only when " + envRelease + " names the release")
 		}
 		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.recordManifests(ctx, deploy)})
 		Expect(env.StartOperator(ctx)).To(Succeed())
+		if r != firstRelease { // it had no chart
+			values, err := os.ReadFile(filepath.Join(deploy, "chart", "values.yaml"))
+			Expect(err).NotTo(HaveOccurred())
+			Expect(os.WriteFile(r.values(), values, 0o644)).To(Succeed())
+		}
 
 		By("applying the samples client-side, and the scenarios server-side")
 		createNamespace(ctx, scenarioNamespace)

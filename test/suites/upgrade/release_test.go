@@ -10,7 +10,9 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -21,7 +23,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and the objects that its operator wrote.
+// A release is a folder in testdata, named by its tag or commit. It holds the release's manifests and chart values, the objects that its
+// operator wrote, and the command sequences of its manual.
 type release string
 
 const (
@@ -32,6 +35,11 @@ const (
 
 func (r release) manifests() string { return filepath.Join("testdata", string(r), "install.yaml") }
 func (r release) objects() string   { return filepath.Join("testdata", string(r), "objects.jsonl") }
+func (r release) values() string    { return filepath.Join("testdata", string(r), "values.yaml") }
+func (r release) commands() string  { return filepath.Join("testdata", string(r), "commands.txtar") }
+
+// repository is the root of the source tree.
+var repository = filepath.Join("..", "..", "..")
 
 // releases returns all recorded releases.
 func releases() (all []release) {
@@ -47,6 +55,8 @@ var storedKinds = []schema.GroupVersionKind{
 	v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind),
 	appsv1.SchemeGroupVersion.WithKind("Deployment"),
 	corev1.SchemeGroupVersion.WithKind("Service"),
+	autoscalingv2.SchemeGroupVersion.WithKind("HorizontalPodAutoscaler"),
+	policyv1.SchemeGroupVersion.WithKind("PodDisruptionBudget"),
 }
 
 // restore creates the recorded objects with their status and managedFields, and waits until their pods run.

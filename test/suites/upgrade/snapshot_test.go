@@ -57,7 +57,11 @@ func snapshot(ctx context.Context) map[client.ObjectKey]*workload {
 		all[client.ObjectKeyFromObject(&apps.Items[i])] = &workload{app: &apps.Items[i]}
 	}
 	for i := range services.Items {
-		if w := all[client.ObjectKeyFromObject(&services.Items[i])]; w != nil {
+		key := client.ObjectKeyFromObject(&services.Items[i])
+		if owner := metav1.GetControllerOf(&services.Items[i]); owner != nil { // spec.serviceName gives the Service another name
+			key.Name = owner.Name
+		}
+		if w := all[key]; w != nil {
 			w.service = &services.Items[i]
 		}
 	}

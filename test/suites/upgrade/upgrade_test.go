@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -110,7 +109,9 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 		}
 		Expect(writes(v1alpha1.Resource)).To(BeEmpty())
 		if !s.ClaimsMore || r != firstRelease {
-			Expect(append(writes("deployments"), writes("services")...)).To(BeEmpty())
+			for _, resource := range []string{"deployments", "services", "horizontalpodautoscalers", "poddisruptionbudgets"} {
+				Expect(writes(resource)).To(BeEmpty())
+			}
 			// The wording of the status may change, but only once.
 			Expect(len(writes(v1alpha1.Resource+"/status", cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1), key.Name)
 		}
@@ -121,9 +122,7 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*workload) {
 	GinkgoHelper()
 	By("releasing a new image")
-	plugin, err := harness.BuildPlugin(ctx)
-	Expect(err).NotTo(HaveOccurred())
-	GinkgoT().Setenv("PATH", filepath.Dir(plugin)+string(os.PathListSeparator)+os.Getenv("PATH"))
+	usePlugin(ctx)
 	const image = "registry.example/web:next"
 	all := scenarios()
 	var clientSide []string

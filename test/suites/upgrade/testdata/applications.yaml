@@ -109,6 +109,19 @@ custom-names:
     expose: ClusterIP
     selector: {matchLabels: {run: custom-names}}
 
+# Optional children.
+optional-children:
+  notIn: [2a943c5, 0c0e5e89]
+  spec:
+    image: registry.example/web:1
+    port: 8080
+    expose: ClusterIP
+    serviceName: front
+    resources: {requests: {cpu: 100m}}
+    autoscaling: {minReplicas: 2, maxReplicas: 4}
+    disruptionBudget: {}
+    deletionPolicy: Orphan
+
 # Other field managers.
 conflict:
   spec: {image: registry.example/web:1, replicas: 1}

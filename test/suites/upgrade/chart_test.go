@@ -1,0 +1,66 @@
+package upgrade
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+)
+
+// allComponents enables the templates that the default values leave out.
+const allComponents = "--set=guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,webhook.enabled=true,watchNamespaces={shop}"
+
+var chart = filepath.Join(repository, "deploy", "chart")
+
+var _ = Describe("The chart", func() {
+	for _, r := range releases() {
+		if r == firstRelease { // it had no chart
+			continue
+		}
+		It("renders with the values of "+string(r)+" in place of its own, as helm upgrade --reuse-values does", func(ctx SpecContext) {
+			values, err := os.ReadFile(r.values())
+			Expect(err).NotTo(HaveOccurred())
+			reused := GinkgoT().TempDir()
+			Expect(os.CopyFS(reused, os.DirFS(chart))).To(Succeed())
+			Expect(os.WriteFile(filepath.Join(reused, "values.yaml"), values, 0o600)).To(Succeed())
+
+			helm := buildHelm(ctx)
+			for _, flags := range [][]string{nil, {allComponents}} {
+				Expect(helm.template(ctx, reused, flags...)).To(Equal(helm.template(ctx, chart, append(flags, "--values="+r.values())...)),
+					"each value that the release lacks has its default")
+			}
+		})
+	}
+
+	It("lets null remove a default of the first released chart", func(ctx SpecContext) {
+		Expect(buildHelm(ctx).template(ctx, chart, "--set=resources=null,nodeSelector=null")).
+			NotTo(Or(ContainSubstring("memory: 256Mi"), ContainSubstring("kubernetes.io/os: linux")))
+	})
+})
+
+// helmBinary is the path of Helm.
+type helmBinary string
+
+func buildHelm(ctx context.Context) helmBinary {
+	GinkgoHelper()
+	return helmBinary(strings.TrimSpace(output(exec.CommandContext(ctx, "go", "-C", filepath.Join(repository, "test", "tools", "pinned", "helm"), "tool", "-n", "helm"))))
+}
+
+func (h helmBinary) template(ctx context.Context, chart string, flags ...string) string {
+	GinkgoHelper()
+	return output(exec.CommandContext(ctx, string(h), append([]string{"template", "application-operator", chart}, flags...)...))
+}
+
+// output runs a command that must succeed, and returns its standard output.
+func output(command *exec.Cmd) string {
+	GinkgoHelper()
+	var stderr strings.Builder
+	command.Stderr = &stderr
+	stdout, err := command.Output()
+	Expect(err).NotTo(HaveOccurred(), "%s: %s", command, &stderr)
+	return string(stdout)
+}

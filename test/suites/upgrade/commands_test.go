@@ -1,0 +1,140 @@
+package upgrade
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"github.com/rogpeppe/go-internal/txtar"
+	"k8s.io/client-go/tools/clientcmd"
+
+	"mycompany.io/application-operator/test/support/harness"
+	"mycompany.io/application-operator/test/support/suite"
+)
+
+var _ = Describe("The commands of a released manual", Ordered, ContinueOnFailure, func() {
+	BeforeAll(func(ctx SpecContext) {
+		start(ctx, harness.Options{Controllers: true})
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		usePlugin(ctx)
+	})
+
+	for _, r := range releases() {
+		m, err := r.manual()
+		if err != nil || len(m.sequences) == 0 {
+			It("are recorded for "+string(r), func() {
+				Expect(err).NotTo(HaveOccurred(), "write the command sequences of the release's manual, as test/README.md describes")
+				Fail(r.commands() + " has no sequence")
+			})
+			continue
+		}
+		for _, s := range m.sequences {
+			It("work as in "+string(r)+": "+s.title, func(ctx SpecContext) {
+				t := newTerminal(ctx, m.files)
+				DeferCleanup(suite.DeleteWorkloads, env, t.namespace) // some commands look at all namespaces
+				for _, c := range s.commands {
+					t.expect(ctx, c)
+				}
+			})
+		}
+	}
+})
+
+// manual is the content of a release's commands.txtar. A section named *.yaml is a file in the working directory. Any other section is a
+// sequence of shell commands, one per line; an indented line continues the command before it. A command must exit with 0, unless it ends
+// with the comment "# exit N".
+type manual struct {
+	files     []txtar.File
+	sequences []sequence
+}
+
+type sequence struct {
+	title    string
+	commands []command
+}
+
+type command struct {
+	script string
+	exit   int
+}
+
+var (
+	commandPattern = regexp.MustCompile(`(?m)^[^#\s].*(\n[ \t].*)*`)
+	exitPattern    = regexp.MustCompile(`# exit (\d+)$`)
+)
+
+func (r release) manual() (m manual, err error) {
+	archive, err := txtar.ParseFile(r.commands())
+	if err != nil {
+		return m, err
+	}
+	for _, section := range archive.Files {
+		if filepath.Ext(section.Name) == ".yaml" {
+			m.files = append(m.files, section)
+			continue
+		}
+		s := sequence{title: section.Name}
+		for _, script := range commandPattern.FindAllString(string(section.Data), -1) {
+			c := command{script: script}
+			if match := exitPattern.FindStringSubmatch(script); match != nil {
+				c.exit, _ = strconv.Atoi(match[1]) // the pattern matches only digits
+			}
+			s.commands = append(s.commands, c)
+		}
+		if len(s.commands) == 0 {
+			return m, fmt.Errorf("%s: the sequence %q has no command", r.commands(), s.title)
+		}
+		m.sequences = append(m.sequences, s)
+	}
+	return m, nil
+}
+
+// terminal runs commands in a directory of its own. Its namespace is the default of kubectl, and the variable NAMESPACE.
+type terminal struct{ namespace, dir string }
+
+func newTerminal(ctx context.Context, files []txtar.File) terminal {
+	GinkgoHelper()
+	namespace := suite.CreateNamespace(ctx, env)
+	t := terminal{namespace: namespace, dir: GinkgoT().TempDir()}
+	for _, file := range files {
+		Expect(os.WriteFile(filepath.Join(t.dir, file.Name), file.Data, 0o600)).To(Succeed())
+	}
+	config, err := clientcmd.LoadFromFile(env.Kubeconfig())
+	Expect(err).NotTo(HaveOccurred())
+	config.Contexts[config.CurrentContext].Namespace = namespace
+	Expect(clientcmd.WriteToFile(*config, filepath.Join(t.dir, "kubeconfig"))).To(Succeed())
+	return t
+}
+
+// prelude defines await, with which a sequence waits for the operator or checks a result: "await OBJECT JSONPATH VALUE".
+var prelude = `await() { kubectl wait "$1" --for=create --timeout=` + harness.Patience.String() + ` &&
+	kubectl wait "$1" --for="jsonpath={$2}=$3" --timeout=` + harness.Patience.String() + "; }\n"
+
+// expect runs a command, and checks its exit code.
+func (t terminal) expect(ctx context.Context, c command) {
+	GinkgoHelper()
+	By(c.script)
+	kubectl, err := env.KubectlCommand(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	shell := exec.CommandContext(ctx, "sh", "-c", prelude+c.script)
+	shell.Dir = t.dir
+	shell.Env = append(kubectl.Environ(), "NAMESPACE="+t.namespace, "KUBECONFIG="+filepath.Join(t.dir, "kubeconfig"),
+		"PATH="+strings.Join([]string{filepath.Dir(kubectl.Path), os.Getenv("PATH")}, string(os.PathListSeparator)))
+	printed, err := shell.CombinedOutput()
+	Expect(shell.ProcessState.ExitCode()).To(Equal(c.exit), "exit code of: %s\n%s%v", c.script, printed, err)
+}
+
+// usePlugin puts today's plugin on the PATH.
+func usePlugin(ctx context.Context) {
+	GinkgoHelper()
+	plugin, err := harness.BuildPlugin(ctx)
+	Expect(err).NotTo(HaveOccurred())
+	GinkgoT().Setenv("PATH", filepath.Dir(plugin)+string(os.PathListSeparator)+os.Getenv("PATH"))
+}

@@ -1,0 +1,3433 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+    pod-security.kubernetes.io/enforce: restricted
+    pod-security.kubernetes.io/warn: restricted
+  name: application-operator-system
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    controller-gen.kubebuilder.io/version: v0.21.0
+    kustomize.toolkit.fluxcd.io/prune: disabled
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: applications.application.mycompany.io
+spec:
+  group: application.mycompany.io
+  names:
+    categories:
+    - all
+    kind: Application
+    listKind: ApplicationList
+    plural: applications
+    shortNames:
+    - appl
+    singular: application
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - description: Image of the main container
+      jsonPath: .spec.image
+      name: Image
+      type: string
+    - description: Pending, Running or Failed
+      jsonPath: .status.phase
+      name: Phase
+      type: string
+    - description: Whether the Deployment and the Service match the spec, and the
+        Deployment has rolled out
+      jsonPath: .status.conditions[?(@.type=="Ready")].status
+      name: Ready
+      type: string
+    - description: Whether enough pods are available
+      jsonPath: .status.conditions[?(@.type=="Available")].status
+      name: Available
+      type: string
+    - description: Whether the Deployment and the Service match the spec, or why not
+      jsonPath: .status.conditions[?(@.type=="Synced")].reason
+      name: Synced
+      type: string
+    - description: Number of fields that other managers own with different values;
+        status.conflicts lists them
+      jsonPath: .status.conflictCount
+      name: Conflicts
+      type: integer
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - description: The most important problem, or that there is none
+      jsonPath: .status.message
+      name: Message
+      priority: 1
+      type: string
+    - description: Number of ready pods
+      jsonPath: .status.deploymentStatus.readyReplicas
+      name: Pods
+      priority: 1
+      type: integer
+    - description: Address of the Service
+      jsonPath: .status.address
+      name: Address
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: |-
+          Application describes a program that runs as a Deployment and can have a Service, an autoscaler, a disruption budget and a route.
+          The operator owns only the fields that the spec sets.
+        properties:
+          apiVersion:
+            description: |-
+              APIVersion defines the versioned schema of this representation of an object.
+              Servers should convert recognized schemas to the latest internal value, and
+              may reject unrecognized values.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            type: string
+          kind:
+            description: |-
+              Kind is a string value representing the REST resource this object represents.
+              Servers may infer this from the endpoint the client submits requests to.
+              Cannot be updated.
+              In CamelCase.
+              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: spec is the desired state.
+            properties:
+              args:
+                description: args are the arguments of the entry point. $(NAME) is
+                  replaced by the variable of that name.
+                items:
+                  type: string
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+              autoscaling:
+                description: autoscaling creates a HorizontalPodAutoscaler for the
+                  Deployment. It excludes replicas.
+                nullable: true
+                properties:
+                  behavior:
+                    description: behavior limits how fast the autoscaler scales, as
+                      in an autoscaling/v2 HorizontalPodAutoscaler.
+                    nullable: true
+                    properties:
+                      scaleDown:
+                        description: |-
+                          scaleDown is scaling policy for scaling Down.
+                          If not set, the default value is to allow to scale down to minReplicas pods, with a
+                          300 second stabilization window (i.e., the highest recommendation for
+                          the last 300sec is used).
+                        nullable: true
+                        properties:
+                          policies:
+                            description: |-
+                              policies is a list of potential scaling polices which can be used during scaling.
+                              If not set, use the default values:
+                              - For scale up: allow doubling the number of pods, or an absolute change of 4 pods in a 15s window.
+                              - For scale down: allow all pods to be removed in a 15s window.
+                            items:
+                              description: HPAScalingPolicy is a single policy which
+                                must hold true for a specified past interval.
+                              properties:
+                                periodSeconds:
+                                  description: |-
+                                    periodSeconds specifies the window of time for which the policy should hold true.
+                                    PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                                type:
+                                  description: type is used to specify the scaling
+                                    policy.
+                                  type: string
+                                value:
+                                  description: |-
+                                    value contains the amount of change which is permitted by the policy.
+                                    It must be greater than zero
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                              required:
+                              - periodSeconds
+                              - type
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          selectPolicy:
+                            description: |-
+                              selectPolicy is used to specify which policy should be used.
+                              If not set, the default value Max is used.
+                            nullable: true
+                            type: string
+                          stabilizationWindowSeconds:
+                            description: |-
+                              stabilizationWindowSeconds is the number of seconds for which past recommendations should be
+                              considered while scaling up or scaling down.
+                              StabilizationWindowSeconds must be greater than or equal to zero and less than or equal to 3600 (one hour).
+                              If not set, use the default values:
+                              - For scale up: 0 (i.e. no stabilization is done).
+                              - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            nullable: true
+                            type: integer
+                          tolerance:
+                            description: |-
+                              tolerance is the tolerance on the ratio between the current and desired
+                              metric value under which no updates are made to the desired number of
+                              replicas (e.g. 0.01 for 1%). Must be greater than or equal to zero. If not
+                              set, the default cluster-wide tolerance is applied (by default 10%).
+
+                              For example, if autoscaling is configured with a memory consumption target of 100Mi,
+                              and scale-down and scale-up tolerances of 5% and 1% respectively, scaling will be
+                              triggered when the actual consumption falls below 95Mi or exceeds 101Mi.
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                      scaleUp:
+                        description: |-
+                          scaleUp is scaling policy for scaling Up.
+                          If not set, the default value is the higher of:
+                            * increase no more than 4 pods per 60 seconds
+                            * double the number of pods per 60 seconds
+                          No stabilization is used.
+                        nullable: true
+                        properties:
+                          policies:
+                            description: |-
+                              policies is a list of potential scaling polices which can be used during scaling.
+                              If not set, use the default values:
+                              - For scale up: allow doubling the number of pods, or an absolute change of 4 pods in a 15s window.
+                              - For scale down: allow all pods to be removed in a 15s window.
+                            items:
+                              description: HPAScalingPolicy is a single policy which
+                                must hold true for a specified past interval.
+                              properties:
+                                periodSeconds:
+                                  description: |-
+                                    periodSeconds specifies the window of time for which the policy should hold true.
+                                    PeriodSeconds must be greater than zero and less than or equal to 1800 (30 min).
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                                type:
+                                  description: type is used to specify the scaling
+                                    policy.
+                                  type: string
+                                value:
+                                  description: |-
+                                    value contains the amount of change which is permitted by the policy.
+                                    It must be greater than zero
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  type: integer
+                              required:
+                              - periodSeconds
+                              - type
+                              - value
+                              type: object
+                            nullable: true
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          selectPolicy:
+                            description: |-
+                              selectPolicy is used to specify which policy should be used.
+                              If not set, the default value Max is used.
+                            nullable: true
+                            type: string
+                          stabilizationWindowSeconds:
+                            description: |-
+                              stabilizationWindowSeconds is the number of seconds for which past recommendations should be
+                              considered while scaling up or scaling down.
+                              StabilizationWindowSeconds must be greater than or equal to zero and less than or equal to 3600 (one hour).
+                              If not set, use the default values:
+                              - For scale up: 0 (i.e. no stabilization is done).
+                              - For scale down: 300 (i.e. the stabilization window is 300 seconds long).
+                            format: int32
+                            maximum: 2147483647
+                            minimum: -2147483648
+                            nullable: true
+                            type: integer
+                          tolerance:
+                            description: |-
+                              tolerance is the tolerance on the ratio between the current and desired
+                              metric value under which no updates are made to the desired number of
+                              replicas (e.g. 0.01 for 1%). Must be greater than or equal to zero. If not
+                              set, the default cluster-wide tolerance is applied (by default 10%).
+
+                              For example, if autoscaling is configured with a memory consumption target of 100Mi,
+                              and scale-down and scale-up tolerances of 5% and 1% respectively, scaling will be
+                              triggered when the actual consumption falls below 95Mi or exceeds 101Mi.
+                            maxItems: 0
+                            maxLength: 400
+                            maxProperties: 0
+                            minItems: 1
+                            minProperties: 1
+                            not:
+                              enum:
+                              - true
+                              - false
+                            nullable: true
+                            pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                    type: object
+                  maxReplicas:
+                    description: maxReplicas is the highest number of pods.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  metrics:
+                    description: metrics are those of an autoscaling/v2 HorizontalPodAutoscaler.
+                    items:
+                      description: |-
+                        MetricSpec specifies how to scale based on a single metric
+                        (only `type` and one other matching field should be set at once).
+                      properties:
+                        containerResource:
+                          description: |-
+                            containerResource refers to a resource metric (such as those specified in
+                            requests and limits) known to Kubernetes describing a single container in
+                            each pod of the current scale target (e.g. CPU or memory). Such metrics are
+                            built in to Kubernetes, and have special scaling options on top of those
+                            available to normal per-pod metrics using the "pods" source.
+                          nullable: true
+                          properties:
+                            container:
+                              description: container is the name of the container
+                                in the pods of the scaling target
+                              type: string
+                            name:
+                              description: name is the name of the resource in question.
+                              type: string
+                            target:
+                              description: target specifies the target value for the
+                                given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric
+                                    type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric
+                                    (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - container
+                          - name
+                          - target
+                          type: object
+                        external:
+                          description: |-
+                            external refers to a global metric that is not associated
+                            with any Kubernetes object. It allows autoscaling based on information
+                            coming from components running outside of cluster
+                            (for example length of queue in cloud messaging service, or
+                            QPS from loadbalancer running outside of cluster).
+                          nullable: true
+                          properties:
+                            metric:
+                              description: metric identifies the target metric by
+                                name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label
+                                        selector requirements. The requirements are
+                                        ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that
+                                              the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the
+                                given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric
+                                    type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric
+                                    (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - metric
+                          - target
+                          type: object
+                        object:
+                          description: |-
+                            object refers to a metric describing a single kubernetes object
+                            (for example, hits-per-second on an Ingress object).
+                          nullable: true
+                          properties:
+                            describedObject:
+                              description: describedObject specifies the descriptions
+                                of a object,such as kind,name apiVersion
+                              properties:
+                                apiVersion:
+                                  description: apiVersion is the API version of the
+                                    referent
+                                  nullable: true
+                                  type: string
+                                kind:
+                                  description: 'kind is the kind of the referent;
+                                    More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+                                  type: string
+                                name:
+                                  description: 'name is the name of the referent;
+                                    More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names'
+                                  type: string
+                              required:
+                              - kind
+                              - name
+                              type: object
+                            metric:
+                              description: metric identifies the target metric by
+                                name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label
+                                        selector requirements. The requirements are
+                                        ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that
+                                              the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the
+                                given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric
+                                    type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric
+                                    (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - describedObject
+                          - metric
+                          - target
+                          type: object
+                        pods:
+                          description: |-
+                            pods refers to a metric describing each pod in the current scale target
+                            (for example, transactions-processed-per-second).  The values will be
+                            averaged together before being compared to the target value.
+                          nullable: true
+                          properties:
+                            metric:
+                              description: metric identifies the target metric by
+                                name and selector
+                              properties:
+                                name:
+                                  description: name is the name of the given metric
+                                  type: string
+                                selector:
+                                  description: |-
+                                    selector is the string-encoded form of a standard kubernetes label selector for the given metric
+                                    When set, it is passed as an additional parameter to the metrics server for more specific metrics scoping.
+                                    When unset, just the metricName will be used to gather metrics.
+                                  nullable: true
+                                  properties:
+                                    matchExpressions:
+                                      description: matchExpressions is a list of label
+                                        selector requirements. The requirements are
+                                        ANDed.
+                                      items:
+                                        description: |-
+                                          A label selector requirement is a selector that contains values, a key, and an operator that
+                                          relates the key and values.
+                                        properties:
+                                          key:
+                                            description: key is the label key that
+                                              the selector applies to.
+                                            type: string
+                                          operator:
+                                            description: |-
+                                              operator represents a key's relationship to a set of values.
+                                              Valid operators are In, NotIn, Exists and DoesNotExist.
+                                            type: string
+                                          values:
+                                            description: |-
+                                              values is an array of string values. If the operator is In or NotIn,
+                                              the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                                              the values array must be empty. This array is replaced during a strategic
+                                              merge patch.
+                                            items:
+                                              type: string
+                                            nullable: true
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    matchLabels:
+                                      additionalProperties:
+                                        nullable: true
+                                        type: string
+                                      description: |-
+                                        matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                                        map is equivalent to an element of matchExpressions, whose key field is "key", the
+                                        operator is "In", and the values array contains only "value". The requirements are ANDed.
+                                      nullable: true
+                                      type: object
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                              required:
+                              - name
+                              type: object
+                            target:
+                              description: target specifies the target value for the
+                                given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric
+                                    type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric
+                                    (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - metric
+                          - target
+                          type: object
+                        resource:
+                          description: |-
+                            resource refers to a resource metric (such as those specified in
+                            requests and limits) known to Kubernetes describing each pod in the
+                            current scale target (e.g. CPU or memory). Such metrics are built in to
+                            Kubernetes, and have special scaling options on top of those available
+                            to normal per-pod metrics using the "pods" source.
+                          nullable: true
+                          properties:
+                            name:
+                              description: name is the name of the resource in question.
+                              type: string
+                            target:
+                              description: target specifies the target value for the
+                                given metric
+                              properties:
+                                averageUtilization:
+                                  description: |-
+                                    averageUtilization is the target value of the average of the
+                                    resource metric across all relevant pods, represented as a percentage of
+                                    the requested value of the resource for the pods.
+                                    Currently only valid for Resource metric source type
+                                  format: int32
+                                  maximum: 2147483647
+                                  minimum: -2147483648
+                                  nullable: true
+                                  type: integer
+                                averageValue:
+                                  description: |-
+                                    averageValue is the target value of the average of the
+                                    metric across all relevant pods (as a quantity)
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                                type:
+                                  description: type represents whether the metric
+                                    type is Utilization, Value, or AverageValue
+                                  type: string
+                                value:
+                                  description: value is the target value of the metric
+                                    (as a quantity).
+                                  maxItems: 0
+                                  maxLength: 400
+                                  maxProperties: 0
+                                  minItems: 1
+                                  minProperties: 1
+                                  not:
+                                    enum:
+                                    - true
+                                    - false
+                                  nullable: true
+                                  pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              required:
+                              - type
+                              type: object
+                          required:
+                          - name
+                          - target
+                          type: object
+                        type:
+                          description: |-
+                            type is the type of metric source.  It should be one of "ContainerResource", "External",
+                            "Object", "Pods" or "Resource", each mapping to a matching field in the object.
+                          type: string
+                      required:
+                      - type
+                      type: object
+                    maxItems: 100
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  minReplicas:
+                    description: 'minReplicas is the lowest number of pods, with which
+                      a new Deployment starts. Absent: 1.'
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    nullable: true
+                    type: integer
+                  targetCPUUtilizationPercentage:
+                    description: |-
+                      targetCPUUtilizationPercentage is the average CPU usage to aim for, in percent of the pods' requests. Absent, and without
+                      metrics: 80.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    nullable: true
+                    type: integer
+                required:
+                - maxReplicas
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.autoscaling.minReplicas is above maxReplicas: lower
+                    the first or raise the second'
+                  rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
+                - message: 'spec.autoscaling has both targetCPUUtilizationPercentage
+                    and metrics: keep one of the two'
+                  rule: '!has(self.targetCPUUtilizationPercentage) || !has(self.metrics)'
+              command:
+                description: command replaces the image's entry point. $(NAME) is
+                  replaced by the variable of that name.
+                items:
+                  type: string
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+              conflictPolicy:
+                description: |-
+                  conflictPolicy says what happens while another field manager owns a field of a child with a value
+                  that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
+                  others, and takes each field back, without force, as soon as its owner releases it; but where an old
+                  container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
+                  lists the fields. Absent: Abort.
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.conflictPolicy must be one of "Abort", "Yield"
+                  rule: self in ["Abort", "Yield"]
+              containerName:
+                description: 'containerName is the name of the main container. Absent:
+                  app. If you change it, the pods are replaced.'
+                maxLength: 63
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.containerName must be lower case letters, digits or
+                    '-', and begin and end with a letter or digit
+                  rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
+              deletionPolicy:
+                description: |-
+                  deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
+                  Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.deletionPolicy must be one of "Delete", "Orphan"
+                  rule: self in ["Delete", "Orphan"]
+              deployment:
+                description: |-
+                  deployment is a partial Deployment, for all fields that the rest of the spec does not have. It is merged over the
+                  generated Deployment by the rules of Server-Side Apply, lists by their keys. The operator owns only the fields that it
+                  names. The main container is called "app", unless containerName is set. For example:
+
+                    deployment:
+                      spec:
+                        strategy: {type: Recreate}
+                        template:
+                          spec:
+                            containers:
+                            - name: app
+                              securityContext: {runAsNonRoot: true}
+                            - name: proxy
+                              image: envoy:1.34
+
+                  See `kubectl explain deployment` for the fields. Names, owners, selectors and their labels, and the status cannot be set
+                  here. Other defaults of the operator, such as labels, can be replaced. It is an error to set a field that another field of
+                  the spec also sets, such as replicas, or one that a Deployment does not have. The condition Synced then has the reason
+                  Invalid, and nothing is applied.
+                nullable: true
+                properties:
+                  metadata:
+                    description: Labels and annotations.
+                    nullable: true
+                    x-kubernetes-preserve-unknown-fields: true
+                  spec:
+                    description: See `kubectl explain deployment.spec`.
+                    nullable: true
+                    properties:
+                      template:
+                        nullable: true
+                        properties:
+                          spec:
+                            description: See `kubectl explain deployment.spec.template.spec`.
+                            nullable: true
+                            properties:
+                              containers:
+                                items:
+                                  properties:
+                                    env:
+                                      items:
+                                        properties:
+                                          name:
+                                            type: string
+                                        required:
+                                        - name
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - name
+                                      x-kubernetes-list-type: map
+                                    name:
+                                      type: string
+                                    ports:
+                                      items:
+                                        properties:
+                                          containerPort:
+                                            format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
+                                            type: integer
+                                          protocol:
+                                            default: TCP
+                                            type: string
+                                        required:
+                                        - containerPort
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - containerPort
+                                      - protocol
+                                      x-kubernetes-list-type: map
+                                    resources:
+                                      nullable: true
+                                      properties:
+                                        claims:
+                                          items:
+                                            properties:
+                                              name:
+                                                type: string
+                                            required:
+                                            - name
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          nullable: true
+                                          type: array
+                                          x-kubernetes-list-map-keys:
+                                          - name
+                                          x-kubernetes-list-type: map
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    volumeDevices:
+                                      items:
+                                        properties:
+                                          devicePath:
+                                            type: string
+                                        required:
+                                        - devicePath
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - devicePath
+                                      x-kubernetes-list-type: map
+                                    volumeMounts:
+                                      items:
+                                        properties:
+                                          mountPath:
+                                            type: string
+                                        required:
+                                        - mountPath
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - mountPath
+                                      x-kubernetes-list-type: map
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              evictionResponders:
+                                items:
+                                  properties:
+                                    name:
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              hostAliases:
+                                items:
+                                  properties:
+                                    ip:
+                                      type: string
+                                  required:
+                                  - ip
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - ip
+                                x-kubernetes-list-type: map
+                              imagePullSecrets:
+                                items:
+                                  properties:
+                                    name:
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              initContainers:
+                                items:
+                                  properties:
+                                    env:
+                                      items:
+                                        properties:
+                                          name:
+                                            type: string
+                                        required:
+                                        - name
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - name
+                                      x-kubernetes-list-type: map
+                                    name:
+                                      type: string
+                                    ports:
+                                      items:
+                                        properties:
+                                          containerPort:
+                                            format: int32
+                                            maximum: 2147483647
+                                            minimum: -2147483648
+                                            type: integer
+                                          protocol:
+                                            default: TCP
+                                            type: string
+                                        required:
+                                        - containerPort
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - containerPort
+                                      - protocol
+                                      x-kubernetes-list-type: map
+                                    resources:
+                                      nullable: true
+                                      properties:
+                                        claims:
+                                          items:
+                                            properties:
+                                              name:
+                                                type: string
+                                            required:
+                                            - name
+                                            type: object
+                                            x-kubernetes-preserve-unknown-fields: true
+                                          nullable: true
+                                          type: array
+                                          x-kubernetes-list-map-keys:
+                                          - name
+                                          x-kubernetes-list-type: map
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    volumeDevices:
+                                      items:
+                                        properties:
+                                          devicePath:
+                                            type: string
+                                        required:
+                                        - devicePath
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - devicePath
+                                      x-kubernetes-list-type: map
+                                    volumeMounts:
+                                      items:
+                                        properties:
+                                          mountPath:
+                                            type: string
+                                        required:
+                                        - mountPath
+                                        type: object
+                                        x-kubernetes-preserve-unknown-fields: true
+                                      nullable: true
+                                      type: array
+                                      x-kubernetes-list-map-keys:
+                                      - mountPath
+                                      x-kubernetes-list-type: map
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              resourceClaims:
+                                items:
+                                  properties:
+                                    name:
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              resources:
+                                nullable: true
+                                properties:
+                                  claims:
+                                    items:
+                                      properties:
+                                        name:
+                                          type: string
+                                      required:
+                                      - name
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    nullable: true
+                                    type: array
+                                    x-kubernetes-list-map-keys:
+                                    - name
+                                    x-kubernetes-list-type: map
+                                type: object
+                                x-kubernetes-preserve-unknown-fields: true
+                              schedulingGates:
+                                items:
+                                  properties:
+                                    name:
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                              topologySpreadConstraints:
+                                items:
+                                  properties:
+                                    topologyKey:
+                                      type: string
+                                    whenUnsatisfiable:
+                                      type: string
+                                  required:
+                                  - topologyKey
+                                  - whenUnsatisfiable
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - topologyKey
+                                - whenUnsatisfiable
+                                x-kubernetes-list-type: map
+                              volumes:
+                                items:
+                                  properties:
+                                    name:
+                                      type: string
+                                  required:
+                                  - name
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                                nullable: true
+                                type: array
+                                x-kubernetes-list-map-keys:
+                                - name
+                                x-kubernetes-list-type: map
+                            type: object
+                            x-kubernetes-preserve-unknown-fields: true
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                    x-kubernetes-preserve-unknown-fields: true
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              disruptionBudget:
+                description: disruptionBudget creates a PodDisruptionBudget for the
+                  pods. {} allows one eviction at a time.
+                nullable: true
+                properties:
+                  maxUnavailable:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: 'maxUnavailable is the number or percentage of pods
+                      that evictions may make unavailable. Absent, and without minAvailable:
+                      1.'
+                    nullable: true
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.maxUnavailable must be a number
+                        of pods, or a percentage from 0% to 100%
+                      rule: 'type(self) == int ? int(self) >= 0 && int(self) <= 2147483647
+                        : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                  minAvailable:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: minAvailable is the number or percentage of pods
+                      that must stay available during evictions.
+                    nullable: true
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.minAvailable must be a number
+                        of pods, or a percentage from 0% to 100%
+                      rule: 'type(self) == int ? int(self) >= 0 && int(self) <= 2147483647
+                        : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
+                  unhealthyPodEvictionPolicy:
+                    description: |-
+                      unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
+                      block the drain of its node. Empty: not set, which Kubernetes treats as IfHealthyBudget.
+                    nullable: true
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.disruptionBudget.unhealthyPodEvictionPolicy must
+                        be one of "AlwaysAllow", "IfHealthyBudget", ""
+                      rule: self in ["AlwaysAllow", "IfHealthyBudget", ""]
+                type: object
+                x-kubernetes-map-type: atomic
+                x-kubernetes-validations:
+                - message: 'spec.disruptionBudget has both minAvailable and maxUnavailable:
+                    keep one of the two'
+                  rule: '!has(self.minAvailable) || !has(self.maxUnavailable)'
+              env:
+                description: env lists environment variables. Names must be unique.
+                  They precede the variables of deployment, so $(NAME) cannot refer
+                  to those.
+                items:
+                  description: EnvVar is an environment variable, written as in a
+                    container. An empty value is different from an absent one.
+                  properties:
+                    name:
+                      description: name of the variable.
+                      type: string
+                    value:
+                      description: |-
+                        value of the variable. It may be empty. $(NAME) is replaced by the variable of that name that comes before it; those of spec.env
+                        come before those that only spec.deployment has. Absent: not owned; other managers can set it.
+                      nullable: true
+                      type: string
+                    valueFrom:
+                      description: valueFrom is the source of the value, instead of
+                        value.
+                      nullable: true
+                      properties:
+                        configMapKeyRef:
+                          description: Selects a key of a ConfigMap.
+                          nullable: true
+                          properties:
+                            key:
+                              description: |-
+                                The key to select from the ConfigMap's Data field.
+                                Keys in the BinaryData field are not currently propagated to container env vars.
+                              type: string
+                            name:
+                              default: ""
+                              description: |-
+                                Name of the referent.
+                                This field is effectively required, but due to backwards compatibility is
+                                allowed to be empty. Instances of this type with an empty value here are
+                                almost certainly wrong.
+                                More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                              type: string
+                            optional:
+                              description: Specify whether the ConfigMap or its key
+                                must be defined
+                              nullable: true
+                              type: boolean
+                          required:
+                          - key
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        fieldRef:
+                          description: |-
+                            Selects a field of the pod: supports metadata.name, metadata.namespace, `metadata.labels['<KEY>']`, `metadata.annotations['<KEY>']`,
+                            spec.nodeName, spec.serviceAccountName, status.hostIP, status.podIP, status.podIPs.
+                          nullable: true
+                          properties:
+                            apiVersion:
+                              description: Version of the schema the FieldPath is
+                                written in terms of, defaults to "v1".
+                              nullable: true
+                              type: string
+                            fieldPath:
+                              description: Path of the field to select in the specified
+                                API version.
+                              type: string
+                          required:
+                          - fieldPath
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        fileKeyRef:
+                          description: |-
+                            FileKeyRef selects a key of the env file.
+                            Requires the EnvFiles feature gate to be enabled.
+                          nullable: true
+                          properties:
+                            key:
+                              description: |-
+                                The key within the env file. An invalid key will prevent the pod from starting.
+                                The keys defined within a source may consist of any printable ASCII characters except '='.
+                                During Alpha stage of the EnvFiles feature gate, the key size is limited to 128 characters.
+                              type: string
+                            optional:
+                              default: false
+                              description: |-
+                                Specify whether the file or its key must be defined. If the file or key
+                                does not exist, then the env var is not published.
+                                If optional is set to true and the specified key does not exist,
+                                the environment variable will not be set in the Pod's containers.
+
+                                If optional is set to false and the specified key does not exist,
+                                an error will be returned during Pod creation.
+                              type: boolean
+                            path:
+                              description: |-
+                                The path within the volume from which to select the file.
+                                Must be relative and may not contain the '..' path or start with '..'.
+                              type: string
+                            volumeName:
+                              description: The name of the volume mount containing
+                                the env file.
+                              type: string
+                          required:
+                          - key
+                          - path
+                          - volumeName
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        resourceFieldRef:
+                          description: |-
+                            Selects a resource of the container: only resources limits and requests
+                            (limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory and requests.ephemeral-storage) are currently supported.
+                          nullable: true
+                          properties:
+                            containerName:
+                              description: 'Container name: required for volumes,
+                                optional for env vars'
+                              nullable: true
+                              type: string
+                            divisor:
+                              description: Specifies the output format of the exposed
+                                resources, defaults to "1"
+                              maxItems: 0
+                              maxLength: 400
+                              maxProperties: 0
+                              minItems: 1
+                              minProperties: 1
+                              not:
+                                enum:
+                                - true
+                                - false
+                              nullable: true
+                              pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                              x-kubernetes-preserve-unknown-fields: true
+                            resource:
+                              description: 'Required: resource to select'
+                              type: string
+                          required:
+                          - resource
+                          type: object
+                          x-kubernetes-map-type: atomic
+                        secretKeyRef:
+                          description: Selects a key of a secret in the pod's namespace
+                          nullable: true
+                          properties:
+                            key:
+                              description: The key of the secret to select from.  Must
+                                be a valid secret key.
+                              type: string
+                            name:
+                              default: ""
+                              description: |-
+                                Name of the referent.
+                                This field is effectively required, but due to backwards compatibility is
+                                allowed to be empty. Instances of this type with an empty value here are
+                                almost certainly wrong.
+                                More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                              type: string
+                            optional:
+                              description: Specify whether the Secret or its key must
+                                be defined
+                              nullable: true
+                              type: boolean
+                          required:
+                          - key
+                          type: object
+                          x-kubernetes-map-type: atomic
+                      type: object
+                  required:
+                  - name
+                  type: object
+                maxItems: 1000
+                nullable: true
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+                x-kubernetes-validations:
+                - message: each entry of spec.env needs a name that is not empty
+                  rule: self.all(e, e.name != '')
+                - message: valueFrom of an entry of spec.env needs exactly one source
+                  rule: self.all(e, !has(e.valueFrom) || [has(e.valueFrom.fieldRef),
+                    has(e.valueFrom.resourceFieldRef), has(e.valueFrom.configMapKeyRef),
+                    has(e.valueFrom.secretKeyRef), has(e.valueFrom.fileKeyRef)].exists_one(s,
+                    s))
+                - message: 'an entry of spec.env has both value and valueFrom: keep
+                    one of the two'
+                  rule: self.all(e, !has(e.valueFrom) || !has(e.value) || e.value
+                    == '')
+              envFrom:
+                description: envFrom lists ConfigMaps and Secrets whose keys become
+                  environment variables. Entries in env take precedence.
+                items:
+                  description: EnvFromSource represents the source of a set of ConfigMaps
+                    or Secrets
+                  properties:
+                    configMapRef:
+                      description: The ConfigMap to select from
+                      nullable: true
+                      properties:
+                        name:
+                          default: ""
+                          description: |-
+                            Name of the referent.
+                            This field is effectively required, but due to backwards compatibility is
+                            allowed to be empty. Instances of this type with an empty value here are
+                            almost certainly wrong.
+                            More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                          type: string
+                        optional:
+                          description: Specify whether the ConfigMap must be defined
+                          nullable: true
+                          type: boolean
+                      type: object
+                      x-kubernetes-map-type: atomic
+                    prefix:
+                      description: |-
+                        Optional text to prepend to the name of each environment variable.
+                        May consist of any printable ASCII characters except '='.
+                      nullable: true
+                      type: string
+                    secretRef:
+                      description: The Secret to select from
+                      nullable: true
+                      properties:
+                        name:
+                          default: ""
+                          description: |-
+                            Name of the referent.
+                            This field is effectively required, but due to backwards compatibility is
+                            allowed to be empty. Instances of this type with an empty value here are
+                            almost certainly wrong.
+                            More info: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#names
+                          type: string
+                        optional:
+                          description: Specify whether the Secret must be defined
+                          nullable: true
+                          type: boolean
+                      type: object
+                      x-kubernetes-map-type: atomic
+                  type: object
+                maxItems: 1000
+                nullable: true
+                type: array
+                x-kubernetes-list-type: atomic
+                x-kubernetes-validations:
+                - message: each entry of spec.envFrom needs exactly one of configMapRef
+                    and secretRef
+                  rule: self.all(e, has(e.configMapRef) != has(e.secretRef))
+              expose:
+                description: 'expose creates a Service of this type: ClusterIP, NodePort
+                  or LoadBalancer. Absent: no Service. Requires port, or ports in
+                  service.'
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.expose must be one of "ClusterIP", "NodePort", "LoadBalancer"
+                  rule: self in ["ClusterIP", "NodePort", "LoadBalancer"]
+              image:
+                description: image is the container image of the main container.
+                minLength: 1
+                type: string
+                x-kubernetes-validations:
+                - message: spec.image must not begin or end with white space
+                  rule: self.trim() == self
+              imagePullPolicy:
+                description: |-
+                  imagePullPolicy says when the kubelet pulls the image. Absent: Always if the Deployment was created with the tag latest
+                  or without a tag or digest, otherwise IfNotPresent. Kubernetes does not update this default when the tag changes.
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.imagePullPolicy must be one of "Always", "Never",
+                    "IfNotPresent"
+                  rule: self in ["Always", "Never", "IfNotPresent"]
+              livenessProbe:
+                description: livenessProbe restarts the container when it fails.
+                nullable: true
+                properties:
+                  exec:
+                    description: Exec specifies a command to execute in the container.
+                    nullable: true
+                    properties:
+                      command:
+                        description: |-
+                          Command is the command line to execute inside the container, the working directory for the
+                          command  is root ('/') in the container's filesystem. The command is simply exec'd, it is
+                          not run inside a shell, so traditional shell instructions ('|', etc) won't work. To use
+                          a shell, you need to explicitly call out to that shell.
+                          Exit status of 0 is treated as live/healthy and non-zero is unhealthy.
+                        items:
+                          type: string
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  failureThreshold:
+                    description: |-
+                      Minimum consecutive failures for the probe to be considered failed after having succeeded.
+                      Defaults to 3. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  grpc:
+                    description: GRPC specifies a GRPC HealthCheckRequest.
+                    nullable: true
+                    properties:
+                      mode:
+                        description: |-
+                          mode specifies the connection mode for the gRPC health probe.
+                          Set to "TLS" to use TLS without certificate verification.
+                          Set to "Plaintext" to use a plaintext (insecure) connection explicitly.
+                          If not specified, the probe uses a plaintext (insecure) connection.
+                        nullable: true
+                        type: string
+                      port:
+                        description: Port number of the gRPC service. Number must
+                          be in the range 1 to 65535.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                      service:
+                        default: ""
+                        description: |-
+                          Service is the name of the service to place in the gRPC HealthCheckRequest
+                          (see https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
+
+                          If this is not specified, the default behavior is defined by gRPC.
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  httpGet:
+                    description: HTTPGet specifies an HTTP GET request to perform.
+                    nullable: true
+                    properties:
+                      host:
+                        description: |-
+                          Host name to connect to, defaults to the pod IP. You probably want to set
+                          "Host" in httpHeaders instead.
+                        nullable: true
+                        type: string
+                      httpHeaders:
+                        description: Custom headers to set in the request. HTTP allows
+                          repeated headers.
+                        items:
+                          description: HTTPHeader describes a custom header to be
+                            used in HTTP probes
+                          properties:
+                            name:
+                              description: |-
+                                The header field name.
+                                This will be canonicalized upon output, so case-variant names will be understood as the same header.
+                              type: string
+                            value:
+                              description: The header field value
+                              type: string
+                          required:
+                          - name
+                          - value
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      path:
+                        description: Path to access on the HTTP server.
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Name or number of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                      protocol:
+                        description: |-
+                          Protocol selects the wire protocol for the probe connection.
+                          Nil defaults to HTTP/1.1.
+                        nullable: true
+                        type: string
+                      scheme:
+                        description: |-
+                          Scheme to use for connecting to the host.
+                          Defaults to HTTP.
+                        nullable: true
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  initialDelaySeconds:
+                    description: |-
+                      Number of seconds after the container has started before liveness probes are initiated.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  periodSeconds:
+                    description: |-
+                      How often (in seconds) to perform the probe.
+                      Default to 10 seconds. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  successThreshold:
+                    description: |-
+                      Minimum consecutive successes for the probe to be considered successful after having failed.
+                      Defaults to 1. Must be 1 for liveness and startup. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  tcpSocket:
+                    description: TCPSocket specifies a connection to a TCP port.
+                    nullable: true
+                    properties:
+                      host:
+                        description: 'Optional: Host name to connect to, defaults
+                          to the pod IP.'
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Number or name of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                    required:
+                    - port
+                    type: object
+                  terminationGracePeriodSeconds:
+                    description: |-
+                      Optional duration in seconds the pod needs to terminate gracefully upon probe failure.
+                      The grace period is the duration in seconds after the processes running in the pod are sent
+                      a termination signal and the time when the processes are forcibly halted with a kill signal.
+                      Set this value longer than the expected cleanup time for your process.
+                      If this value is nil, the pod's terminationGracePeriodSeconds will be used. Otherwise, this
+                      value overrides the value provided by the pod spec.
+                      Value must be non-negative integer. The value zero indicates stop immediately via
+                      the kill signal (no opportunity to shut down).
+                      This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate.
+                      Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  timeoutSeconds:
+                    description: |-
+                      Number of seconds after which the probe times out.
+                      Defaults to 1 second. Minimum value is 1.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: spec.livenessProbe needs exactly one of exec, httpGet,
+                    tcpSocket and grpc
+                  rule: '[has(self.exec), has(self.httpGet), has(self.tcpSocket),
+                    has(self.grpc)].exists_one(h, h)'
+                - message: 'spec.livenessProbe has a negative number: delays, periods
+                    and thresholds are 0 or more'
+                  rule: '[has(self.initialDelaySeconds) ? self.initialDelaySeconds
+                    : 0, has(self.timeoutSeconds) ? self.timeoutSeconds : 1, has(self.periodSeconds)
+                    ? self.periodSeconds : 1, has(self.successThreshold) ? self.successThreshold
+                    : 1, has(self.failureThreshold) ? self.failureThreshold : 1].all(n,
+                    n >= 0)'
+                - message: 'spec.livenessProbe.successThreshold must be 1: remove
+                    it'
+                  rule: '!has(self.successThreshold) || self.successThreshold <= 1'
+                - message: 'spec.livenessProbe has an invalid port: use a number from
+                    1 to 65535 or the name of a container port. The name of spec.port
+                    is spec.portName, or ''app'' if that is absent'
+                  rule: '(!has(self.httpGet) || (type(self.httpGet.port) == int ?
+                    int(self.httpGet.port) >= 1 && int(self.httpGet.port) <= 65535
+                    : string(self.httpGet.port).size() <= 15 && string(self.httpGet.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.httpGet.port).matches(''[a-z]''))) && (!has(self.tcpSocket)
+                    || (type(self.tcpSocket.port) == int ? int(self.tcpSocket.port)
+                    >= 1 && int(self.tcpSocket.port) <= 65535 : string(self.tcpSocket.port).size()
+                    <= 15 && string(self.tcpSocket.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.tcpSocket.port).matches(''[a-z]''))) && (!has(self.grpc)
+                    || self.grpc.port >= 1 && self.grpc.port <= 65535)'
+                - message: spec.livenessProbe.exec needs a command
+                  rule: '!has(self.exec) || has(self.exec.command) && self.exec.command.size()
+                    > 0'
+                - message: spec.livenessProbe.httpGet.scheme must be HTTP or HTTPS
+                  rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme
+                    in [''HTTP'', ''HTTPS'', '''']'
+              paused:
+                description: paused stops the operator from writing to the children.
+                  It still reports the status.
+                nullable: true
+                type: boolean
+              port:
+                description: |-
+                  port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
+                  servicePort is set.
+                format: int32
+                maximum: 65535
+                minimum: 1
+                nullable: true
+                type: integer
+              portName:
+                description: |-
+                  portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
+                  out, the Service targets the number.
+                maxLength: 15
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.portName must be lower case letters, digits or single
+                    '-' between them, and have a letter
+                  rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') &&
+                    self.matches('[a-z]')
+              readinessProbe:
+                description: readinessProbe removes the pod from the Service while
+                  it fails.
+                nullable: true
+                properties:
+                  exec:
+                    description: Exec specifies a command to execute in the container.
+                    nullable: true
+                    properties:
+                      command:
+                        description: |-
+                          Command is the command line to execute inside the container, the working directory for the
+                          command  is root ('/') in the container's filesystem. The command is simply exec'd, it is
+                          not run inside a shell, so traditional shell instructions ('|', etc) won't work. To use
+                          a shell, you need to explicitly call out to that shell.
+                          Exit status of 0 is treated as live/healthy and non-zero is unhealthy.
+                        items:
+                          type: string
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  failureThreshold:
+                    description: |-
+                      Minimum consecutive failures for the probe to be considered failed after having succeeded.
+                      Defaults to 3. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  grpc:
+                    description: GRPC specifies a GRPC HealthCheckRequest.
+                    nullable: true
+                    properties:
+                      mode:
+                        description: |-
+                          mode specifies the connection mode for the gRPC health probe.
+                          Set to "TLS" to use TLS without certificate verification.
+                          Set to "Plaintext" to use a plaintext (insecure) connection explicitly.
+                          If not specified, the probe uses a plaintext (insecure) connection.
+                        nullable: true
+                        type: string
+                      port:
+                        description: Port number of the gRPC service. Number must
+                          be in the range 1 to 65535.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                      service:
+                        default: ""
+                        description: |-
+                          Service is the name of the service to place in the gRPC HealthCheckRequest
+                          (see https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
+
+                          If this is not specified, the default behavior is defined by gRPC.
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  httpGet:
+                    description: HTTPGet specifies an HTTP GET request to perform.
+                    nullable: true
+                    properties:
+                      host:
+                        description: |-
+                          Host name to connect to, defaults to the pod IP. You probably want to set
+                          "Host" in httpHeaders instead.
+                        nullable: true
+                        type: string
+                      httpHeaders:
+                        description: Custom headers to set in the request. HTTP allows
+                          repeated headers.
+                        items:
+                          description: HTTPHeader describes a custom header to be
+                            used in HTTP probes
+                          properties:
+                            name:
+                              description: |-
+                                The header field name.
+                                This will be canonicalized upon output, so case-variant names will be understood as the same header.
+                              type: string
+                            value:
+                              description: The header field value
+                              type: string
+                          required:
+                          - name
+                          - value
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      path:
+                        description: Path to access on the HTTP server.
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Name or number of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                      protocol:
+                        description: |-
+                          Protocol selects the wire protocol for the probe connection.
+                          Nil defaults to HTTP/1.1.
+                        nullable: true
+                        type: string
+                      scheme:
+                        description: |-
+                          Scheme to use for connecting to the host.
+                          Defaults to HTTP.
+                        nullable: true
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  initialDelaySeconds:
+                    description: |-
+                      Number of seconds after the container has started before liveness probes are initiated.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  periodSeconds:
+                    description: |-
+                      How often (in seconds) to perform the probe.
+                      Default to 10 seconds. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  successThreshold:
+                    description: |-
+                      Minimum consecutive successes for the probe to be considered successful after having failed.
+                      Defaults to 1. Must be 1 for liveness and startup. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  tcpSocket:
+                    description: TCPSocket specifies a connection to a TCP port.
+                    nullable: true
+                    properties:
+                      host:
+                        description: 'Optional: Host name to connect to, defaults
+                          to the pod IP.'
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Number or name of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                    required:
+                    - port
+                    type: object
+                  terminationGracePeriodSeconds:
+                    description: |-
+                      Optional duration in seconds the pod needs to terminate gracefully upon probe failure.
+                      The grace period is the duration in seconds after the processes running in the pod are sent
+                      a termination signal and the time when the processes are forcibly halted with a kill signal.
+                      Set this value longer than the expected cleanup time for your process.
+                      If this value is nil, the pod's terminationGracePeriodSeconds will be used. Otherwise, this
+                      value overrides the value provided by the pod spec.
+                      Value must be non-negative integer. The value zero indicates stop immediately via
+                      the kill signal (no opportunity to shut down).
+                      This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate.
+                      Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  timeoutSeconds:
+                    description: |-
+                      Number of seconds after which the probe times out.
+                      Defaults to 1 second. Minimum value is 1.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: spec.readinessProbe needs exactly one of exec, httpGet,
+                    tcpSocket and grpc
+                  rule: '[has(self.exec), has(self.httpGet), has(self.tcpSocket),
+                    has(self.grpc)].exists_one(h, h)'
+                - message: 'spec.readinessProbe has a negative number: delays, periods
+                    and thresholds are 0 or more'
+                  rule: '[has(self.initialDelaySeconds) ? self.initialDelaySeconds
+                    : 0, has(self.timeoutSeconds) ? self.timeoutSeconds : 1, has(self.periodSeconds)
+                    ? self.periodSeconds : 1, has(self.successThreshold) ? self.successThreshold
+                    : 1, has(self.failureThreshold) ? self.failureThreshold : 1].all(n,
+                    n >= 0)'
+                - message: 'spec.readinessProbe.terminationGracePeriodSeconds is not
+                    allowed, since a failing readiness probe does not stop the container:
+                    remove it'
+                  rule: '!has(self.terminationGracePeriodSeconds)'
+                - message: 'spec.readinessProbe has an invalid port: use a number
+                    from 1 to 65535 or the name of a container port. The name of spec.port
+                    is spec.portName, or ''app'' if that is absent'
+                  rule: '(!has(self.httpGet) || (type(self.httpGet.port) == int ?
+                    int(self.httpGet.port) >= 1 && int(self.httpGet.port) <= 65535
+                    : string(self.httpGet.port).size() <= 15 && string(self.httpGet.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.httpGet.port).matches(''[a-z]''))) && (!has(self.tcpSocket)
+                    || (type(self.tcpSocket.port) == int ? int(self.tcpSocket.port)
+                    >= 1 && int(self.tcpSocket.port) <= 65535 : string(self.tcpSocket.port).size()
+                    <= 15 && string(self.tcpSocket.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.tcpSocket.port).matches(''[a-z]''))) && (!has(self.grpc)
+                    || self.grpc.port >= 1 && self.grpc.port <= 65535)'
+                - message: spec.readinessProbe.exec needs a command
+                  rule: '!has(self.exec) || has(self.exec.command) && self.exec.command.size()
+                    > 0'
+                - message: spec.readinessProbe.httpGet.scheme must be HTTP or HTTPS
+                  rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme
+                    in [''HTTP'', ''HTTPS'', '''']'
+              replicas:
+                description: 'replicas is the number of pods. 0 stops the program.
+                  Absent: not owned; an autoscaler or `kubectl scale` decides.'
+                format: int32
+                maximum: 2147483647
+                minimum: 0
+                type: integer
+              resources:
+                description: resources are the compute resources of the main container.
+                nullable: true
+                properties:
+                  claims:
+                    description: |-
+                      Claims lists the names of resources, defined in spec.resourceClaims,
+                      that are used by this container.
+
+                      This field depends on the
+                      DynamicResourceAllocation feature gate.
+
+                      This field is immutable. It can only be set for containers.
+                    items:
+                      description: ResourceClaim references one entry in PodSpec.ResourceClaims.
+                      properties:
+                        name:
+                          description: |-
+                            Name must match the name of one entry in pod.spec.resourceClaims of
+                            the Pod where this field is used. It makes that resource available
+                            inside a container.
+                          type: string
+                        request:
+                          description: |-
+                            Request is the name chosen for a request in the referenced claim.
+                            If empty, everything from the claim is made available, otherwise
+                            only the result of this request.
+                          nullable: true
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                  limits:
+                    additionalProperties:
+                      maxItems: 0
+                      maxLength: 400
+                      maxProperties: 0
+                      minItems: 1
+                      minProperties: 1
+                      not:
+                        enum:
+                        - true
+                        - false
+                      nullable: true
+                      pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                      x-kubernetes-preserve-unknown-fields: true
+                    description: |-
+                      Limits describes the maximum amount of compute resources allowed.
+                      More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                    maxItems: 0
+                    maxLength: 0
+                    maximum: 0
+                    minItems: 1
+                    minLength: 1
+                    minimum: 1
+                    not:
+                      enum:
+                      - true
+                      - false
+                    nullable: true
+                    x-kubernetes-preserve-unknown-fields: true
+                  requests:
+                    additionalProperties:
+                      maxItems: 0
+                      maxLength: 400
+                      maxProperties: 0
+                      minItems: 1
+                      minProperties: 1
+                      not:
+                        enum:
+                        - true
+                        - false
+                      nullable: true
+                      pattern: ^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$
+                      x-kubernetes-preserve-unknown-fields: true
+                    description: |-
+                      Requests describes the minimum amount of compute resources required.
+                      If Requests is omitted for a container, it defaults to Limits if that is explicitly specified,
+                      otherwise to an implementation-defined value. Requests cannot exceed Limits.
+                      More info: https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/
+                    maxItems: 0
+                    maxLength: 0
+                    maximum: 0
+                    minItems: 1
+                    minLength: 1
+                    minimum: 1
+                    not:
+                      enum:
+                      - true
+                      - false
+                    nullable: true
+                    x-kubernetes-preserve-unknown-fields: true
+                type: object
+                x-kubernetes-validations:
+                - message: 'spec.resources.claims cannot be used: set resources.claims
+                    of the container in spec.deployment, beside the resourceClaims
+                    of its pods'
+                  rule: '!has(self.claims) || self.claims.size() == 0'
+              route:
+                description: route creates a Gateway API HTTPRoute to the Service.
+                  Requires expose and port.
+                nullable: true
+                properties:
+                  hostnames:
+                    description: 'hostnames are those of the requests to route. Absent:
+                      all hostnames of the Gateway''s listener.'
+                    items:
+                      maxLength: 253
+                      pattern: ^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                      type: string
+                    maxItems: 16
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  parentRefs:
+                    description: parentRefs are the Gateways that the route attaches
+                      to.
+                    items:
+                      description: |-
+                        ParentReference names a Gateway, as in an HTTPRoute. Unlike the Gateway API's type it has no defaults, so the stored spec equals the
+                        applied one.
+                      properties:
+                        group:
+                          description: 'group of the parent. Absent: gateway.networking.k8s.io.'
+                          maxLength: 253
+                          nullable: true
+                          type: string
+                        kind:
+                          description: 'kind of the parent. Absent: Gateway.'
+                          maxLength: 63
+                          nullable: true
+                          type: string
+                        name:
+                          description: name of the parent.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: 'namespace of the parent. Absent: that of the
+                            Application.'
+                          maxLength: 63
+                          nullable: true
+                          type: string
+                        port:
+                          description: port selects the listeners with this port.
+                          format: int32
+                          maximum: 65535
+                          minimum: 1
+                          nullable: true
+                          type: integer
+                        sectionName:
+                          description: sectionName selects one listener by its name.
+                          maxLength: 253
+                          nullable: true
+                          type: string
+                      required:
+                      - name
+                      type: object
+                    maxItems: 32
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  pathPrefix:
+                    description: 'pathPrefix limits the route to the paths with this
+                      prefix. Absent: /.'
+                    maxLength: 1024
+                    nullable: true
+                    type: string
+                    x-kubernetes-validations:
+                    - message: spec.route.pathPrefix must begin with /
+                      rule: self.startsWith('/')
+                required:
+                - parentRefs
+                type: object
+              selector:
+                description: |-
+                  selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
+                  Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
+                  selector. It cannot be changed while there is a Deployment, whose selector is immutable.
+                nullable: true
+                properties:
+                  matchExpressions:
+                    description: matchExpressions is a list of label selector requirements.
+                      The requirements are ANDed.
+                    items:
+                      description: |-
+                        A label selector requirement is a selector that contains values, a key, and an operator that
+                        relates the key and values.
+                      properties:
+                        key:
+                          description: key is the label key that the selector applies
+                            to.
+                          type: string
+                        operator:
+                          description: |-
+                            operator represents a key's relationship to a set of values.
+                            Valid operators are In, NotIn, Exists and DoesNotExist.
+                          type: string
+                        values:
+                          description: |-
+                            values is an array of string values. If the operator is In or NotIn,
+                            the values array must be non-empty. If the operator is Exists or DoesNotExist,
+                            the values array must be empty. This array is replaced during a strategic
+                            merge patch.
+                          items:
+                            type: string
+                          nullable: true
+                          type: array
+                          x-kubernetes-list-type: atomic
+                      required:
+                      - key
+                      - operator
+                      type: object
+                    nullable: true
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  matchLabels:
+                    additionalProperties:
+                      maxLength: 63
+                      nullable: true
+                      pattern: ^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$
+                      type: string
+                    description: |-
+                      matchLabels is a map of {key,value} pairs. A single {key,value} in the matchLabels
+                      map is equivalent to an element of matchExpressions, whose key field is "key", the
+                      operator is "In", and the values array contains only "value". The requirements are ANDed.
+                    maxProperties: 64
+                    minProperties: 1
+                    type: object
+                required:
+                - matchLabels
+                type: object
+                x-kubernetes-map-type: atomic
+              service:
+                description: |-
+                  service is a partial Service, merged over the generated one in the same way. Requires expose. For example:
+
+                    service:
+                      metadata:
+                        annotations: {service.beta.kubernetes.io/aws-load-balancer-scheme: internal}
+                      spec:
+                        externalTrafficPolicy: Local
+                        ports:
+                        - {name: metrics, port: 9090}
+
+                  See `kubectl explain service` for the fields.
+                nullable: true
+                properties:
+                  metadata:
+                    description: Labels and annotations.
+                    nullable: true
+                    x-kubernetes-preserve-unknown-fields: true
+                  spec:
+                    description: See `kubectl explain service.spec`.
+                    nullable: true
+                    properties:
+                      ports:
+                        items:
+                          properties:
+                            port:
+                              format: int32
+                              maximum: 2147483647
+                              minimum: -2147483648
+                              type: integer
+                            protocol:
+                              default: TCP
+                              type: string
+                          required:
+                          - port
+                          type: object
+                          x-kubernetes-preserve-unknown-fields: true
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-map-keys:
+                        - port
+                        - protocol
+                        x-kubernetes-list-type: map
+                    x-kubernetes-preserve-unknown-fields: true
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              serviceName:
+                description: 'serviceName is the name of the Service. Absent: the
+                  Application''s name. It cannot be changed while expose is set.'
+                maxLength: 63
+                nullable: true
+                type: string
+                x-kubernetes-validations:
+                - message: spec.serviceName must be lower case letters, digits or
+                    '-', begin with a letter and end with a letter or digit
+                  rule: self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
+              servicePort:
+                description: 'servicePort is the port of the Service that forwards
+                  to port. Absent: the same number as port.'
+                format: int32
+                maximum: 65535
+                minimum: 1
+                nullable: true
+                type: integer
+              startupProbe:
+                description: startupProbe delays the other probes until it succeeds.
+                nullable: true
+                properties:
+                  exec:
+                    description: Exec specifies a command to execute in the container.
+                    nullable: true
+                    properties:
+                      command:
+                        description: |-
+                          Command is the command line to execute inside the container, the working directory for the
+                          command  is root ('/') in the container's filesystem. The command is simply exec'd, it is
+                          not run inside a shell, so traditional shell instructions ('|', etc) won't work. To use
+                          a shell, you need to explicitly call out to that shell.
+                          Exit status of 0 is treated as live/healthy and non-zero is unhealthy.
+                        items:
+                          type: string
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  failureThreshold:
+                    description: |-
+                      Minimum consecutive failures for the probe to be considered failed after having succeeded.
+                      Defaults to 3. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  grpc:
+                    description: GRPC specifies a GRPC HealthCheckRequest.
+                    nullable: true
+                    properties:
+                      mode:
+                        description: |-
+                          mode specifies the connection mode for the gRPC health probe.
+                          Set to "TLS" to use TLS without certificate verification.
+                          Set to "Plaintext" to use a plaintext (insecure) connection explicitly.
+                          If not specified, the probe uses a plaintext (insecure) connection.
+                        nullable: true
+                        type: string
+                      port:
+                        description: Port number of the gRPC service. Number must
+                          be in the range 1 to 65535.
+                        format: int32
+                        maximum: 2147483647
+                        minimum: -2147483648
+                        type: integer
+                      service:
+                        default: ""
+                        description: |-
+                          Service is the name of the service to place in the gRPC HealthCheckRequest
+                          (see https://github.com/grpc/grpc/blob/master/doc/health-checking.md).
+
+                          If this is not specified, the default behavior is defined by gRPC.
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  httpGet:
+                    description: HTTPGet specifies an HTTP GET request to perform.
+                    nullable: true
+                    properties:
+                      host:
+                        description: |-
+                          Host name to connect to, defaults to the pod IP. You probably want to set
+                          "Host" in httpHeaders instead.
+                        nullable: true
+                        type: string
+                      httpHeaders:
+                        description: Custom headers to set in the request. HTTP allows
+                          repeated headers.
+                        items:
+                          description: HTTPHeader describes a custom header to be
+                            used in HTTP probes
+                          properties:
+                            name:
+                              description: |-
+                                The header field name.
+                                This will be canonicalized upon output, so case-variant names will be understood as the same header.
+                              type: string
+                            value:
+                              description: The header field value
+                              type: string
+                          required:
+                          - name
+                          - value
+                          type: object
+                        nullable: true
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      path:
+                        description: Path to access on the HTTP server.
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Name or number of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                      protocol:
+                        description: |-
+                          Protocol selects the wire protocol for the probe connection.
+                          Nil defaults to HTTP/1.1.
+                        nullable: true
+                        type: string
+                      scheme:
+                        description: |-
+                          Scheme to use for connecting to the host.
+                          Defaults to HTTP.
+                        nullable: true
+                        type: string
+                    required:
+                    - port
+                    type: object
+                  initialDelaySeconds:
+                    description: |-
+                      Number of seconds after the container has started before liveness probes are initiated.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  periodSeconds:
+                    description: |-
+                      How often (in seconds) to perform the probe.
+                      Default to 10 seconds. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  successThreshold:
+                    description: |-
+                      Minimum consecutive successes for the probe to be considered successful after having failed.
+                      Defaults to 1. Must be 1 for liveness and startup. Minimum value is 1.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                  tcpSocket:
+                    description: TCPSocket specifies a connection to a TCP port.
+                    nullable: true
+                    properties:
+                      host:
+                        description: 'Optional: Host name to connect to, defaults
+                          to the pod IP.'
+                        nullable: true
+                        type: string
+                      port:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: |-
+                          Number or name of the port to access on the container.
+                          Number must be in the range 1 to 65535.
+                          Name must be an IANA_SVC_NAME.
+                        x-kubernetes-int-or-string: true
+                    required:
+                    - port
+                    type: object
+                  terminationGracePeriodSeconds:
+                    description: |-
+                      Optional duration in seconds the pod needs to terminate gracefully upon probe failure.
+                      The grace period is the duration in seconds after the processes running in the pod are sent
+                      a termination signal and the time when the processes are forcibly halted with a kill signal.
+                      Set this value longer than the expected cleanup time for your process.
+                      If this value is nil, the pod's terminationGracePeriodSeconds will be used. Otherwise, this
+                      value overrides the value provided by the pod spec.
+                      Value must be non-negative integer. The value zero indicates stop immediately via
+                      the kill signal (no opportunity to shut down).
+                      This is a beta field and requires enabling ProbeTerminationGracePeriod feature gate.
+                      Minimum value is 1. spec.terminationGracePeriodSeconds is used if unset.
+                    format: int64
+                    nullable: true
+                    type: integer
+                  timeoutSeconds:
+                    description: |-
+                      Number of seconds after which the probe times out.
+                      Defaults to 1 second. Minimum value is 1.
+                      More info: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#container-probes
+                    format: int32
+                    maximum: 2147483647
+                    minimum: -2147483648
+                    nullable: true
+                    type: integer
+                type: object
+                x-kubernetes-validations:
+                - message: spec.startupProbe needs exactly one of exec, httpGet, tcpSocket
+                    and grpc
+                  rule: '[has(self.exec), has(self.httpGet), has(self.tcpSocket),
+                    has(self.grpc)].exists_one(h, h)'
+                - message: 'spec.startupProbe has a negative number: delays, periods
+                    and thresholds are 0 or more'
+                  rule: '[has(self.initialDelaySeconds) ? self.initialDelaySeconds
+                    : 0, has(self.timeoutSeconds) ? self.timeoutSeconds : 1, has(self.periodSeconds)
+                    ? self.periodSeconds : 1, has(self.successThreshold) ? self.successThreshold
+                    : 1, has(self.failureThreshold) ? self.failureThreshold : 1].all(n,
+                    n >= 0)'
+                - message: 'spec.startupProbe.successThreshold must be 1: remove it'
+                  rule: '!has(self.successThreshold) || self.successThreshold <= 1'
+                - message: 'spec.startupProbe has an invalid port: use a number from
+                    1 to 65535 or the name of a container port. The name of spec.port
+                    is spec.portName, or ''app'' if that is absent'
+                  rule: '(!has(self.httpGet) || (type(self.httpGet.port) == int ?
+                    int(self.httpGet.port) >= 1 && int(self.httpGet.port) <= 65535
+                    : string(self.httpGet.port).size() <= 15 && string(self.httpGet.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.httpGet.port).matches(''[a-z]''))) && (!has(self.tcpSocket)
+                    || (type(self.tcpSocket.port) == int ? int(self.tcpSocket.port)
+                    >= 1 && int(self.tcpSocket.port) <= 65535 : string(self.tcpSocket.port).size()
+                    <= 15 && string(self.tcpSocket.port).matches(''^([a-z0-9]+-)*[a-z0-9]+$'')
+                    && string(self.tcpSocket.port).matches(''[a-z]''))) && (!has(self.grpc)
+                    || self.grpc.port >= 1 && self.grpc.port <= 65535)'
+                - message: spec.startupProbe.exec needs a command
+                  rule: '!has(self.exec) || has(self.exec.command) && self.exec.command.size()
+                    > 0'
+                - message: spec.startupProbe.httpGet.scheme must be HTTP or HTTPS
+                  rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme
+                    in [''HTTP'', ''HTTPS'', '''']'
+            required:
+            - image
+            type: object
+            x-kubernetes-validations:
+            - message: 'spec.expose needs spec.port, or ports in spec.service.spec.ports:
+                set the port that the Service should expose, or remove spec.expose'
+              rule: '!has(self.expose) || has(self.port) || has(self.service)'
+            - message: 'spec.service needs spec.expose: without it there is no Service;
+                set spec.expose, or remove spec.service'
+              rule: '!has(self.service) || has(self.expose)'
+            - message: 'spec.servicePort needs spec.expose and spec.port: it is the
+                port of the Service that leads to spec.port; set both, or remove spec.servicePort'
+              rule: '!has(self.servicePort) || has(self.expose) && has(self.port)'
+            - message: 'spec.portName needs spec.port: set the port that has this
+                name, or remove spec.portName'
+              rule: '!has(self.portName) || has(self.port)'
+            - message: 'spec.autoscaling and spec.replicas both decide the number
+                of pods: keep one of the two'
+              rule: '!has(self.autoscaling) || !has(self.replicas)'
+            - message: 'spec.route needs spec.expose and spec.port: it leads to that
+                port of the Service; set both, or remove spec.route'
+              rule: '!has(self.route) || has(self.expose) && has(self.port)'
+          status:
+            default:
+              observedGeneration: -1
+            description: status is the observed state. Only the operator writes it.
+              Until it does, observedGeneration is -1.
+            properties:
+              address:
+                description: |-
+                  address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
+                  balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+                type: string
+              conditions:
+                description: conditions are Ready, Synced, Available, Reachable (only
+                  with spec.expose) and, only while it is true, Stalled. Other controllers
+                  may add their own.
+                items:
+                  description: Condition contains details for one aspect of the current
+                    state of this API Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: |-
+                        lastTransitionTime is the last time the condition transitioned from one status to another.
+                        This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: |-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: |-
+                        observedGeneration represents the .metadata.generation that the condition was set based upon.
+                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                        with respect to the current state of the instance.
+                      format: int64
+                      minimum: 0
+                      type: integer
+                    reason:
+                      description: |-
+                        reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                        Producers of specific condition types may define expected values and meanings for this field,
+                        and whether the values are considered a guaranteed API.
+                        The value should be a CamelCase string.
+                        This field may not be empty.
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      enum:
+                      - "True"
+                      - "False"
+                      - Unknown
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      maxLength: 316
+                      pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              conflictCount:
+                description: |-
+                  conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
+                  fewer fields.
+                format: int32
+                type: integer
+              conflicts:
+                description: |-
+                  conflicts lists the fields that another manager owns with a value that differs from the spec, sorted, and once for each
+                  of their managers. It has at most 250 entries, or fewer if the paths are long. It also lists fields of the Application's
+                  status that another manager owns. It never shows values.
+                items:
+                  description: FieldConflict is a field that another field manager
+                    owns with a value that differs from the spec.
+                  properties:
+                    apiVersion:
+                      description: apiVersion in which the manager wrote the field.
+                      type: string
+                    field:
+                      description: field is the path of the field, in the API server's
+                        notation.
+                      type: string
+                    kind:
+                      description: 'kind of the object: that of a child, or Application
+                        for a field of the status.'
+                      type: string
+                    manager:
+                      description: |-
+                        manager is the field manager that owns the field. It is empty if the API server has no record of it, which happens when
+                        somebody scales to zero. operation is then Update, and subresource is scale.
+                      type: string
+                    name:
+                      description: name of the object.
+                      type: string
+                    operation:
+                      description: 'operation with which the manager wrote the field:
+                        Apply or Update.'
+                      type: string
+                    subresource:
+                      description: subresource through which the manager wrote the
+                        field, for instance scale.
+                      type: string
+                  required:
+                  - field
+                  - kind
+                  - manager
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
+              deploymentStatus:
+                description: |-
+                  deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
+                  status is empty.
+                properties:
+                  availableReplicas:
+                    description: Total number of available non-terminating pods (ready
+                      for at least minReadySeconds) targeted by this deployment.
+                    format: int32
+                    type: integer
+                  collisionCount:
+                    description: |-
+                      Count of hash collisions for the Deployment. The Deployment controller uses this
+                      field as a collision avoidance mechanism when it needs to create the name for the
+                      newest ReplicaSet.
+                    format: int32
+                    type: integer
+                  conditions:
+                    description: Represents the latest available observations of a
+                      deployment's current state.
+                    items:
+                      description: DeploymentCondition describes the state of a deployment
+                        at a certain point.
+                      properties:
+                        lastTransitionTime:
+                          description: Last time the condition transitioned from one
+                            status to another.
+                          format: date-time
+                          nullable: true
+                          type: string
+                        lastUpdateTime:
+                          description: The last time this condition was updated.
+                          format: date-time
+                          nullable: true
+                          type: string
+                        message:
+                          description: A human readable message indicating details
+                            about the transition.
+                          type: string
+                        reason:
+                          description: The reason for the condition's last transition.
+                          type: string
+                        status:
+                          description: Status of the condition, one of True, False,
+                            Unknown.
+                          type: string
+                        type:
+                          description: Type of deployment condition.
+                          type: string
+                      required:
+                      - type
+                      type: object
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - type
+                    x-kubernetes-list-type: map
+                  observedGeneration:
+                    description: The generation observed by the deployment controller.
+                    format: int64
+                    type: integer
+                  readyReplicas:
+                    description: Total number of non-terminating pods targeted by
+                      this Deployment with a Ready Condition.
+                    format: int32
+                    type: integer
+                  replicas:
+                    description: Total number of non-terminating pods targeted by
+                      this deployment (their labels match the selector).
+                    format: int32
+                    type: integer
+                  terminatingReplicas:
+                    description: |-
+                      Total number of terminating pods targeted by this deployment. Terminating pods have a non-null
+                      .metadata.deletionTimestamp and have not yet reached the Failed or Succeeded .status.phase.
+
+                      This is a beta field and requires enabling DeploymentReplicaSetTerminatingReplicas feature (enabled by default).
+                    format: int32
+                    type: integer
+                  unavailableReplicas:
+                    description: |-
+                      Total number of unavailable pods targeted by this deployment. This is the total number of
+                      pods that are still required for the deployment to have 100% available capacity. They may
+                      either be pods that are running but not yet available or pods that still have not been created.
+                    format: int32
+                    type: integer
+                  updatedReplicas:
+                    description: Total number of non-terminating pods targeted by
+                      this deployment that have the desired template spec.
+                    format: int32
+                    type: integer
+                type: object
+              message:
+                description: message names the most important problem in one sentence,
+                  or says that there is none.
+                type: string
+              mutationDigest:
+                description: |-
+                  mutationDigest stands for what admission webhooks and policies changed in the Deployment's pod template when the operator
+                  last applied it. After a restart, the operator knows by it which values are theirs. Absent: they changed nothing there.
+                type: string
+              observedGeneration:
+                description: 'observedGeneration is the metadata.generation that this
+                  status describes. -1: nothing has been observed yet.'
+                format: int64
+                type: integer
+              optionalChildren:
+                description: optionalChildren lists the kinds of the existing children
+                  besides the Deployment and the Service.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              phase:
+                description: 'phase summarizes the state: Pending, Running or Failed.
+                  The conditions say why.'
+                enum:
+                - Pending
+                - Running
+                - Failed
+                type: string
+              selector:
+                description: selector selects the pods, in the format of the scale
+                  subresource, which autoscalers read.
+                type: string
+              serviceStatus:
+                description: |-
+                  serviceStatus is a copy of the Service's status. Absent: this Application has no Service, or the Service's status is
+                  empty, as it is without a load balancer.
+                properties:
+                  conditions:
+                    description: Current service state
+                    items:
+                      description: Condition contains details for one aspect of the
+                        current state of this API Resource.
+                      properties:
+                        lastTransitionTime:
+                          description: |-
+                            lastTransitionTime is the last time the condition transitioned from one status to another.
+                            This should be when the underlying condition changed.  If that is not known, then using the time when the API field changed is acceptable.
+                          format: date-time
+                          nullable: true
+                          type: string
+                        message:
+                          description: |-
+                            message is a human readable message indicating details about the transition.
+                            This may be an empty string.
+                          type: string
+                        observedGeneration:
+                          description: |-
+                            observedGeneration represents the .metadata.generation that the condition was set based upon.
+                            For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
+                            with respect to the current state of the instance.
+                          format: int64
+                          type: integer
+                        reason:
+                          description: |-
+                            reason contains a programmatic identifier indicating the reason for the condition's last transition.
+                            Producers of specific condition types may define expected values and meanings for this field,
+                            and whether the values are considered a guaranteed API.
+                            The value should be a CamelCase string.
+                            This field may not be empty.
+                          type: string
+                        status:
+                          description: status of the condition, one of True, False,
+                            Unknown.
+                          type: string
+                        type:
+                          description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                          type: string
+                      required:
+                      - type
+                      type: object
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - type
+                    x-kubernetes-list-type: map
+                  loadBalancer:
+                    description: |-
+                      LoadBalancer contains the current status of the load-balancer,
+                      if one is present.
+                    properties:
+                      ingress:
+                        description: |-
+                          Ingress is a list containing ingress points for the load-balancer.
+                          Traffic intended for the service should be sent to these ingress points.
+                        items:
+                          description: |-
+                            LoadBalancerIngress represents the status of a load-balancer ingress point:
+                            traffic intended for the service should be sent to an ingress point.
+                          properties:
+                            hostname:
+                              description: |-
+                                Hostname is set for load-balancer ingress points that are DNS based
+                                (typically AWS load-balancers)
+                              type: string
+                            ip:
+                              description: |-
+                                IP is set for load-balancer ingress points that are IP based
+                                (typically GCE or OpenStack load-balancers)
+                              type: string
+                            ipMode:
+                              description: |-
+                                IPMode specifies how the load-balancer IP behaves, and may only be specified when the ip field is specified.
+                                Setting this to "VIP" indicates that traffic is delivered to the node with
+                                the destination set to the load-balancer's IP and port.
+                                Setting this to "Proxy" indicates that traffic is delivered to the node or pod with
+                                the destination set to the node's IP and node port or the pod's IP and port.
+                                Service implementations may use this information to adjust traffic routing.
+                              type: string
+                            ports:
+                              description: |-
+                                Ports is a list of records of service ports
+                                If used, every port defined in the service should have an entry in it
+                              items:
+                                description: PortStatus represents the error condition
+                                  of a service port
+                                properties:
+                                  error:
+                                    description: |-
+                                      Error is to record the problem with the service port
+                                      The format of the error shall comply with the following rules:
+                                      - built-in error values shall be specified in this file and those shall use
+                                        CamelCase names
+                                      - cloud provider specific error values must have names that comply with the
+                                        format foo.example.com/CamelCase.
+                                    type: string
+                                  port:
+                                    description: Port is the port number of the service
+                                      port of which status is recorded here
+                                    format: int32
+                                    type: integer
+                                  protocol:
+                                    description: |-
+                                      Protocol is the protocol of the service port of which status is recorded here
+                                      The supported values are: "TCP", "UDP", "SCTP"
+                                    type: string
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - message: 'spec.selector cannot be set, changed or removed while there is
+            a Deployment, whose selector cannot be changed: keep it as it is, or create
+            another Application'
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) ||
+            has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector)
+            || self.spec.selector == oldSelf.spec.selector)'
+        - message: 'spec.serviceName cannot be changed while spec.expose is set, because
+            a Service cannot be renamed: keep it, or first remove spec.expose, which
+            deletes the Service'
+          rule: '!has(oldSelf.spec.expose) || !has(self.spec.expose) || (has(self.spec.serviceName)
+            ? self.spec.serviceName : self.metadata.name) == (has(oldSelf.spec.serviceName)
+            ? oldSelf.spec.serviceName : self.metadata.name)'
+        - message: 'metadata.name becomes the name of a Service and the value of a
+            label: use at most 63 lower case letters, digits or ''-'', beginning with
+            a letter and ending with a letter or digit'
+          rule: self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
+    served: true
+    storage: true
+    subresources:
+      scale:
+        labelSelectorPath: .status.selector
+        specReplicasPath: .spec.replicas
+        statusReplicasPath: .status.deploymentStatus.replicas
+      status: {}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator
+  namespace: application-operator-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-leader-election
+  namespace: application-operator-system
+rules:
+- apiGroups:
+  - coordination.k8s.io
+  resources:
+  - leases
+  verbs:
+  - create
+- apiGroups:
+  - coordination.k8s.io
+  resourceNames:
+  - application-operator.application.mycompany.io
+  resources:
+  - leases
+  verbs:
+  - get
+  - update
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - services
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications
+  verbs:
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications/finalizers
+  verbs:
+  - update
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications/status
+  verbs:
+  - patch
+- apiGroups:
+  - apps
+  resources:
+  - deployments
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - autoscaling
+  resources:
+  - horizontalpodautoscalers
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - events.k8s.io
+  resources:
+  - events
+  verbs:
+  - create
+  - patch
+- apiGroups:
+  - policy
+  resources:
+  - poddisruptionbudgets
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-cluster
+rules:
+- apiGroups:
+  - authentication.k8s.io
+  resources:
+  - tokenreviews
+  verbs:
+  - create
+- apiGroups:
+  - authorization.k8s.io
+  resources:
+  - subjectaccessreviews
+  verbs:
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+  name: application-operator-edit
+rules:
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications
+  verbs:
+  - create
+  - delete
+  - deletecollection
+  - patch
+  - update
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications/scale
+  verbs:
+  - patch
+  - update
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-metrics-reader
+rules:
+- nonResourceURLs:
+  - /metrics
+  verbs:
+  - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+    rbac.authorization.k8s.io/aggregate-to-view: "true"
+  name: application-operator-view
+rules:
+- apiGroups:
+  - application.mycompany.io
+  resources:
+  - applications
+  - applications/scale
+  - applications/status
+  verbs:
+  - get
+  - list
+  - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-leader-election
+  namespace: application-operator-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: application-operator-leader-election
+subjects:
+- kind: ServiceAccount
+  name: application-operator
+  namespace: application-operator-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: application-operator
+subjects:
+- kind: ServiceAccount
+  name: application-operator
+  namespace: application-operator-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-cluster
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: application-operator-cluster
+subjects:
+- kind: ServiceAccount
+  name: application-operator
+  namespace: application-operator-system
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/component: metrics
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator-metrics
+  namespace: application-operator-system
+spec:
+  ports:
+  - name: metrics
+    port: 8443
+    targetPort: metrics
+  selector:
+    app.kubernetes.io/component: manager
+    app.kubernetes.io/name: application-operator
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/component: manager
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator
+  namespace: application-operator-system
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: manager
+      app.kubernetes.io/name: application-operator
+  template:
+    metadata:
+      annotations:
+        kubectl.kubernetes.io/default-container: manager
+      labels:
+        app.kubernetes.io/component: manager
+        app.kubernetes.io/name: application-operator
+        app.kubernetes.io/part-of: application-operator
+    spec:
+      containers:
+      - args:
+        - --leader-elect
+        - --metrics-bind-address=:8080
+        - --health-probe-bind-address=:8081
+        env:
+        - name: GOMEMLIMIT
+          value: 200MiB
+        - name: GOGC
+          value: "75"
+        image: mycompany.io/application-operator:v0.1.0
+        name: manager
+        ports:
+        - containerPort: 8080
+          name: metrics
+        - containerPort: 8081
+          name: health
+        readinessProbe:
+          httpGet:
+            path: /readyz
+            port: health
+          periodSeconds: 10
+        resources:
+          limits:
+            memory: 256Mi
+          requests:
+            cpu: 50m
+            memory: 128Mi
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - ALL
+          readOnlyRootFilesystem: true
+      enableServiceLinks: false
+      nodeSelector:
+        kubernetes.io/os: linux
+      securityContext:
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      serviceAccountName: application-operator
+      terminationGracePeriodSeconds: 40
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: manager
+            app.kubernetes.io/name: application-operator
+        maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/name: application-operator
+    app.kubernetes.io/part-of: application-operator
+  name: application-operator
+  namespace: application-operator-system
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: manager
+      app.kubernetes.io/name: application-operator
+  unhealthyPodEvictionPolicy: AlwaysAllow
