@@ -1,0 +1,98 @@
+package upgrade
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
+
+	"mycompany.io/application-operator/apis/application/v1alpha1"
+	"mycompany.io/application-operator/test/support/harness"
+)
+
+// envOlderOperator names a binary of 0c0e5e89. A checkout may lack the history to build one, so by default the spec sends its requests.
+const envOlderOperator = "OLDER_OPERATOR"
+
+var _ = Describe("After a downgrade to an operator without optional children", func() {
+	It("the upgrade page's command keeps all children of an Orphan Application, which a plain deletion loses", func(ctx SpecContext) {
+		start(ctx, harness.Options{Controllers: true})
+		Expect(env.StartOperator(ctx)).To(Succeed())
+		documented, plain := newTerminal(ctx, nil), newTerminal(ctx, nil)
+		for _, t := range []terminal{documented, plain} {
+			Expect(env.ApplyYAML(ctx, "gitops", t.namespace, applicationOf(t.namespace, "web", scenarios()["optional-children"].Spec))).To(Succeed())
+			Eventually(existingChildren).WithContext(ctx).WithArguments(t.namespace).Should(HaveLen(4))
+			t.expect(ctx, command{script: `kubectl patch appl/web --type=merge --patch='{"spec": {"paused": true}}'`})
+		}
+		Expect(env.StopOperator()).To(Succeed())
+		older := os.Getenv(envOlderOperator)
+		if older != "" {
+			env.UseBinary(older)
+			Expect(env.StartOperator(ctx)).To(Succeed())
+		}
+
+		for t, script := range map[terminal]string{documented: documentedDeletion(), plain: "kubectl delete appl/web"} {
+			t.expect(ctx, command{script: script + " --wait=false"})
+			if older == "" {
+				finalizeAsOlderOperator(ctx, t.namespace)
+			}
+			t.expect(ctx, command{script: "kubectl wait appl/web --for=delete --timeout=" + harness.Patience.String()})
+		}
+		unowned := HaveField("GetOwnerReferences()", BeEmpty())
+		Eventually(existingChildren).WithContext(ctx).WithArguments(plain.namespace).Should(ConsistOf(BeAssignableToTypeOf(&appsv1.Deployment{})))
+		Expect(existingChildren(ctx, documented.namespace)).To(And(HaveLen(4), HaveEach(unowned)))
+	})
+})
+
+// documentedDeletion returns the command with which the upgrade page deletes an Application.
+func documentedDeletion() string {
+	GinkgoHelper()
+	page, err := os.ReadFile(filepath.Join(repository, "deploy", "docs", "upgrade.md"))
+	Expect(err).NotTo(HaveOccurred())
+	found := regexp.MustCompile(`(?m)^ *kubectl delete .*$`).FindAllString(string(page), -1)
+	Expect(found).To(HaveLen(1))
+	return found[0]
+}
+
+// finalizeAsOlderOperator orphans the only child that 0c0e5e89 knows of, the Deployment, and removes the finalizer.
+func finalizeAsOlderOperator(ctx context.Context, namespace string) {
+	GinkgoHelper()
+	Expect(env.MergeYAML(ctx, v1alpha1.FieldManager, child(namespace, "web"), "metadata: {ownerReferences: null}")).To(Succeed())
+	Eventually(func(ctx context.Context) error {
+		app := &v1alpha1.Application{}
+		if err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "web"}, app); err != nil {
+			return err
+		}
+		before := app.DeepCopy()
+		Expect(controllerutil.RemoveFinalizer(app, v1alpha1.Finalizer)).To(BeTrue())
+		return env.Client.Patch(ctx, app, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+	}).WithContext(ctx).Should(Succeed())
+}
+
+// existingChildren returns the existing children of the Application web.
+func existingChildren(ctx context.Context, namespace string) (existing []client.Object) {
+	GinkgoHelper()
+	web := metav1.ObjectMeta{Namespace: namespace, Name: "web"}
+	for _, object := range []client.Object{
+		&appsv1.Deployment{ObjectMeta: web},
+		&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "front"}},
+		&autoscalingv2.HorizontalPodAutoscaler{ObjectMeta: web},
+		&policyv1.PodDisruptionBudget{ObjectMeta: web},
+	} {
+		err := env.Client.Get(ctx, client.ObjectKeyFromObject(object), object)
+		Expect(client.IgnoreNotFound(err)).To(Succeed())
+		if err == nil {
+			existing = append(existing, object)
+		}
+	}
+	return existing
+}
