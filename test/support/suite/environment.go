@@ -3,8 +3,8 @@ package suite
 import (
 	"context"
 
-	. "github.com/onsi/ginkgo/v2"
-	. "github.com/onsi/gomega"
+	. "github.com/onsi/ginkgo/v2" //nolint:staticcheck // Reads like the suites that use it.
+	. "github.com/onsi/gomega"    //nolint:staticcheck // Reads like the suites that use it.
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"

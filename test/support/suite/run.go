@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	. "github.com/onsi/ginkgo/v2"
-	. "github.com/onsi/gomega"
+	. "github.com/onsi/ginkgo/v2" //nolint:staticcheck // Reads like the suites that use it.
+	. "github.com/onsi/gomega"    //nolint:staticcheck // Reads like the suites that use it.
 	"github.com/onsi/gomega/format"
 
 	"mycompany.io/application-operator/test/support/harness"
