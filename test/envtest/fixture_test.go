@@ -23,11 +23,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ssa"
 )
 
-// The field managers.
+// The field managers. The API server sorts their entries by the second of the last write and then by name. The rival's name comes first, so
+// that a no-op of the operator in a later second does not reorder the entries, which would be a write.
 const (
 	operator      = "operator"
 	statusManager = "operator-status"
-	rival         = "rival"
+	rival         = "neighbor"
 )
 
 // fixture is one object, and an Applier whose requests are counted.
