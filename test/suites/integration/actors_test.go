@@ -137,7 +137,7 @@ func rollOut(ctx context.Context) {
 			}},
 		}
 		return env.Client.Status().Update(ctx, child, client.FieldOwner("kube-controller-manager"))
-	})).To(Succeed(), "the operator may apply meanwhile")
+	})).To(Succeed(), "the status update should succeed after retrying conflicts with the operator's applies")
 }
 
 // kubectl runs kubectl in the spec's namespace.

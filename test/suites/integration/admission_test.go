@@ -23,8 +23,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("What stands between the operator and the API server's store", func() {
-	It("FR-37, R23: may be a quota: reported, tried again, and overcome when it is raised", func(ctx SpecContext) {
+var _ = Describe("Admission control of the children", func() {
+	It("reports an exceeded quota, and creates the Deployment once the quota is raised", func(ctx SpecContext) {
 		setQuota := createQuota(ctx, "count/deployments.apps")
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("exceeded quota")))
 
@@ -32,12 +32,12 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, application).Should(beForbidden("Deployment", "exceeded quota: few"))
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
-		By("raising it")
+		By("raising the quota")
 		setQuota("5")
 		eventuallySynced(ctx)
 	})
 
-	It("may be a policy that denies: reported in its words, and overcome when it goes", func(ctx SpecContext) {
+	It("reports the message of a policy that denies the Deployment, and recovers once the policy is deleted", func(ctx SpecContext) {
 		name := addPolicy(ctx, "Validating", `
   validations: [{expression: "object.spec.replicas <= 3", message: "at most three, says the platform team"}]`)
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("at most three")))
@@ -46,10 +46,10 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
-		By("obeying: an edit helps at once")
+		By("lowering the replicas to comply with the policy")
 		given(ctx, "{image: registry.example/web:1, replicas: 3, port: 8080, expose: ClusterIP}")
 
-		By("asking for too many again, and then getting rid of the policy")
+		By("requesting too many replicas again, then deleting the policy")
 		write(ctx, "{image: registry.example/web:1, replicas: 4, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
 		kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", name)
@@ -57,18 +57,18 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
-	It("may be a policy that the Deployment violates: if it blocks the hand-over of the replicas, the status asks for two edits", func(ctx SpecContext) {
+	It("asks for two separate edits when a policy that the live Deployment violates blocks the replica hand-over", func(ctx SpecContext) {
 		given(ctx, "{image: old.example/web:1, replicas: 3}")
 		counted := countReplicas(ctx)
 		addPolicy(ctx, "Validating", `
   validations: [{expression: "object.spec.template.spec.containers.all(c, c.image.startsWith('new.example/'))", message: "only images of new.example"}]`)
 		eventuallyDryRun(ctx, MatchError(ContainSubstring("only images of new.example")))
 
-		By("leaving the replicas to an autoscaler in the same edit")
+		By("correcting the image and removing spec.replicas in the same edit")
 		write(ctx, "{image: new.example/web:1}")
 		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
 
-		By("following the advice")
+		By("making the two edits separately, as the message advises")
 		given(ctx, "{image: new.example/web:1, replicas: 3}")
 		given(ctx, "{image: new.example/web:1}")
 		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
@@ -76,7 +76,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(counted.course(ctx)).To(Equal([]int32{3}))
 	})
 
-	It("may be a policy that the Deployment violates: if it stands against a change of the strategy, the status says what to do", func(ctx SpecContext) {
+	It("asks for two separate edits when a policy that the live Deployment violates blocks a strategy change", func(ctx SpecContext) {
 		given(ctx, "{image: old.example/web:1}")
 		addPolicy(ctx, "Validating", `
   validations: [{expression: "object.spec.template.spec.containers.all(c, c.image.startsWith('new.example/'))", message: "only images of new.example"}]`)
@@ -89,7 +89,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		given(ctx, recreating)
 	})
 
-	It("B2: may be a policy that denies a release: the message omits a conflict that has ended", func(ctx SpecContext) {
+	It("removes a resolved conflict from the message while a policy still denies the new image", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, conflictPolicy: Yield}")
 		addPolicy(ctx, "Validating", `
   validations: [{expression: "object.metadata.name != 'probe' && !object.spec.template.spec.containers[0].image.endsWith(':2')", message: "not this one"}]`)
@@ -104,12 +104,12 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		given(ctx, "{image: registry.example/web:3, replicas: 2, conflictPolicy: Yield}")
 	})
 
-	It("B5: is not inferred from a value in the spec", func(ctx SpecContext) {
+	It("reports Invalid, not a policy denial, when an invalid value in the spec mentions ValidatingAdmissionPolicy", func(ctx SpecContext) {
 		write(ctx, `{image: registry.example/web:1, deployment: {spec: {template: {spec: {nodeSelector: {a: "ValidatingAdmissionPolicy x"}}}}}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("nodeSelector")))
 	})
 
-	It("may be a policy that fails: reported in its words, and overcome when it goes", func(ctx SpecContext) {
+	It("reports the error of a failing mutating policy, and recovers once the policy is deleted", func(ctx SpecContext) {
 		name := addPolicy(ctx, "Mutating", `
   failurePolicy: Fail
   reinvocationPolicy: Never
@@ -126,7 +126,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		eventuallySynced(ctx)
 	})
 
-	DescribeTable("FR-33: may be what pulls all images through a mirror, and leaves a note: no loop, no conflict", func(ctx SpecContext, rewrite func(context.Context)) {
+	DescribeTable("causes neither a write loop nor a conflict when images are rewritten to a mirror", func(ctx SpecContext, rewrite func(context.Context)) {
 		rewrite(ctx)
 		Eventually(ctx, func(ctx context.Context) (string, error) {
 			probe := probeDeployment()
@@ -144,7 +144,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
 		before = the(ctx, deployment)
 
-		By("waking the operator twenty times by the Application, and as often by the Deployment")
+		By("triggering twenty reconciles through the Application and twenty through the Deployment")
 		waitForQuiet()
 		mark := now()
 		for i := range 20 {
@@ -156,7 +156,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
 		Expect(the(ctx, application)).To(mutated)
 
-		By("deleting the Deployment: that is mended at once")
+		By("deleting the Deployment, which the operator re-creates without throttling")
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(before.UID))))
 		rollOut(ctx)
@@ -164,7 +164,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
 		before = the(ctx, deployment)
 
-		By("changing the image: one new generation, that is one roll-out")
+		By("changing the image, which causes exactly one new generation")
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(mutated)
 		waitForQuiet()
@@ -173,14 +173,14 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(after.Generation).To(Equal(before.Generation + 1))
 		Expect(the(ctx, application)).To(mutated)
 	},
-		Entry("a webhook", func(ctx context.Context) {
+		Entry("by a webhook", func(ctx context.Context) {
 			rewriteDeployments(ctx, func(d *appsv1.Deployment) {
 				metav1.SetMetaDataAnnotation(&d.ObjectMeta, "mirror.example/by", "webhook")
 				image := &d.Spec.Template.Spec.Containers[0].Image
 				*image = strings.Replace(*image, "registry.example", "mirror.example", 1)
 			})
 		}),
-		Entry("a policy", func(ctx context.Context) {
+		Entry("by a mutating policy", func(ctx context.Context) {
 			addPolicy(ctx, "Mutating", `
   failurePolicy: Fail
   reinvocationPolicy: Never
@@ -197,7 +197,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		}),
 	)
 
-	It("leaves nothing behind once it is gone, not even beside a variable that is empty", func(ctx SpecContext) {
+	It("restores the spec's image after a mutating webhook is removed, even if the spec has an empty variable", func(ctx SpecContext) {
 		const image = "registry.example/web:1"
 		webhook := rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "mirror.example/web:1" })
 		imageOfProbe := func(ctx context.Context) (string, error) {
@@ -217,7 +217,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
 	})
 
-	It("may be a webhook that sets a least count: replicas come back to the spec, and the rest of the spec is applied", func(ctx SpecContext) {
+	It("takes the replicas back and applies the rest of the spec when a webhook enforces a minimum count", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
 		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
@@ -238,7 +238,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		expectNoFailures()
 	})
 
-	It("may be a webhook that has an order of its own: that is no contest", func(ctx SpecContext) {
+	It("reports FieldsMutated, not a conflict, when a webhook reorders the variables", func(ctx SpecContext) {
 		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
 			slices.SortFunc(d.Spec.Template.Spec.Containers[0].Env, func(a, b corev1.EnvVar) int { return strings.Compare(b.Name, a.Name) })
 		})
@@ -252,7 +252,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("the order of"))
 		Eventually(ctx, application).Should(mutated)
 
-		By("changing the Deployment more often than the operator restores an order")
+		By("changing the Deployment more often than the operator is willing to restore the order")
 		for i := range 4 {
 			kubectl(ctx, "label", "--overwrite", "deployment/web", fmt.Sprintf("n=%d", i))
 			waitForQuiet()
@@ -260,7 +260,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(the(ctx, application)).To(mutated)
 	})
 
-	It("may be a webhook that drops a false: the status says that it is not as the spec wants", func(ctx SpecContext) {
+	It("reports FieldsMutated when a webhook drops a field that the spec sets to false", func(ctx SpecContext) {
 		rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Template.Spec.AutomountServiceAccountToken = nil })
 		Eventually(ctx, func(ctx context.Context) (*bool, error) {
 			probe := probeDeployment()
@@ -273,7 +273,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		expectRest(ctx)
 	})
 
-	It("may be a webhook that adds: the status calls that no leftover of the spec alone", func(ctx SpecContext) {
+	It("names a webhook as a possible source of an injected container that has no owner", func(ctx SpecContext) {
 		rewriteDeployments(ctx, func(d *appsv1.Deployment) {
 			pod := &d.Spec.Template.Spec
 			if len(pod.Containers) == 1 {
@@ -291,14 +291,14 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		expectRest(ctx)
 	})
 
-	It("may be a webhook that pins tags to digests: a tag that is pushed again replaces no pods", func(ctx SpecContext) {
+	It("does not replace the pods when a webhook pins tags to digests and the tag is pushed again", func(ctx SpecContext) {
 		webhook, push := pinImages(ctx)
 		const pods = "image: registry.example/web:1, port: 8080, env: [{name: A, value: a}]"
 		write(ctx, "{"+pods+"}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
 		waitForQuiet()
 
-		By("pushing the tag again, changing the child otherwise, and starting the operator anew")
+		By("pushing the tag again, labelling the Deployment, and restarting the operator")
 		push("@sha256:b")
 		mark := now()
 		kubectl(ctx, "label", "deployment/web", "note=mine")
@@ -313,14 +313,14 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveExactElements(HaveField("Env", HaveLen(1)))))
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("taking the variable over, which is a conflict, and then removing it")
+		By("changing the variable to cause a conflict, then removing the variable")
 		kubectl(ctx, "set", "env", "deployment/web", "A=x")
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict"))
 		kubectl(ctx, "set", "env", "deployment/web", "A-")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("pausing the Application, and starting the operator anew")
+		By("pausing the Application and restarting the operator")
 		write(ctx, "{"+pods+", paused: true}")
 		waitForQuiet()
 		whileOperatorIsDown(ctx, func() {})
@@ -330,18 +330,18 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		waitForQuiet()
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("scaling the Application while no operator runs")
+		By("scaling the Application while the operator is down")
 		whileOperatorIsDown(ctx, func() { kubectl(ctx, "scale", "application/web", "--replicas=5") })
 		Eventually(ctx, deployment).Should(HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(5))))
 		waitForQuiet()
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("changing the strategy, which takes another apply before")
+		By("changing the strategy, which needs a preparatory apply")
 		write(ctx, "{"+pods+", deployment: {spec: {strategy: {type: Recreate}}}}")
 		Eventually(ctx, deployment).Should(HaveField("Spec.Strategy.Type", BeEquivalentTo("Recreate")))
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("starting the operator anew while a conflict at the Service is the worst that there is to tell")
+		By("restarting the operator while the Synced condition reports a Service conflict instead of the mutation")
 		write(ctx, "{"+pods+", expose: ClusterIP}")
 		Eventually(ctx, service).ShouldNot(BeNil())
 		applyService(ctx, "other", "spec: {sessionAffinity: ClientIP}")
@@ -352,7 +352,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		waitForQuiet()
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("changing something else of the pods, which replaces them anyway")
+		By("changing another part of the pod template, which replaces the pods anyway")
 		write(ctx, "{image: registry.example/web:1, port: 8080, deployment: {spec: {template: {metadata: {annotations: {release: again}}}}}}")
 		Eventually(ctx, liveImage).Should(Equal("registry.example/web:1@sha256:b"))
 
@@ -361,7 +361,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
 		waitForQuiet()
 
-		By("removing the webhook: what it changed comes back")
+		By("removing the webhook, which restores the spec's image")
 		Expect(webhook.Unregister(ctx)).To(Succeed())
 		Eventually(ctx, probedImage).ShouldNot(ContainSubstring("@"))
 		whileOperatorIsDown(ctx, func() {})
@@ -369,7 +369,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:2"))
 	})
 
-	It("may be a webhook that pins tags to digests: an image that had to wait for the Service is deployed after a restart", func(ctx SpecContext) {
+	It("deploys an image that waited for a Service conflict, despite a restart and a webhook that pins digests", func(ctx SpecContext) {
 		_, push := pinImages(ctx)
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
@@ -381,7 +381,7 @@ var _ = Describe("What stands between the operator and the API server's store", 
 		waitForQuiet()
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
-		By("settling the conflict")
+		By("resolving the conflict")
 		edit(ctx, "kubectl-patch", theService(), "{spec: {type: ClusterIP}}")
 		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort.StrVal", "http"))))

@@ -32,14 +32,14 @@ func consentTo(ctx context.Context, name, object string) {
 	kubectl(ctx, "annotate", "--overwrite", object, v1alpha1.AnnotationAdopt+"="+name)
 }
 
-var _ = Describe("A child that consents to its adoption", func() {
-	It("is taken by one unforced apply, with everything that it has", func(ctx SpecContext) {
-		By("making both children by hand, without a label of the operator's")
+var _ = Describe("An existing object with the adopt annotation", func() {
+	It("is adopted by one unforced apply and keeps its existing fields", func(ctx SpecContext) {
+		By("creating a Deployment and a Service by hand, without the operator's label")
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		applyService(ctx, "somebody", consent(web)+"\nspec: {ports: [{name: app, port: 8080, targetPort: app}], sessionAffinity: ClientIP}")
 		deploymentBefore, serviceBefore := the(ctx, deployment), the(ctx, service)
 
-		By("writing the Application of their name")
+		By("applying an Application of the same name")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		app := the(ctx, application)
 		child, service := the(ctx, deployment), the(ctx, service)
@@ -54,14 +54,14 @@ var _ = Describe("A child that consents to its adoption", func() {
 		Expect(appliesTo("services", begin)).To(Equal(1))
 		expectNoFailures()
 
-		By("letting its maker go: what the spec wants stays, and nothing else does")
+		By("releasing the original manager's fields, which leaves only the fields of the spec")
 		applyDeployment(ctx, "somebody", "")
 		given(ctx, "{image: registry.example/web:2, replicas: 2, port: 8080, expose: ClusterIP}")
 		Expect(the(ctx, deployment).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
-		Expect(the(ctx, deployment)).To(beControlledBy(app), "consent is needed once")
+		Expect(the(ctx, deployment)).To(beControlledBy(app), "the annotation should only be needed for the adoption itself")
 	})
 
-	It("keeps its pods if the spec matches them: they do not get the default labels", func(ctx SpecContext) {
+	It("keeps its pod template, without the default labels, when the spec matches the template", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		before := the(ctx, deployment)
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
@@ -69,7 +69,7 @@ var _ = Describe("A child that consents to its adoption", func() {
 		expectRest(ctx)
 	})
 
-	It("may do so later: that wakes the operator", func(ctx SpecContext) {
+	It("is adopted when the annotation is added after the Application was created", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", fittingSpec)
 		applyService(ctx, "somebody", "spec: {ports: [{name: http, port: 80}]}")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
@@ -83,7 +83,7 @@ var _ = Describe("A child that consents to its adoption", func() {
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(80)), HaveField("Port", BeEquivalentTo(8080))))
 	})
 
-	It("may do so while the operator is down", func(ctx SpecContext) {
+	It("is adopted when the annotation is added while the operator is down", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", fittingSpec)
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(beRefused("Deployment"))
@@ -91,7 +91,7 @@ var _ = Describe("A child that consents to its adoption", func() {
 		eventuallySynced(ctx)
 	})
 
-	DescribeTable("is refused, untouched and with the reason, if it",
+	DescribeTable("is left unchanged, and the status gives the reason, when",
 		func(ctx SpecContext, metadata, spec string, reason types.GomegaMatcher) {
 			applyDeployment(ctx, "somebody", metadata+spec)
 			before := snapshot(the(ctx, deployment))
@@ -103,16 +103,16 @@ var _ = Describe("A child that consents to its adoption", func() {
 			Expect(appliesTo("deployments", begin)).To(BeZero())
 			Eventually(ctx, notes).WithArguments(v1alpha1.ReasonResourceExists).Should(ConsistOf(reason))
 		},
-		Entry("names another Application", consent("other"), fittingSpec, ContainSubstring("does not belong to this Application")),
-		Entry("names nobody", consent(""), fittingSpec, ContainSubstring("does not belong to this Application")),
-		Entry("FR-22: has another selector", consent(web), foreignDeployment,
+		Entry("the annotation names another Application", consent("other"), fittingSpec, ContainSubstring("does not belong to this Application")),
+		Entry("the annotation is empty", consent(""), fittingSpec, ContainSubstring("does not belong to this Application")),
+		Entry("the object has a different selector", consent(web), foreignDeployment,
 			And(ContainSubstring("cannot be adopted"), ContainSubstring(`"made=by-hand"`), ContainSubstring("cannot be changed"))),
-		Entry("is controlled by something else", consent(web)+
+		Entry("the object already has a controller", consent(web)+
 			"\n  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gateway, uid: 11111111-2222-3333-4444-555555555555, controller: true}]",
 			fittingSpec, And(ContainSubstring("cannot be adopted"), ContainSubstring("already controlled by ConfigMap gateway"))),
 	)
 
-	It("is not seized by consent on the Application instead", func(ctx SpecContext) {
+	It("is not adopted when the annotation is on the Application instead of the object", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", fittingSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(
 			"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, annotations: {%s: web}}, spec: {image: registry.example/web:2}}",
@@ -121,7 +121,7 @@ var _ = Describe("A child that consents to its adoption", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
-	It("is not taken while the Application is paused", func(ctx SpecContext) {
+	It("is not adopted while the Application is paused", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		before := snapshot(the(ctx, deployment))
 		write(ctx, "{image: registry.example/web:1, paused: true}")
@@ -131,7 +131,7 @@ var _ = Describe("A child that consents to its adoption", func() {
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("follows the policy Abort where it is contested: nothing of it is taken", func(ctx SpecContext) {
+	It("is not adopted under conflictPolicy Abort while a field conflicts", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		before := snapshot(the(ctx, deployment))
 		write(ctx, "{image: registry.example/web:2}")
@@ -139,24 +139,24 @@ var _ = Describe("A child that consents to its adoption", func() {
 		waitForQuiet()
 		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
 
-		By("agreeing")
+		By("setting the spec to the live image")
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("hears of changes although it is not taken yet and has no label of the operator's", func(ctx SpecContext) {
+	It("is adopted as soon as its manager resolves a conflict, although the object lacks the operator's label", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "somebody", byApply)))
 		waitForQuiet()
 
-		By("letting its owner agree: nothing but the value changes, neither metadata nor who owns it")
+		By("changing only the live image to the spec's value, with no change to metadata or ownership")
 		applyDeployment(ctx, "somebody", consent(web)+strings.ReplaceAll(fittingSpec, "web:1", "web:2"))
 		eventuallySynced(ctx)
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("follows the policy Yield where it is contested: all but that is taken", func(ctx SpecContext) {
+	It("is adopted without its conflicting fields under conflictPolicy Yield", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
 		write(ctx, "{image: registry.example/web:2, conflictPolicy: Yield, env: [{name: NEW, value: a}]}")
 		Eventually(ctx, application).Should(haveYielded(onDeployment(imageField, "somebody", byApply)))
@@ -167,8 +167,8 @@ var _ = Describe("A child that consents to its adoption", func() {
 		expectNoFailures()
 	})
 
-	It("FR-12: is never plainly Synced while entries of kubectl apply, which the spec does not have, run on", func(ctx SpecContext) {
-		By("applying by client-side apply an OLD env entry and an extra port")
+	It("has its leftovers from a client-side apply named in the Synced message", func(ctx SpecContext) {
+		By("applying the variable OLD and an extra port with client-side apply")
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -180,19 +180,19 @@ spec:
 		write(ctx, withOld)
 		Eventually(ctx, deployment).Should(beControlledBy(the(ctx, application)))
 
-		By("removing OLD: the API server keeps it, since kubectl still owns it")
+		By("removing OLD from the spec, which leaves the variable in place because kubectl still owns it")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
 			ContainSubstring(`env[name="OLD"]`), ContainSubstring("containerPort=9090"), ContainSubstring(`"kubectl-client-side-apply"`))))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1))
 
-		By("following the message: their manager removes them")
+		By("removing the leftovers as their manager, as the message advises")
 		edit(ctx, "kubectl-client-side-apply", theDeployment(),
 			`{spec: {template: {spec: {containers: [{name: app, env: [{name: OLD, $patch: delete}], ports: [{containerPort: 9090, $patch: delete}]}]}}}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("OLD"))))
 	})
 
-	It("FR-12: names entries that nobody owns any more, also of a child of its own", func(ctx SpecContext) {
+	It("has list entries without an owner named in the Synced message, as does a child that the operator created", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		editApp(ctx, "ops", "env: [{name: OLD, value: a}]")
 		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 90, name: old, targetPort: 90}]}}")
@@ -212,7 +212,7 @@ spec:
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("no owner on record"))))
 	})
 
-	It("FR-12: is folded in by --legacy-field-managers=kubectl-client-side-apply, leftovers and all", func(ctx SpecContext) {
+	It("loses its client-side apply leftovers under --legacy-field-managers=kubectl-client-side-apply", func(ctx SpecContext) {
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}

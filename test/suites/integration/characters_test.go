@@ -9,8 +9,8 @@ import (
 )
 
 // The API server reads an apply as YAML, though it is JSON.
-var _ = Describe("Characters that YAML does not carry", func() {
-	It("C7, C13: arrive in the children as they are in the spec", func(ctx SpecContext) {
+var _ = Describe("Characters that YAML forbids or normalizes", func() {
+	It("reach the Deployment unchanged when they appear in a variable's value", func(ctx SpecContext) {
 		variables := []corev1.EnvVar{
 			{Name: "CSI", Value: "\u009b31m"}, {Name: "NEL", Value: "a\u0085b"}, {Name: "DEL", Value: "\u007f"}, {Name: "NONE", Value: "\ufffe\uffff"},
 			{Name: "BREAKS", Value: " \u2028 \u2029 \n \t "}, {Name: "BOM", Value: "\ufeff"}, {Name: "BEYOND", Value: "\U0001F600\U0010FFFF"},

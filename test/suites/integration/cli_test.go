@@ -18,18 +18,18 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("The command", func() {
-	It("says so and waits if the API server is unreachable", func(ctx SpecContext) {
+var _ = Describe("The operator binary", func() {
+	It("logs an error and keeps waiting when the API server is unreachable", func(ctx SpecContext) {
 		session := run(ctx, "--kubeconfig="+writeKubeconfig("https://127.0.0.1:1"))
 		Eventually(session.Err).Should(gbytes.Say("the API server https://127.0.0.1:1 does not answer.*connection refused"))
 		Eventually(session.Interrupt()).Should(gexec.Exit(0))
 	})
 
-	It("ends with one clear line if the kubeconfig is missing", func(ctx SpecContext) {
+	It("exits with a one-line error when the kubeconfig is missing", func(ctx SpecContext) {
 		expectOneLine(run(ctx, "--kubeconfig=no-such-file"), ContainSubstring("no-such-file"))
 	})
 
-	It("ends with one clear line if it may not read Applications", func(ctx SpecContext) {
+	It("exits with a one-line error when it lacks the permission to list Applications", func(ctx SpecContext) {
 		kubeconfig, err := env.KubeconfigFor("nobody")
 		Expect(err).NotTo(HaveOccurred())
 		expectOneLine(run(ctx, "--kubeconfig="+kubeconfig), And(
@@ -38,7 +38,7 @@ var _ = Describe("The command", func() {
 			ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
 	})
 
-	It("works in the watched namespaces only, with rights there only", func(ctx SpecContext) {
+	It("reconciles only the namespaces in --watch-namespaces, and needs permissions only there", func(ctx SpecContext) {
 		other, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(func(ctx SpecContext) {
@@ -47,7 +47,7 @@ var _ = Describe("The command", func() {
 			Expect(env.Client.DeleteAllOf(ctx, theDeployment(), client.InNamespace(other))).To(Succeed())
 		})
 
-		By("taking the role in all namespaces away, and giving it in this one")
+		By("replacing the ClusterRoleBinding with a RoleBinding in the test namespace")
 		Expect(env.StopOperator()).To(Succeed())
 		bindLocally(ctx)
 
@@ -58,7 +58,7 @@ var _ = Describe("The command", func() {
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(begin, cluster.InNamespace(other)) }).Should(BeEmpty())
 	})
 
-	It("ends with 0 when asked to, at rest or at work", func(ctx SpecContext) {
+	It("exits with 0 on a graceful stop, even during a reconcile", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		for i := range 3 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", i+2))

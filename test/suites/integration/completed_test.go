@@ -8,33 +8,33 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("R9: what the API server completes in a Service", func() {
-	DescribeTable("counts as wanted:",
+var _ = Describe("A dual-stack Service whose lists the API server completes", func() {
+	DescribeTable("stays synced without further writes when the API server adds",
 		func(ctx SpecContext, spec string, families ...corev1.IPFamily) {
 			given(ctx, partialService("ClusterIP", spec))
 			Expect(the(ctx, service).Spec.IPFamilies).To(Equal(families))
 			expectRest(ctx)
 			expectNoFailures()
 
-			By("changing something else")
+			By("changing the Service type")
 			given(ctx, partialService("NodePort", spec))
 			Expect(the(ctx, service).Spec.IPFamilies).To(Equal(families))
 			expectNoFailures()
 		},
-		Entry("the second family", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}", corev1.IPv4Protocol, corev1.IPv6Protocol),
-		Entry("the second family, which is required", "{ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv6]}", corev1.IPv6Protocol, corev1.IPv4Protocol),
-		Entry("both", "{ipFamilyPolicy: PreferDualStack}", corev1.IPv4Protocol, corev1.IPv6Protocol),
-		Entry("the second address", "{ipFamilyPolicy: PreferDualStack, clusterIP: 10.96.77.7, clusterIPs: [10.96.77.7]}", corev1.IPv4Protocol, corev1.IPv6Protocol),
+		Entry("the second IP family under PreferDualStack", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}", corev1.IPv4Protocol, corev1.IPv6Protocol),
+		Entry("the second IP family under RequireDualStack", "{ipFamilyPolicy: RequireDualStack, ipFamilies: [IPv6]}", corev1.IPv6Protocol, corev1.IPv4Protocol),
+		Entry("both IP families", "{ipFamilyPolicy: PreferDualStack}", corev1.IPv4Protocol, corev1.IPv6Protocol),
+		Entry("the second cluster IP", "{ipFamilyPolicy: PreferDualStack, clusterIP: 10.96.77.7, clusterIPs: [10.96.77.7]}", corev1.IPv4Protocol, corev1.IPv6Protocol),
 	)
 
-	It("and beside it labels give way, too", func(ctx SpecContext) {
+	It("keeps another manager's value for a default label", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
 		kubectl(ctx, "label", "service", web, v1alpha1.LabelInstance+"=shop", "--overwrite")
 		given(ctx, partialService("NodePort", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
 		Expect(the(ctx, service).Labels).To(HaveKeyWithValue(v1alpha1.LabelInstance, "shop"))
 	})
 
-	It("and is taken away where the spec wants one alone", func(ctx SpecContext) {
+	It("loses its second IP family and address when the spec changes to SingleStack", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: SingleStack, ipFamilies: [IPv4]}"))
 		Expect(the(ctx, service).Spec.IPFamilies).To(Equal([]corev1.IPFamily{corev1.IPv4Protocol}))

@@ -18,21 +18,21 @@ spec:
   template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}`
 
 var _ = Describe("A field that another manager owns with another value", func() {
-	It("stays as it is when taken by Server-Side Apply", func(ctx SpecContext) {
+	It("is reported and left unchanged after a forced server-side apply", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 
 		By("taking the image by a forced apply")
 		applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "gitops", byApply)))
 
-		By("changing the spec, which cannot be applied either")
+		By("changing the spec, which the conflict blocks")
 		before := the(ctx, deployment)
 		write(ctx, "{image: registry.example/web:2, env: [{name: NEW, value: a}]}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "gitops", byApply)))
 		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
 	})
 
-	It("stays as it is when taken by an Update, as kubectl edit does", func(ctx SpecContext) {
+	It("is reported and left unchanged after an Update, such as kubectl edit", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 
 		edit(ctx, "kubectl-edit", theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:hotfix"}]}}}}`)
@@ -42,7 +42,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:hotfix"))
 	})
 
-	It("stays as it is when taken by kubectl scale", func(ctx SpecContext) {
+	It("is reported and left unchanged after kubectl scale", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
@@ -50,7 +50,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 	})
 
-	It("stays as it is in a Service, too", func(ctx SpecContext) {
+	It("is reported and left unchanged in a Service", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 
 		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
@@ -58,7 +58,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
 	})
 
-	It("FR-08: is listed once for each manager, sorted, whoever came first", func(ctx SpecContext) {
+	It("is listed once per manager, in an order that does not depend on the order of the writes", func(ctx SpecContext) {
 		const port = `.spec.ports[port=8080,protocol="TCP"].targetPort`
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, env: [{name: B, value: a}, {name: A, value: a}]}")
 		take := func(value string, managers ...string) {
@@ -71,7 +71,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 			applyDeployment(ctx, managers[1], otherImage, client.ForceOwnership)
 		}
 
-		By("letting several managers take several fields")
+		By("changing several fields as several managers")
 		take("first", "zoe", "adam")
 		edit(ctx, "mallory", theService(), `{spec: {ports: [{port: 8080, targetPort: 1}]}}`)
 		scale(ctx, "scaler", 7)
@@ -86,9 +86,9 @@ var _ = Describe("A field that another manager owns with another value", func() 
 			onDeployment(imageField, "zoe", byApply),
 			onService(port, "mallory", byUpdate),
 		))
-		Expect(the(ctx, application).Status.ConflictCount).To(BeEquivalentTo(5), "a field with two managers is one")
+		Expect(the(ctx, application).Status.ConflictCount).To(BeEquivalentTo(5), "a field with two managers should count once")
 
-		By("letting them swap what they took")
+		By("swapping the fields between the managers")
 		take("second", "adam", "zoe")
 		Eventually(ctx, application).Should(haveConflicts(
 			onDeployment(replicasField, "scaler", byUpdate, "scale"),
@@ -100,12 +100,12 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		))
 	})
 
-	It("holds up nothing but its own child", func(ctx SpecContext) {
+	It("blocks only the child that contains the field", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		scale(ctx, "kubectl", 3)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 
-		By("changing what both children have")
+		By("changing fields of both children in the spec")
 		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: NodePort}")
 		Eventually(ctx, service).Should(And(
 			HaveField("Spec.Type", BeEquivalentTo("NodePort")),
@@ -114,18 +114,18 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 
-		By("scaling back: now the rest goes in")
+		By("scaling back, which lets the operator apply the Deployment")
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 
-	It("costs no request, since what must fail is not tried", func(ctx SpecContext) {
+	It("causes no apply, because the operator predicts the conflict", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 3)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 
-		By("waking the operator again and again")
+		By("triggering several reconciles")
 		mark := now()
 		for _, value := range []string{"1", "2", "3", "4", "5"} {
 			touch(ctx, value)
@@ -133,7 +133,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		expectNoWrites(mark)
 	})
 
-	It("is listed with all its fellows, however many; the message stays short", func(ctx SpecContext) {
+	It("is listed in status.conflicts even among 200 others, while the message is truncated", func(ctx SpecContext) {
 		const many = 200
 		variables := func(value string) string {
 			entries := make([]string, many)

@@ -10,10 +10,10 @@ import (
 )
 
 var _ = Describe("A field that another manager owns with the same value", func() {
-	It("is shared, and nobody loses it when the other goes", func(ctx SpecContext) {
+	It("is shared, and keeps its value when the other manager releases it", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
-		By("applying the same values, unforced")
+		By("applying the same values without force")
 		applyDeployment(ctx, "gitops", `
 spec:
   replicas: 2
@@ -25,14 +25,14 @@ spec:
 		Expect(the(ctx, application)).To(beSynced())
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElements(imageField, replicasField))
 
-		By("letting the other go")
+		By("releasing the other manager's fields")
 		applyDeployment(ctx, "gitops", "")
 		Eventually(ctx, application).ShouldNot(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(BeEmpty())
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
 
-	It("is shared when the other came first", func(ctx SpecContext) {
+	It("is shared when the other manager set it first", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3}}")
 
@@ -41,7 +41,7 @@ spec:
 		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(replicasField))
 	})
 
-	It("is contested when both owned it and one of them changes its mind", func(ctx SpecContext) {
+	It("becomes a conflict when the spec changes the shared value", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3}}")
 		given(ctx, "{image: registry.example/web:1, replicas: 3}")
@@ -51,11 +51,11 @@ spec:
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	})
 
-	It("FR-03: is shared although its quantities are written otherwise", func(ctx SpecContext) {
-		By("writing quantities that the API server would write otherwise")
+	It("is shared when the two managers write the same quantity in different forms", func(ctx SpecContext) {
+		By("applying quantities that are not in canonical form")
 		given(ctx, `{image: registry.example/web:1, resources: {limits: {cpu: 1000m, memory: 1024Mi}, requests: {cpu: "0.1"}}}`)
 
-		By("applying the same ones in their canonical form, unforced")
+		By("applying the same quantities in canonical form as another manager, without force")
 		applyDeployment(ctx, "gitops", `
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -63,30 +63,30 @@ spec:
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
 		before, mark := the(ctx, deployment), now()
 
-		By("waking the operator")
+		By("triggering several reconciles")
 		for _, value := range []string{"1", "2", "3"} {
 			touch(ctx, value)
 		}
 		expectNoWrites(mark)
 		Expect(the(ctx, application)).To(beSynced())
 
-		By("writing 1 for 1000m in the Application")
+		By("changing 1000m to 1 in the Application")
 		given(ctx, `{image: registry.example/web:1, resources: {limits: {cpu: 1, memory: 1Gi}, requests: {cpu: 100m}}}`)
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
 	})
 
-	It("is shared although the API server completes it", func(ctx SpecContext) {
+	It("is shared when the API server adds defaults to the value", func(ctx SpecContext) {
 		const env = "[{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: CPU, valueFrom: {resourceFieldRef: {resource: limits.cpu}}}]"
 		given(ctx, "{image: registry.example/web:1, env: "+env+"}")
 
-		By("applying the same, unforced")
+		By("applying the same variables as another manager")
 		applyDeployment(ctx, "gitops", `
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:1", env: `+env+`}]}}`, client.ForceOwnership)
 
-		By("changing something else")
+		By("changing an unrelated field")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, env: "+env+"}")
 		mark := now()
 		touch(ctx, "again")
@@ -94,8 +94,8 @@ spec:
 	})
 })
 
-var _ = Describe("R7: an explicit empty value of a variable", func() {
-	DescribeTable("is contested where somebody gives it another one, and taken back:", func(ctx SpecContext, spec string) {
+var _ = Describe("A variable with an explicit empty value", func() {
+	DescribeTable("conflicts when another manager sets a value, and is owned again once the value is empty", func(ctx SpecContext, spec string) {
 		given(ctx, "{image: registry.example/web:1, "+spec+"}")
 		value := appField(`env[name="FLAG"].value`)
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(value))
@@ -115,19 +115,19 @@ var _ = Describe("R7: an explicit empty value of a variable", func() {
 		Entry("in spec.deployment", "deployment: {spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: ''}]}]}}}}"),
 	)
 
-	It("is shared with an applier that wants it empty as well", func(ctx SpecContext) {
+	It("is shared with another applier that also sets the empty value", func(ctx SpecContext) {
 		const variable = "env: [{name: FLAG, value: ''}]"
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "gitops", "\nspec: {template: {spec: {containers: [{name: app, "+variable+"}]}}}")
 		given(ctx, "{image: registry.example/web:2, "+variable+"}")
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:2")))
 
-		By("letting the other have another value")
+		By("applying a different value as the other manager")
 		applyDeployment(ctx, "gitops", "\nspec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: x}]}]}}}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(appField(`env[name="FLAG"].value`), "gitops", byApply)))
 	})
 
-	It("is contested where somebody gives it a source", func(ctx SpecContext) {
+	It("conflicts when another manager sets valueFrom", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: FLAG, value: ''}]}")
 		edit(ctx, "kubectl-edit", theDeployment(),
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}]}}}}")
@@ -135,15 +135,15 @@ var _ = Describe("R7: an explicit empty value of a variable", func() {
 	})
 })
 
-var _ = Describe("R8: What the spec is not alone with", func() {
-	DescribeTable("is named once it has left the spec and stays", func(ctx SpecContext, rest string) {
+var _ = Describe("A shared variable that is removed from the spec", func() {
+	DescribeTable("is named as a leftover in the Synced message", func(ctx SpecContext, rest string) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: OLD, value: a}, {name: NEW, value: b}]}")
 		applyDeployment(ctx, "other", "\nspec: {template: {spec: {containers: [{name: app, env: [{name: OLD, value: a}]}]}}}")
 		write(ctx, "{image: registry.example/web:1, env: ["+rest+"]}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
 			ContainSubstring(`Deployment web has fields that are not in the spec: %s of "other"`, appField(`env[name="OLD"]`))))
 	},
-		Entry("beside others", "{name: NEW, value: b}"),
-		Entry("and was the last of its list", ""),
+		Entry("when other variables remain in the spec", "{name: NEW, value: b}"),
+		Entry("when it was the last variable in the spec", ""),
 	)
 })

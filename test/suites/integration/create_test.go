@@ -15,10 +15,10 @@ import (
 
 var _ = Describe("A new Application", func() {
 	It("gets a Deployment and a Service with one apply each", func(ctx SpecContext) {
-		By("writing an Application that shall be exposed")
+		By("applying an Application with spec.expose")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 
-		By("looking at the Deployment")
+		By("checking the Deployment")
 		app := the(ctx, application)
 		deployment := the(ctx, deployment)
 		Expect(metav1.IsControlledBy(deployment, app)).To(BeTrue())
@@ -30,7 +30,7 @@ var _ = Describe("A new Application", func() {
 			HaveField("Ports", ConsistOf(corev1.ContainerPort{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP})),
 		)))
 
-		By("looking at the Service")
+		By("checking the Service")
 		service := the(ctx, service)
 		Expect(metav1.IsControlledBy(service, app)).To(BeTrue())
 		Expect(service.Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
@@ -39,12 +39,12 @@ var _ = Describe("A new Application", func() {
 			Name: "app", Port: 8080, TargetPort: intstr.FromString("app"), Protocol: corev1.ProtocolTCP,
 		}))
 
-		By("counting what it took")
+		By("counting the applies")
 		Expect(appliesTo("deployments", begin)).To(Equal(1))
 		Expect(appliesTo("services", begin)).To(Equal(1))
-		Expect(writesSince(begin, cluster.WithCode(201))).To(HaveLen(2), "an apply creates what is not there")
+		Expect(writesSince(begin, cluster.WithCode(201))).To(HaveLen(2), "each child should be created by an apply")
 
-		By("looking whether more was sent than was needed")
+		By("checking that the operator sent only patches")
 		requests, err := env.OperatorRequests(begin, cluster.InNamespace(namespace))
 		Expect(err).NotTo(HaveOccurred())
 		for _, request := range requests {
@@ -52,8 +52,8 @@ var _ = Describe("A new Application", func() {
 		}
 	})
 
-	It("owns just the fields that the spec speaks of", func(ctx SpecContext) {
-		By("writing an Application with nothing but what is used below")
+	It("makes the operator own only the child fields that the spec calls for", func(ctx SpecContext) {
+		By("applying an Application with only an image, a port and a Service")
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		app := the(ctx, application)
 		metadata := []string{
@@ -65,7 +65,7 @@ var _ = Describe("A new Application", func() {
 			fmt.Sprintf(`.metadata.ownerReferences[uid="%s"]`, app.UID),
 		}
 
-		By("reading managedFields of the Deployment: no replicas, no strategy, no protocol")
+		By("checking that the Deployment's managedFields include no replicas, strategy or protocol")
 		Expect(ownedByOperator(the(ctx, deployment))).To(ConsistOf(append([]string{
 			".spec.selector",
 			".spec.template.metadata.labels.app",
@@ -79,7 +79,7 @@ var _ = Describe("A new Application", func() {
 			`.spec.template.spec.containers[name="app"].ports[containerPort=8080,protocol="TCP"].name`,
 		}, metadata...)))
 
-		By("reading managedFields of the Service")
+		By("checking the Service's managedFields")
 		Expect(ownedByOperator(the(ctx, service))).To(ConsistOf(append([]string{
 			`.spec.ports[port=8080,protocol="TCP"].name`,
 			`.spec.ports[port=8080,protocol="TCP"].port`,
@@ -90,7 +90,7 @@ var _ = Describe("A new Application", func() {
 	})
 
 	It("becomes Ready when its Deployment has rolled out", func(ctx SpecContext) {
-		By("writing an Application")
+		By("applying an Application")
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		Expect(the(ctx, application)).To(And(
 			haveCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonProgressing),
@@ -109,7 +109,7 @@ var _ = Describe("A new Application", func() {
 		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 	})
 
-	It("needs no port, and makes no Service unless asked", func(ctx SpecContext) {
+	It("gets no Service when spec.expose is absent", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/worker:1, port: 8080}")
 		Expect(appliesTo("services", begin)).To(BeZero())
 		eventuallyGone(ctx, theService())

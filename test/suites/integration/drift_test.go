@@ -8,12 +8,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var _ = Describe("What people change in the children by hand", func() {
+var _ = Describe("A manual change to a child", func() {
 	BeforeEach(func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, env: [{name: A, value: a}, {name: B, value: b}]}")
 	})
 
-	DescribeTable("FR-36: comes back if nobody claims it:",
+	DescribeTable("is reverted when it removes a field and leaves no other owner:",
 		func(ctx SpecContext, object client.Object, patch string) {
 			stub(object)
 			read := func() ([]string, error) {
@@ -23,14 +23,14 @@ var _ = Describe("What people change in the children by hand", func() {
 			before, err := read()
 			Expect(err).NotTo(HaveOccurred())
 
-			By("removing it while the operator is down, so that nothing but managedFields and the live object tell")
+			By("removing the field while the operator is down, so that only managedFields and the live object show the change")
 			whileOperatorIsDown(ctx, func() {
 				edit(ctx, "kubectl-edit", object, patch)
-				Expect(ownedByOperator(object)).NotTo(Equal(before[:len(before)-1]), "nothing was removed")
+				Expect(ownedByOperator(object)).NotTo(Equal(before[:len(before)-1]), "the edit should have removed one of the operator's fields")
 			})
 			Eventually(read).Should(Equal(before))
 
-			By("removing it while the operator runs")
+			By("removing the field while the operator runs")
 			mark := now()
 			edit(ctx, "kubectl-edit", object, patch)
 			Eventually(func() int { return len(writesSince(mark)) }).ShouldNot(BeZero())
@@ -46,7 +46,7 @@ var _ = Describe("What people change in the children by hand", func() {
 		Entry("the container's port", theKind("Deployment"), `{spec: {template: {spec: {containers: [{name: app, ports: null}]}}}}`),
 	)
 
-	It("comes back if it is what the operator's cache selects by, and others have added to the child", func(ctx SpecContext) {
+	It("is reverted without losing another manager's port when it removes the label that the cache selects by", func(ctx SpecContext) {
 		edit(ctx, "kubectl-edit", theService(), "{spec: {ports: [{name: more, port: 9090}]}}")
 		for range 20 {
 			edit(ctx, "kubectl-label", theService(), "{metadata: {labels: {owner: null}}}")
@@ -56,7 +56,7 @@ var _ = Describe("What people change in the children by hand", func() {
 		}
 	})
 
-	It("comes back if it is a whole child", func(ctx SpecContext) {
+	It("is reverted when it deletes the whole child", func(ctx SpecContext) {
 		deploymentBefore, serviceBefore := the(ctx, deployment), the(ctx, service)
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(deploymentBefore.UID))))
@@ -64,7 +64,7 @@ var _ = Describe("What people change in the children by hand", func() {
 		Eventually(ctx, service).Should(HaveField("UID", Not(Equal(serviceBefore.UID))))
 		eventuallySynced(ctx)
 
-		By("deleting both while the operator is down")
+		By("deleting both children while the operator is down")
 		whileOperatorIsDown(ctx, func() {
 			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 			Expect(env.Client.Delete(ctx, theService())).To(Succeed())
@@ -74,8 +74,8 @@ var _ = Describe("What people change in the children by hand", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("does not come back for an Application that is being deleted", func(ctx SpecContext) {
-		By("deleting the Application, while a finalizer of somebody else holds up its end")
+	It("is not reverted while the Application is being deleted", func(ctx SpecContext) {
+		By("deleting the Application while another controller's finalizer delays the deletion")
 		Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: [example.com/backup]}}")).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
@@ -88,21 +88,21 @@ var _ = Describe("What people change in the children by hand", func() {
 		expectNoWrites(mark)
 	})
 
-	It("is reported if somebody now claims it", func(ctx SpecContext) {
+	It("is reported as a conflict when it gives the field to another manager", func(ctx SpecContext) {
 		const targetPort = `.spec.ports[port=8080,protocol="TCP"].targetPort`
 		edit(ctx, "kubectl-patch", theService(), "{spec: {ports: [{port: 8080, targetPort: 9999}]}}")
 		Eventually(ctx, application).Should(haveConflicts(onService(targetPort, "kubectl-patch", byUpdate)))
 		Expect(the(ctx, service).Spec.Ports[0].TargetPort).To(Equal(intstr.FromInt32(9999)))
 	})
 
-	It("is reported if it is the owner reference: the child is nobody's then", func(ctx SpecContext) {
+	It("is reported as ResourceExists when it removes the owner reference", func(ctx SpecContext) {
 		references := the(ctx, deployment).OwnerReferences
 		mark := now()
 		Expect(env.MergeYAML(ctx, "kubectl-edit", theDeployment(), "{metadata: {ownerReferences: null}}")).To(Succeed())
 		Eventually(ctx, application).Should(beRefused("Deployment"))
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 
-		By("putting it back by hand")
+		By("restoring the owner reference by hand")
 		child := the(ctx, deployment)
 		child.OwnerReferences = references
 		Expect(env.Client.Update(ctx, child, client.FieldOwner("kubectl-edit"))).To(Succeed())

@@ -11,31 +11,31 @@ import (
 )
 
 var _ = Describe("An edited Application", func() {
-	It("changes just the child that the edit is about", func(ctx SpecContext) {
-		By("exposing a program")
+	It("updates only the child that the edit affects", func(ctx SpecContext) {
+		By("applying an Application with a Service")
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		before := the(ctx, service)
 		mark := now()
 
-		By("writing another image")
+		By("changing the image")
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 
-		By("reading the request: it can hit no other object than the one that was seen")
+		By("checking that the apply carries the UID of the Deployment that it was planned on")
 		applies := writesSince(mark, cluster.OnResource("deployments"))
 		Expect(applies).To(HaveLen(1))
 		Expect(applies[0].RequestBody()).To(ContainSubstring(`"uid":"%s"`, the(ctx, deployment).UID))
 
-		By("looking whether the Service was left alone")
+		By("checking that the Service was not written")
 		Expect(appliesTo("services", mark)).To(BeZero())
 		Expect(snapshot(the(ctx, service))).To(Equal(snapshot(before)))
 	})
 
-	It("renumbers the port of container and Service, which keeps its address", func(ctx SpecContext) {
+	It("changes the port number in the container and the Service, and keeps the cluster IP", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort}")
 		before := the(ctx, service)
 
-		By("writing another port")
+		By("changing the port")
 		given(ctx, "{image: registry.example/web:1, port: 9090, expose: NodePort}")
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Ports).To(ConsistOf(
 			corev1.ContainerPort{Name: "app", ContainerPort: 9090, Protocol: corev1.ProtocolTCP}))
@@ -45,7 +45,7 @@ var _ = Describe("An edited Application", func() {
 		Expect(after.UID).To(Equal(before.UID))
 	})
 
-	It("moves the Service between its types, back and forth, in place", func(ctx SpecContext) {
+	It("switches the Service between all types without re-creating it", func(ctx SpecContext) {
 		expose := func(kind corev1.ServiceType) *corev1.Service {
 			given(ctx, fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s}", kind))
 			service := the(ctx, service)
@@ -58,19 +58,19 @@ var _ = Describe("An edited Application", func() {
 			corev1.ServiceTypeNodePort, corev1.ServiceTypeLoadBalancer, corev1.ServiceTypeClusterIP,
 			corev1.ServiceTypeLoadBalancer, corev1.ServiceTypeNodePort, corev1.ServiceTypeClusterIP,
 		} {
-			By("exposing it as " + string(kind))
+			By("setting spec.expose to " + string(kind))
 			mark := now()
 			next := expose(kind)
 			Expect(writesSince(mark, cluster.OnResource("services"))).To(HaveLen(1))
 			Expect(next.UID).To(Equal(first.UID))
 			Expect(next.Spec.ClusterIP).To(Equal(first.Spec.ClusterIP))
 			if kind != corev1.ServiceTypeClusterIP && before.Spec.Type != corev1.ServiceTypeClusterIP {
-				Expect(next.Spec.Ports).To(Equal(before.Spec.Ports), "the node port stays")
+				Expect(next.Spec.Ports).To(Equal(before.Spec.Ports), "the node port should not change")
 			}
 			before = next
 		}
 
-		By("doing so after others have pinned the node port and chosen a traffic policy")
+		By("switching types after another manager has set the node port and the traffic policy")
 		expose(corev1.ServiceTypeNodePort)
 		edit(ctx, "network-team", theService(), "{spec: {externalTrafficPolicy: Local, ports: [{port: 8080, nodePort: 30123}]}}")
 		balanced := expose(corev1.ServiceTypeLoadBalancer)
@@ -79,19 +79,19 @@ var _ = Describe("An edited Application", func() {
 		Expect(expose(corev1.ServiceTypeClusterIP).UID).To(Equal(first.UID))
 	})
 
-	It("leaves replicas to others when it does not speak of them", func(ctx SpecContext) {
+	It("keeps an autoscaler's replica count when the spec has no replicas", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 
 		By("scaling the Deployment as an autoscaler does")
 		scale(ctx, "kube-controller-manager", 4)
 
-		By("writing another image")
+		By("changing the image")
 		given(ctx, "{image: registry.example/web:2}")
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(replicasField))
 	})
 
-	It("may want no pods at all, which is not the same as not to say", func(ctx SpecContext) {
+	It("treats replicas: 0 as an owned value, not as an absent field", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 0}")
 		child := the(ctx, deployment)
 		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(0)))

@@ -13,19 +13,19 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("A spec that the CRD accepts and the API server refuses", func() {
-	DescribeTable("is reported in the server's words, and overcome once it is corrected:",
+var _ = Describe("A spec that the CRD accepts but that yields an invalid Deployment", func() {
+	DescribeTable("is reported with the API server's message until it is corrected:",
 		func(ctx SpecContext, invalid, words string) {
-			By("writing it")
+			By("applying the invalid spec")
 			written := time.Now()
 			write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, "+invalid+"}")
 			Eventually(ctx, application).Should(beInvalid("Deployment", words))
 
-			By("counting the attempts: the first, one for each of the operator's own writes that wakes it, and the back-off's")
+			By("counting the attempts: the first, one per reconcile that the operator's own writes trigger, and the retries")
 			waitForQuiet()
 			Expect(appliesTo("deployments", begin)).To(BeNumerically("<=", 6+int(time.Since(written)/maxBackoff)))
 
-			By("looking for the other child")
+			By("checking that the Service was created anyway")
 			Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
 			By("correcting the spec")
@@ -33,13 +33,13 @@ var _ = Describe("A spec that the CRD accepts and the API server refuses", func(
 			Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 			Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 		},
-		Entry("the name of an env entry", `env: [{name: "A=B", value: c}]`, "environment variable name"),
-		Entry("a header of a probe", `livenessProbe: {httpGet: {port: 8080, httpHeaders: [{name: "not valid", value: a}]}}`, "httpHeaders"),
-		Entry("the name of a ConfigMap", "envFrom: [{configMapRef: {name: Not_Valid}}]", "envFrom[0].configMapRef.name"),
-		Entry("a resource", `resources: {limits: {"not a resource": 1}}`, "not a resource"),
+		Entry("an invalid variable name", `env: [{name: "A=B", value: c}]`, "environment variable name"),
+		Entry("an invalid probe header", `livenessProbe: {httpGet: {port: 8080, httpHeaders: [{name: "not valid", value: a}]}}`, "httpHeaders"),
+		Entry("an invalid ConfigMap name", "envFrom: [{configMapRef: {name: Not_Valid}}]", "envFrom[0].configMapRef.name"),
+		Entry("an invalid resource name", `resources: {limits: {"not a resource": 1}}`, "not a resource"),
 	)
 
-	It("leaves a child as it was", func(ctx SpecContext) {
+	It("leaves the existing Deployment unchanged", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		before := the(ctx, deployment)
 
@@ -48,7 +48,7 @@ var _ = Describe("A spec that the CRD accepts and the API server refuses", func(
 		Expect(the(ctx, application).Status.Phase).To(Equal(v1alpha1.PhaseFailed))
 		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
 
-		By("waiting for two more tries: they are refused, and that is all that is written")
+		By("waiting for two retries, and checking that the rejected applies are the only writes")
 		mark := now()
 		Eventually(func() int { return appliesTo("deployments", mark) }).Should(BeNumerically(">=", 2))
 		Expect(writesSince(mark)).To(HaveEach(And(
@@ -58,7 +58,7 @@ var _ = Describe("A spec that the CRD accepts and the API server refuses", func(
 		Expect(the(ctx, deployment).UID).To(Equal(before.UID))
 	})
 
-	It("is tried again by the next operator, which has nothing new to tell", func(ctx SpecContext) {
+	It("is retried after an operator restart without a new status write", func(ctx SpecContext) {
 		write(ctx, `{image: registry.example/web:1, env: [{name: "A=B", value: c}]}`)
 		Eventually(ctx, application).Should(beInvalid("Deployment", "environment variable name"))
 		status := snapshot(the(ctx, application))
@@ -67,21 +67,21 @@ var _ = Describe("A spec that the CRD accepts and the API server refuses", func(
 		mark := now()
 		Eventually(func() int { return appliesTo("deployments", mark) }).Should(BeNumerically(">=", 2))
 		Expect(codes(writesSince(mark))).To(HaveEach(http.StatusUnprocessableEntity))
-		Expect(snapshot(the(ctx, application))).To(Equal(status), "the status says all that already")
+		Expect(snapshot(the(ctx, application))).To(Equal(status), "the status should not be rewritten")
 	})
 })
 
 var _ = Describe("A namespace that is being deleted", func() {
-	It("FR-40: gets nothing made, and no Events; what is tried is tried at the cap of the back-off", func(ctx SpecContext) {
+	It("gets no Events, and the creation of a child is retried only at the maximum back-off", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 
-		By("deleting the namespace, which nobody finishes, and then a child")
+		By("deleting the namespace, which stays in Terminating, and then the Deployment")
 		Expect(env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
 		mark := now()
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating))
 
-		By("waiting for two more tries: that is all that is written, and the cap lies in between")
+		By("waiting for two retries, and checking that they are the only writes and a maximum back-off apart")
 		told := now()
 		Eventually(func() int { return appliesTo("deployments", told) }).Should(BeNumerically(">=", 2))
 		tries := writesSince(told)

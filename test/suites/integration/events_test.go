@@ -12,20 +12,20 @@ import (
 )
 
 var _ = Describe("Events", func() {
-	It("tell of transitions, each once", func(ctx SpecContext) {
-		By("going from nothing to Ready")
+	It("are emitted once for each transition", func(ctx SpecContext) {
+		By("creating the Application and rolling it out")
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		rollOut(ctx)
 		Eventually(ctx, reasons).Should(ConsistOf("Normal RolledOut"))
 
-		By("going through a conflict")
+		By("causing a conflict")
 		mark := now()
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, reasons).Should(ConsistOf("Normal RolledOut", "Warning FieldConflict"))
-		Eventually(func() int { return eventWritesSince(mark) }).Should(Equal(2), "on the Application, and on its child")
+		Eventually(func() int { return eventWritesSince(mark) }).Should(Equal(2), "there should be one Event on the Application and one on the Deployment")
 		mark = now()
 
-		By("giving the operator reasons to repeat itself")
+		By("triggering reconciles and restarting the operator, which must repeat no Event")
 		for _, value := range []string{"1", "2", "3"} {
 			touch(ctx, value)
 			kubectl(ctx, "annotate", "--overwrite", "deployment/web", "note="+value)
@@ -33,25 +33,25 @@ var _ = Describe("Events", func() {
 		whileOperatorIsDown(ctx, func() {})
 		Consistently(func() int { return eventWritesSince(mark) }).Should(BeZero())
 
-		By("ending it")
+		By("resolving the conflict")
 		scale(ctx, "kubectl", 2)
 		rollOut(ctx)
 		Eventually(ctx, reasons).Should(HaveLen(4))
 		Expect(reasons(ctx)).To(ConsistOf("Normal Synced", "Normal RolledOut", "Normal RolledOut", "Warning FieldConflict"))
 
-		By("looking at one as kubectl describe does")
+		By("checking the output of kubectl describe")
 		Expect(kubectl(ctx, "describe", "applications.application.mycompany.io", web)).To(MatchRegexp(
 			`Warning +FieldConflict .*application-operator +.*Deployment web was not updated`))
 	})
 
-	It("U6: tell of a conflict on the child as well", func(ctx SpecContext) {
+	It("report a conflict on the affected child as well", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(
 			`Warning +FieldConflict .*application-operator +.*\.spec\.replicas is owned by "kubectl"`))
 	})
 
-	It("tell of a rollback by hand that is undone, since what a release added has no owner once it is removed", func(ctx SpecContext) {
+	It("report that the operator restored a field that a manual rollback removed", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		given(ctx, "{image: registry.example/web:1, args: [--fast]}")
 		waitForQuiet()
@@ -60,9 +60,9 @@ var _ = Describe("Events", func() {
 		Expect(notes(ctx, v1alpha1.ReasonRestored)).To(ConsistOf(And(
 			ContainSubstring("change Application web"), ContainSubstring(`.spec.template.spec.containers[name="app"].args`))))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"--fast"}))
-		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(`Warning +Restored `), "who did it looks there first")
+		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(`Warning +Restored `), "the Event should also be on the Deployment")
 
-		By("pausing the Application first")
+		By("pausing the Application before the next rollback")
 		write(ctx, "{image: registry.example/web:1, args: [--fast], paused: true}")
 		Eventually(ctx, reasons).Should(ConsistOf("Warning Restored", "Normal Paused"))
 		edit(ctx, "kubectl-rollout", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
@@ -70,7 +70,7 @@ var _ = Describe("Events", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(BeEmpty())
 	})
 
-	It("tell of a field that left the spec and stays, since another manager shares it", func(ctx SpecContext) {
+	It("report a field that left the spec but stays in the child because another manager shares it", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, command: [serve]}")
 		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3, template: {spec: {containers: [{name: app, command: [serve, --debug]}]}}}}")
 		Eventually(ctx, reasons).Should(ConsistOf("Warning FieldConflict"))
@@ -82,12 +82,12 @@ var _ = Describe("Events", func() {
 			ContainSubstring(`Deployment web keeps them, since other managers own them as well: %s of "kubectl-edit".`, appField("command")), Not(ContainSubstring("replicas")))))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Command).To(Equal([]string{"serve", "--debug"}))
 
-		By("changing something else")
+		By("changing an unrelated field")
 		given(ctx, "{image: registry.example/web:2}")
 		Expect(notes(ctx, v1alpha1.ReasonFieldsRetained)).To(HaveLen(1))
 	})
 
-	It("tell of a refusal, of an invalid spec, of a pause", func(ctx SpecContext) {
+	It("report an existing object of a child's name, an invalid spec and a pause", func(ctx SpecContext) {
 		applyService(ctx, "somebody", foreignService)
 		write(ctx, exposedSpec)
 		Eventually(ctx, reasons).Should(ConsistOf("Warning ResourceExists"))

@@ -53,8 +53,8 @@ func byForgetting(child func() client.Object) func(SpecContext) {
 	return func(ctx SpecContext) { forget(ctx, "kubectl-edit", child()) }
 }
 
-var _ = Describe("A change by somebody else that excludes what the spec wants", func() {
-	DescribeTable("is a conflict like any other: named beforehand, held back under Abort, left to them under Yield, and taken back:",
+var _ = Describe("Another manager's field that cannot coexist with a desired field", func() {
+	DescribeTable("is a predicted conflict that blocks under Abort, is yielded under Yield, and ends when released:",
 		func(ctx SpecContext, e exclusion) {
 			e.conflict.Name = web
 			spec := func(policy, more string) string {
@@ -65,13 +65,13 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			mark := now()
 			e.change(ctx)
 
-			By("holding the child back")
+			By("checking that the conflict blocks the child under Abort")
 			Eventually(ctx, application).Should(haveConflicts(e.conflict))
 			named := And(ContainSubstring("%s is owned by %q (%s), and excludes the desired %s",
 				e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against), ContainSubstring(e.advice))
 			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
 
-			By("yielding: the rest goes in")
+			By("switching to Yield, which applies the other fields")
 			write(ctx, spec("Yield", ", imagePullPolicy: Always, args: [more]"))
 			Eventually(ctx, application).Should(haveYielded(e.conflict))
 			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"more"}))
@@ -80,16 +80,16 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			touch(ctx, "again")
 			expectNoWrites(atRest)
 
-			By("letting go")
+			By("ending the conflict")
 			e.undo(ctx)
 			eventuallySynced(ctx)
 			given(ctx, spec("Abort", ""))
 			after := e.read(ctx)
 			Expect(ownedByOperator(after)).To(Equal(ownedByOperator(before)))
 			Expect(after).To(haveSpecOf(before))
-			Expect(writesSince(mark, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty(), "what must fail is not sent")
+			Expect(writesSince(mark, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty(), "the operator should send no request that is bound to fail")
 		},
-		Entry("a variable's value becomes a source", exclusion{
+		Entry("a variable's value replaced by valueFrom", exclusion{
 			spec:     "env: [{name: A, value: ours}, {name: B, value: b}]",
 			change:   byEditOfApp(`env: [{name: A, value: null, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]`),
 			undo:     byEditOfApp(`env: [{name: A, value: ours, valueFrom: null}]`),
@@ -97,7 +97,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			against:  appField(`env[name="A"].value`),
 			advice:   "set the spec to the live value",
 		}),
-		Entry("the Service's port gets another number", exclusion{
+		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
 			change:   byEditOfService(`{ports: [{$patch: delete, port: 8080}, {port: 9090, name: app}]}`),
 			undo:     byForgetting(func() client.Object { return theService() }),
@@ -105,7 +105,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
 			advice:   "set spec.servicePort to the number of the live port",
 		}),
-		Entry("the Service's port gets another protocol, which the spec cannot have", exclusion{
+		Entry("a Service port with a changed protocol, which the short fields cannot express", exclusion{
 			spec:     "port: 8080, expose: ClusterIP",
 			change:   byEditOfService(`{ports: [{port: 8080, protocol: UDP}]}`),
 			undo:     byForgetting(func() client.Object { return theService() }),
@@ -115,7 +115,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 		}),
 	)
 
-	DescribeTable("ends once the spec has the number of the live port, as the message says:",
+	DescribeTable("stops conflicting once the spec has the live port number, as the message advises:",
 		func(ctx SpecContext, spec string, change func(SpecContext), advice, then string) {
 			given(ctx, "{image: registry.example/web:1, port: 8080"+spec+"}")
 			change(ctx)
@@ -124,13 +124,13 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			eventuallySynced(ctx)
 			expectNoFailures()
 		},
-		Entry("of the Service", ", expose: ClusterIP", byEditOfService(`{ports: [{$patch: delete, port: 8080}, {port: 9090, name: app, targetPort: app}]}`),
+		Entry("a Service port", ", expose: ClusterIP", byEditOfService(`{ports: [{$patch: delete, port: 8080}, {port: 9090, name: app, targetPort: app}]}`),
 			"set spec.servicePort to the number of the live port", "port: 8080, servicePort: 9090"),
-		Entry("of the Deployment", "", byEditOfApp(`ports: [{$patch: delete, containerPort: 8080}, {containerPort: 9090, name: app}]`),
+		Entry("a container port", "", byEditOfApp(`ports: [{$patch: delete, containerPort: 8080}, {containerPort: 9090, name: app}]`),
 			"set spec.port to the number of the live port", "port: 9090"),
 	)
 
-	It("may be a port without a name in a Service that is adopted", func(ctx SpecContext) {
+	It("is a conflict when it is an unnamed port of an adopted Service", func(ctx SpecContext) {
 		applyService(ctx, "somebody", consent(web)+"\nspec: {ports: [{port: 80}]}")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		nameless := onService(`.spec.ports[port=80,protocol="TCP"]`, "somebody", byApply)
@@ -139,14 +139,14 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 		Eventually(ctx, application).Should(haveYielded(nameless))
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
-		By("naming it")
+		By("giving the port a name")
 		applyService(ctx, "somebody", consent(web)+"\nspec: {ports: [{port: 80, name: http}]}")
 		eventuallySynced(ctx)
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "http"), HaveField("Name", "app")))
 		expectNoFailures()
 	})
 
-	It("may be what only a load balancer has", func(ctx SpecContext) {
+	It("is a conflict when it is valid only for a LoadBalancer and the spec changes the type", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer}")
 		edit(ctx, "network-team", theService(), "{spec: {loadBalancerSourceRanges: [10.0.0.0/8]}}")
 		ranges := onService(".spec.loadBalancerSourceRanges", "network-team", byUpdate)
@@ -155,16 +155,16 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 		Eventually(ctx, application).Should(haveConflicts(ranges))
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveYielded(ranges))
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("LoadBalancer"), "it stays valid")
+		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("LoadBalancer"), "the type should be yielded, so that the Service stays valid")
 
-		By("forgetting who wrote it")
+		By("removing the other manager from managedFields")
 		forget(ctx, "network-team", theService())
 		eventuallySynced(ctx)
 		Expect(the(ctx, service).Spec).To(And(HaveField("Type", BeEquivalentTo("ClusterIP")), HaveField("LoadBalancerSourceRanges", BeEmpty())))
 		expectNoFailures()
 	})
 
-	DescribeTable("may be a list key that is there twice:",
+	DescribeTable("is a conflict when it duplicates a list key:",
 		func(ctx SpecContext, spec, list, again, field string, end func(SpecContext)) {
 			given(ctx, "{image: registry.example/web:1, conflictPolicy: Yield, "+spec+"}")
 			patch := func(operation string) {
@@ -173,7 +173,7 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			patch(fmt.Sprintf(`[{"op": "add", "path": "/spec/template/spec/containers/0/%s/-", "value": %s}]`, list, again))
 			Eventually(ctx, application).Should(haveYielded(onDeployment(appField(field), "kubectl-edit", byUpdate)))
 
-			By("following the message")
+			By("switching to Abort and following the advice in the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
 				"For each field, leave only the entry of the spec in the live list, or ")))
@@ -185,9 +185,9 @@ var _ = Describe("A change by somebody else that excludes what the spec wants", 
 			eventuallySynced(ctx)
 			expectNoFailures()
 		},
-		Entry("a port", "port: 8080", "ports", `{"containerPort": 8080, "name": "again"}`, `ports[containerPort=8080,protocol="TCP"]`, nil),
-		Entry("a variable", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, nil),
-		Entry("a variable that is taken", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, takeAll),
+		Entry("a duplicate port, removed by hand", "port: 8080", "ports", `{"containerPort": 8080, "name": "again"}`, `ports[containerPort=8080,protocol="TCP"]`, nil),
+		Entry("a duplicate variable, removed by hand", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, nil),
+		Entry("a duplicate variable, removed by kubectl application take", "env: [{name: A, value: a}]", "env", `{"name": "A", "value": "again"}`, `env[name="A"]`, takeAll),
 	)
 })
 
@@ -210,6 +210,6 @@ func haveSpecOf(other client.Object) types.GomegaMatcher {
 	case *corev1.Service:
 		return HaveField("Spec", Equal(other.Spec))
 	default:
-		panic("no child")
+		panic("the object is neither a Deployment nor a Service")
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("R18: a blank list of finalizers, as Helm and GitOps tools apply it, beside deletionPolicy Orphan", func() {
+var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools can, under deletionPolicy Orphan", func() {
 	blank := func(ctx context.Context, policy, image string) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "--server-side", "--field-manager=helm", "--filename="+writeFile(
@@ -22,28 +22,28 @@ var _ = Describe("R18: a blank list of finalizers, as Helm and GitOps tools appl
 		Expect(the(ctx, deployment).OwnerReferences).To(BeEmpty())
 	}
 
-	It("is a conflict like any other, and nothing is made that would be lost", func(ctx SpecContext) {
+	It("is reported as a conflict on a new Application until the manifest omits the field", func(ctx SpecContext) {
 		blank(ctx, "Orphan", "registry.example/web:1")
 		Eventually(ctx, application).Should(haveConflicts(v1alpha1.FieldConflict{
 			Kind: v1alpha1.Kind, Name: web, Field: ".metadata.finalizers", Manager: "helm", Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		}))
 		Eventually(ctx, reasons).Should(ContainElement("Warning " + v1alpha1.ReasonFieldConflict))
-		Expect(env.OperatorLog()).NotTo(MatchRegexp("Reconciler error.*"+namespace), "U9: it is no error of the operator")
+		Expect(env.OperatorLog()).NotTo(MatchRegexp("Reconciler error.*"+namespace), "a conflict should not be logged as a reconcile error")
 
-		By("doing what the message says")
+		By("removing finalizers from the manifest, as the message advises")
 		Expect(env.ApplyYAML(ctx, "helm", namespace, manifest("{image: registry.example/web:1, deletionPolicy: Orphan}"))).To(Succeed())
 		eventuallySynced(ctx)
 		survives(ctx)
 	})
 
-	It("leaves a finalizer where it is", func(ctx SpecContext) {
+	It("keeps the operator's existing finalizer", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, deletionPolicy: Orphan}")
 		blank(ctx, "Orphan", "registry.example/web:1")
 		eventuallySynced(ctx)
 		survives(ctx)
 	})
 
-	It("does not cost a Deployment that is there already", func(ctx SpecContext) {
+	It("still gets the finalizer when the Application already has a Deployment", func(ctx SpecContext) {
 		blank(ctx, "Delete", "registry.example/web:1")
 		eventuallySynced(ctx)
 		blank(ctx, "Orphan", "registry.example/web:1")
@@ -51,11 +51,11 @@ var _ = Describe("R18: a blank list of finalizers, as Helm and GitOps tools appl
 		Expect(the(ctx, application)).To(haveFinalizer())
 		expectRest(ctx)
 
-		By("applying it again")
+		By("applying the same manifest again")
 		blank(ctx, "Orphan", "registry.example/web:1")
 		Expect(the(ctx, application)).To(haveFinalizer())
 
-		By("wanting it no more: it goes, since an Application that has it cannot be deleted without an operator")
+		By("switching to Delete, which must remove the finalizer so that a deletion needs no operator")
 		blank(ctx, "Delete", "registry.example/web:1")
 		Eventually(ctx, application).Should(HaveField("Finalizers", BeEmpty()))
 		expectRest(ctx)

@@ -19,17 +19,17 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("FR-39: the operator without one of its rights", func() {
+var _ = Describe("An operator that lacks a permission", func() {
 	// heals waits until the missing right is back and all is well, without a touch of the Application.
 	heals := func(ctx context.Context, grant func()) {
 		GinkgoHelper()
-		By("granting it")
+		By("granting the permission")
 		grant()
 		eventuallySynced(ctx)
 		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 	}
 
-	It("to create Deployments makes the Service, and says so", func(ctx SpecContext) {
+	It("reports Forbidden but creates the Service when it cannot create Deployments", func(ctx SpecContext) {
 		grant := revoke(ctx, "create", "apps", "deployments")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", `cannot create resource "deployments"`))
@@ -37,15 +37,15 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 
 		Eventually(ctx, reasons).Should(ContainElement("Warning Forbidden"))
 
-		By("counting the attempts while it is missing: they get rarer")
+		By("checking that the retries back off while the permission is missing")
 		mark := now()
 		Consistently(func() int { return appliesTo("deployments", mark) }).WithTimeout(3 * quiet).Should(BeNumerically("<=", 5))
-		Expect(appliesTo("applications/status", mark)).To(BeZero(), "the same status is written again")
-		Expect(eventWritesSince(mark)).To(BeZero(), "an Event is repeated")
+		Expect(appliesTo("applications/status", mark)).To(BeZero(), "an unchanged status should not be written again")
+		Expect(eventWritesSince(mark)).To(BeZero(), "no Event should be repeated")
 		heals(ctx, grant)
 	})
 
-	It("to patch Services changes the Deployment, and says so", func(ctx SpecContext) {
+	It("reports Forbidden but updates the Deployment when it cannot patch Services", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		grant := revoke(ctx, "patch", "", "services")
 		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
@@ -55,7 +55,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 	})
 
-	It("to list pods reports unavailable pods without their cause", func(ctx SpecContext) {
+	It("reports unavailable pods without a cause when it cannot list pods", func(ctx SpecContext) {
 		defer revoke(ctx, "list", "", "pods")()
 		given(ctx, exposedSpec)
 		Expect(env.Client.Status().Patch(ctx, theDeployment(), client.RawPatch(client.Merge.Type(),
@@ -66,7 +66,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
 
-	It("to delete Services says so", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot delete a Service that left the spec", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		grant := revoke(ctx, "delete", "", "services")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")
@@ -75,7 +75,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		eventuallyGone(ctx, theService())
 	})
 
-	It("to read Deployments says so, where somebody else's is in the way", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot get an unrelated Deployment of the child's name", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		grant := revoke(ctx, "get", "apps", "deployments")
 		write(ctx, exposedSpec)
@@ -85,7 +85,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		heals(ctx, grant)
 	})
 
-	It("to read Deployments keeps what it knows of one that it has lost sight of", func(ctx SpecContext) {
+	It("keeps the last known Deployment status when it cannot get a Deployment that left the cache", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
@@ -104,7 +104,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
 
-	It("to write the status does its work, and says so in its log", func(ctx SpecContext) {
+	It("creates the children and logs the error when it cannot write the status", func(ctx SpecContext) {
 		grant := revoke(ctx, "patch", v1alpha1.GroupName, "applications/status")
 		write(ctx, exposedSpec)
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveLen(1)))
@@ -113,7 +113,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		heals(ctx, grant)
 	})
 
-	DescribeTable("does not begin, and says why:",
+	DescribeTable("exits at startup with the reason when it cannot",
 		func(ctx SpecContext, verb, group, resource string) {
 			grant := revoke(ctx, verb, group, resource)
 			kubeconfig, err := env.KubeconfigFor(harness.OperatorUser)
@@ -123,18 +123,18 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 				ContainSubstring(fmt.Sprintf("cannot %s resource %q", verb, resource)),
 				ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
 
-			By("granting it: the next start, as a kubelet brings it about, goes well")
+			By("granting the permission and starting the operator again, as a kubelet would")
 			grant()
 			session := run(ctx, "--kubeconfig="+kubeconfig)
 			Eventually(session.Err).Should(gbytes.Say("Starting workers"))
 			Eventually(session.Interrupt()).Should(gexec.Exit(0))
 		},
-		Entry("to list Applications", "list", v1alpha1.GroupName, "applications"),
-		Entry("to watch Deployments", "watch", "apps", "deployments"),
-		Entry("to list Services", "list", "", "services"),
+		Entry("list Applications", "list", v1alpha1.GroupName, "applications"),
+		Entry("watch Deployments", "watch", "apps", "deployments"),
+		Entry("list Services", "list", "", "services"),
 	)
 
-	It("to watch Services, lost while the API server is away, does its work, and says so in its log", func(ctx SpecContext) {
+	It("keeps reconciling and logs the error when it cannot watch Services after an API server restart", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080}") // the Service is created while nothing shows it
 		grant := revoke(ctx, "watch", "", "services")
 		By("crashing the API server, which breaks all watches")
@@ -144,9 +144,9 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 				Expect(env.StartAPIServer(ctx)).To(Succeed())
 			}
 		})
-		Consistently(env.OperatorFailure).Should(Succeed(), "it waits")
+		Consistently(env.OperatorFailure).Should(Succeed(), "the operator should keep running")
 
-		By("starting it, and writing before the operator's watches are back")
+		By("starting the API server, and editing the Application before the operator's watches resume")
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
 		mark := now()
 		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
@@ -157,12 +157,12 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Eventually(env.OperatorLog).Should(ContainSubstring(`cannot watch resource \"services\"`))
 		heals(ctx, grant)
 
-		By("changing the Service: the operator sees it again")
+		By("changing the Service, which the operator now watches again")
 		edit(ctx, "somebody", theService(), "{spec: {ports: [{port: 9090, targetPort: 9999}]}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict))
 	})
 
-	It("to set what blocks the deletion of an Application says so", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot set blockOwnerDeletion in an owner reference", func(ctx SpecContext) {
 		// The API server has OwnerReferencesPermissionEnforcement, see the suite.
 		grant := revoke(ctx, "update", v1alpha1.GroupName, "applications/finalizers")
 		write(ctx, exposedSpec)
@@ -170,7 +170,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		heals(ctx, grant)
 	})
 
-	It("to delete Deployments cannot let go of one, and says so", func(ctx SpecContext) {
+	It("reports Forbidden instead of orphaning a Deployment when it cannot delete Deployments", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, deletionPolicy: Orphan}")
 		grant := revoke(ctx, "delete", "apps", "deployments")
 		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
@@ -181,13 +181,13 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		Expect(the(ctx, deployment).OwnerReferences).To(BeEmpty())
 	})
 
-	It("to set the finalizer applies nothing, and says so", func(ctx SpecContext) {
+	It("reports Forbidden when it cannot set the finalizer", func(ctx SpecContext) {
 		grant := revoke(ctx, "patch", v1alpha1.GroupName, "applications")
 		write(ctx, "{image: registry.example/web:1, deletionPolicy: Orphan}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
 			ContainSubstring(`cannot patch resource "applications"`)))
 
-		By("and once, though somebody holds a field of the status in which it says so")
+		By("checking that a conflict on a status field is listed exactly once")
 		hold(ctx, "somebody", `{"phase": "Running"}`)
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ConsistOf(onStatus(".status.phase", "somebody"))))
 		waitForQuiet()
@@ -196,7 +196,7 @@ var _ = Describe("FR-39: the operator without one of its rights", func() {
 		heals(ctx, grant)
 	})
 
-	It("to write Events does its work, and says so in its log", func(ctx SpecContext) {
+	It("keeps reconciling and logs the error when it cannot create Events", func(ctx SpecContext) {
 		grant := revoke(ctx, "create", "events.k8s.io", "events")
 		given(ctx, exposedSpec)
 		rollOut(ctx)
@@ -222,7 +222,7 @@ func beForbiddenTo(verb, kind, words string) types.GomegaMatcher {
 // revoke takes a right out of the operator's role, until grant is called or the spec ends.
 func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
 	GinkgoHelper()
-	By(fmt.Sprintf("revoking the right to %s %s", verb, resource))
+	By(fmt.Sprintf("revoking the permission to %s %s", verb, resource))
 	mayBeDenied = true
 	role := &rbacv1.ClusterRole{}
 	Expect(env.Client.Get(ctx, client.ObjectKey{Name: "application-operator"}, role)).To(Succeed())
@@ -230,7 +230,7 @@ func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
 	var rest []rbacv1.PolicyRule
 	for _, rule := range shipped {
 		if slices.Contains(rule.APIGroups, group) && slices.Contains(rule.Resources, resource) {
-			Expect(rule.Verbs).To(ContainElement(verb), "the role never had it")
+			Expect(rule.Verbs).To(ContainElement(verb), "the shipped role should have the permission")
 			rule.Verbs = slices.DeleteFunc(slices.Clone(rule.Verbs), func(v string) bool { return v == verb })
 		}
 		if len(rule.Verbs) > 0 {

@@ -7,14 +7,14 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-var _ = Describe("What others add to the children", func() {
-	It("survives everything that the operator does", func(ctx SpecContext) {
+var _ = Describe("Fields that other managers add to the children", func() {
+	It("survive spec changes, field removals and an operator restart", func(ctx SpecContext) {
 		spec := func(image, more string) string {
 			return fmt.Sprintf("{image: %s, port: 8080, expose: ClusterIP%s}", image, more)
 		}
 		given(ctx, spec("registry.example/web:1", ", env: [{name: OURS, value: a}]"))
 
-		By("adding to the Deployment by Apply: a sidecar, a toleration, a label, an annotation, an env entry")
+		By("adding a sidecar, a toleration, a label, an annotation and a variable to the Deployment by Apply")
 		applyDeployment(ctx, "mesh", `
   labels: {mesh: "on"}
   annotations: {mesh.example/version: "1"}
@@ -26,17 +26,17 @@ spec:
       - {name: proxy, image: "registry.example/proxy:1"}
       - {name: app, env: [{name: THEIRS, value: b}]}`)
 
-		By("adding to both by Update: an annotation, and the one that kubectl rollout restart sets")
+		By("adding annotations to both children, and a port and session affinity to the Service, by Update")
 		kubectl(ctx, "annotate", "deployment/web", "service/web", "note=mine")
 		kubectl(ctx, "rollout", "restart", "deployment/web")
 		edit(ctx, "balancer", theService(), `{spec: {externalTrafficPolicy: null, sessionAffinity: ClientIP, ports: [{port: 9999, name: extra}]}}`)
 
-		By("changing, restarting, removing")
+		By("changing the spec, restarting the operator, and removing fields from the spec")
 		given(ctx, spec("registry.example/web:2", ", env: [{name: OURS, value: c}, {name: MORE, value: d}]"))
 		whileOperatorIsDown(ctx, func() {})
 		given(ctx, spec("registry.example/web:3", ""))
 
-		By("looking for all of it")
+		By("checking that all added fields remain")
 		child := the(ctx, deployment)
 		Expect(child.Labels).To(HaveKeyWithValue("mesh", "on"))
 		Expect(child.Annotations).To(And(HaveKeyWithValue("mesh.example/version", "1"), HaveKeyWithValue("note", "mine")))
@@ -51,12 +51,12 @@ spec:
 		Expect(service.Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
 		Expect(service.Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "extra")))
 
-		By("undoing the roll-out, which does contest what it puts back")
+		By("rolling the image back by hand, which is a conflict")
 		edit(ctx, "kubectl", theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl", byUpdate)))
 	})
 
-	It("may be a strategy without which the defaulted one would be invalid", func(ctx SpecContext) {
+	It("survive when they replace the defaulted strategy with Recreate", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "ops", theDeployment(), "{spec: {strategy: {type: Recreate, rollingUpdate: null}}}")
 		given(ctx, "{image: registry.example/web:2}")

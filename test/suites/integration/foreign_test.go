@@ -21,25 +21,25 @@ spec:
 	foreignService = "spec: {ports: [{port: 80}]}"
 )
 
-var _ = Describe("An object that has the child's name but belongs to somebody else", func() {
-	It("FR-27: is refused if it is a Deployment; the Service is made all the same", func(ctx SpecContext) {
-		By("making a Deployment by hand")
+var _ = Describe("An object that has a child's name but does not belong to the Application", func() {
+	It("is left unchanged if it is a Deployment, and the Service is still created", func(ctx SpecContext) {
+		By("creating a Deployment by hand")
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		before := snapshot(the(ctx, deployment))
 
-		By("writing an Application of its name")
+		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beRefused("Deployment", And(
 			ContainSubstring("cannot be adopted"), ContainSubstring(`its selector is "made=by-hand"`), Not(ContainSubstring(v1alpha1.AnnotationAdopt)))))
 		Eventually(ctx, service).Should(beControlledBy(the(ctx, application)))
 
-		By("looking whether it is untouched")
+		By("checking that the Deployment is unchanged")
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", before[1]))
 		Expect(appliesTo("deployments", begin)).To(BeZero())
 		Expect(the(ctx, application)).To(And(haveNoConflicts(), HaveField("Status.DeploymentStatus", BeNil())))
 
-		By("deleting it, and nothing else")
-		Expect(openWatches("deployments")).To(BeZero(), "no watch is for one object: there may be any number")
+		By("deleting the Deployment without editing the Application")
+		Expect(openWatches("deployments")).To(BeZero(), "the operator should open no per-object watch, because their number is unbounded")
 		mark := now()
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		eventuallySynced(ctx)
@@ -47,27 +47,27 @@ var _ = Describe("An object that has the child's name but belongs to somebody el
 		Expect(appliesTo("services", mark)).To(BeZero())
 	})
 
-	It("FR-27: is refused if it is a Service; the Deployment is made all the same", func(ctx SpecContext) {
-		By("making a Service by hand")
+	It("is left unchanged if it is a Service, and the Deployment is still created", func(ctx SpecContext) {
+		By("creating a Service by hand")
 		applyService(ctx, "somebody", foreignService)
 		before := snapshot(the(ctx, service))
 
-		By("writing an Application of its name")
+		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beRefused("Service", ContainSubstring("%s=web", v1alpha1.AnnotationAdopt)))
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 
-		By("looking whether it is untouched")
+		By("checking that the Service is unchanged")
 		Consistently(ctx, service).Should(HaveField("ResourceVersion", before[1]))
 		Expect(appliesTo("services", begin)).To(BeZero())
 
-		By("deleting it, and nothing else")
+		By("deleting the Service without editing the Application")
 		Expect(env.Client.Delete(ctx, theService())).To(Succeed())
 		eventuallySynced(ctx)
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("no longer stands in the way after a restart if it went away while the operator was down", func(ctx SpecContext) {
+	It("is replaced by the child after a restart if it was deleted while the operator was down", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beRefused("Deployment"))
@@ -77,7 +77,7 @@ var _ = Describe("An object that has the child's name but belongs to somebody el
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("is refused although it carries the operator's label", func(ctx SpecContext) {
+	It("is left unchanged even if it has the operator's label", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", "  labels: {owner: application-operator}"+foreignDeployment)
 		before := snapshot(the(ctx, deployment))
 		write(ctx, exposedSpec)
@@ -85,34 +85,34 @@ var _ = Describe("An object that has the child's name but belongs to somebody el
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", before[1]))
 	})
 
-	It("is refused with its owner's name if something else controls it", func(ctx SpecContext) {
+	It("is reported with the name of its controller if it has one", func(ctx SpecContext) {
 		applyService(ctx, "somebody", "  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gateway, uid: 11111111-2222-3333-4444-555555555555, controller: true}]\n"+foreignService)
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beRefused("Service", ContainSubstring("controlled by ConfigMap gateway")))
 	})
 
-	It("is left to the garbage collector if it is left from an earlier Application of the same name", func(ctx SpecContext) {
+	It("is left to the garbage collector if it belongs to an earlier Application of the same name", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 
-		By("deleting the Application, while nothing collects its children")
+		By("deleting the Application while no garbage collector runs")
 		earlier := the(ctx, application)
 		Expect(env.Client.Delete(ctx, earlier)).To(Succeed())
 		left := snapshot(the(ctx, deployment))
 
-		By("writing it again")
+		By("creating the Application again")
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating, ContainSubstring("earlier Application")))
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "no person has to act")
+		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "waiting for the garbage collector should not stall the Application")
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", left[1]))
 
-		By("collecting")
+		By("deleting the Deployment in place of the garbage collector")
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		eventuallySynced(ctx)
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("stands in the way until it is gone for good", func(ctx SpecContext) {
-		By("making a Deployment whose finalizer holds up its end")
+	It("blocks the child until its deletion is complete", func(ctx SpecContext) {
+		By("creating a Deployment whose finalizer delays its deletion")
 		applyDeployment(ctx, "somebody", "  finalizers: [example.com/hold]"+foreignDeployment)
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beRefused("Deployment"))
@@ -120,7 +120,7 @@ var _ = Describe("An object that has the child's name but belongs to somebody el
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating))
 		expectNoWrites(now())
 
-		By("letting it go")
+		By("removing the finalizer")
 		edit(ctx, "somebody", theDeployment(), `{metadata: {$deleteFromPrimitiveList/finalizers: [example.com/hold]}}`)
 		eventuallySynced(ctx)
 	})

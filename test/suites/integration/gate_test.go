@@ -122,7 +122,7 @@ func crashAt(ctx context.Context, g *gate, n int, meant func(*admissionv1.Admiss
 		return false
 	})
 	cause()
-	Eventually(dead).Should(BeClosed(), "the operator never came there")
+	Eventually(dead).Should(BeClosed(), "the operator never sent the expected write")
 	for _, do := range meanwhile {
 		do()
 	}

@@ -10,10 +10,10 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
+var _ = Describe("An interrupted hand-over of spec.replicas", func() {
 	const scaledFurther = "{image: registry.example/web:1, replicas: 6}"
 
-	DescribeTable("is finished by the next start, and the count shows nothing of it:",
+	DescribeTable("is completed after a restart, with no intermediate count, when the operator crashes",
 		func(ctx SpecContext, before []string, after, stopAt, owner string, course ...int32) {
 			for _, spec := range before {
 				given(ctx, spec)
@@ -24,29 +24,29 @@ var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
 			eventuallyOwned(ctx, owner)
 			Expect(counted.course(ctx)).To(Equal(course))
 
-			By("looking for leftovers, and for work that is done twice")
+			By("checking for leftover claims and repeated writes")
 			waitForQuiet()
 			eventuallyOwned(ctx, owner)
 			mark := now()
 			touch(ctx, "again")
 			expectNoWrites(mark)
 		},
-		Entry("letting go, before the first step", []string{scaledSpec}, unscaledSpec,
+		Entry("before the first apply that hands the count over", []string{scaledSpec}, unscaledSpec,
 			v1alpha1.FieldManagerHandover, v1alpha1.FieldManagerHandover, int32(3)),
-		Entry("letting go, between the steps", []string{scaledSpec}, unscaledSpec,
+		Entry("between the two applies that hand the count over", []string{scaledSpec}, unscaledSpec,
 			v1alpha1.FieldManager, v1alpha1.FieldManagerHandover, int32(3)),
-		Entry("taking back, before the first step", []string{scaledSpec, unscaledSpec}, scaledFurther,
+		Entry("before the first apply that takes the count back", []string{scaledSpec, unscaledSpec}, scaledFurther,
 			v1alpha1.FieldManager, v1alpha1.FieldManager, int32(3), int32(6)),
-		Entry("taking back, between the steps", []string{scaledSpec, unscaledSpec}, scaledFurther,
+		Entry("between the two applies that take a new count back", []string{scaledSpec, unscaledSpec}, scaledFurther,
 			v1alpha1.FieldManagerHandover, v1alpha1.FieldManager, int32(3), int32(6)),
-		Entry("taking back what it is, between the steps", []string{scaledSpec, unscaledSpec}, scaledSpec,
+		Entry("between the two applies that take an unchanged count back", []string{scaledSpec, unscaledSpec}, scaledSpec,
 			v1alpha1.FieldManagerHandover, v1alpha1.FieldManager, int32(3)),
 	)
 
-	DescribeTable("is finished although the spec has a count again meanwhile:", func(ctx SpecContext, again string, course ...int32) {
+	DescribeTable("returns the count to the operator when spec.replicas is set again during the outage", func(ctx SpecContext, again string, course ...int32) {
 		given(ctx, scaledSpec)
 		counted, gate := countReplicas(ctx), addGate(ctx)
-		By("crashing when the hand-over manager shares the field already")
+		By("crashing after the hand-over manager has started to share the field")
 		crashAt(ctx, gate, 1, applyOf("deployments", v1alpha1.FieldManager), func() { write(ctx, unscaledSpec) }, func() {
 			eventuallyOwned(ctx, v1alpha1.FieldManager, v1alpha1.FieldManagerHandover)
 			write(ctx, again)
@@ -55,11 +55,11 @@ var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
 		eventuallyOwned(ctx, v1alpha1.FieldManager)
 		Expect(counted.course(ctx)).To(Equal(course))
 	},
-		Entry("the same", scaledSpec, int32(3)),
-		Entry("another", scaledFurther, int32(3), int32(6)),
+		Entry("to the same count", scaledSpec, int32(3)),
+		Entry("to a different count", scaledFurther, int32(3), int32(6)),
 	)
 
-	It("gives way to somebody who scales between its steps", func(ctx SpecContext) {
+	It("keeps the count of an autoscaler that scales between the two applies", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
@@ -73,7 +73,7 @@ var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
 		Expect(counted.course(ctx)).To(Equal([]int32{3, 7}))
 	})
 
-	It("gives way to somebody who scales to zero before its first step, although that leaves no owner", func(ctx SpecContext) {
+	It("keeps a scale to zero that happens before the first apply, although the field then has no owner", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManagerHandover), func() bool {
@@ -88,11 +88,11 @@ var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
 		Expect(loggedErrors()).To(Or(BeEmpty(), HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
 	})
 
-	It("is not finished on the strength of what has changed since", func(ctx SpecContext) {
+	It("does not reset the count when the cleanup apply is based on a stale cached Deployment", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManagerHandover), func() bool {
-			By("letting go of the count, as the operator did when its cache does not show it yet")
+			By("releasing the count as the operator, to simulate an earlier apply that the cache does not show yet")
 			rest, err := appsv1ac.ExtractDeployment(the(ctx, deployment), v1alpha1.FieldManager)
 			Expect(err).NotTo(HaveOccurred())
 			rest.Spec.Replicas = nil
@@ -105,7 +105,7 @@ var _ = Describe("A hand-over of spec.replicas that is cut short", func() {
 		Expect(counted.course(ctx)).To(Equal([]int32{3}))
 	})
 
-	It("gives way to somebody who scales before its first step", func(ctx SpecContext) {
+	It("keeps the count of an autoscaler that scales before the first apply", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManagerHandover), func() bool {

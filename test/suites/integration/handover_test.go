@@ -94,18 +94,18 @@ func eventuallyOwned(ctx context.Context, managers ...string) {
 }
 
 var _ = Describe("spec.replicas", func() {
-	It("leaves the spec without a change of the count, and then is anybody's", func(ctx SpecContext) {
+	It("can be removed without changing the live count, after which any manager can scale", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted, mark := countReplicas(ctx), now()
 
-		By("removing it")
+		By("removing spec.replicas")
 		given(ctx, unscaledSpec)
 		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
 		Expect(counted.course(ctx)).To(Equal([]int32{3}))
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal(
 			[]string{v1alpha1.FieldManagerHandover, v1alpha1.FieldManager}))
 
-		By("scaling, as people and as autoscalers do")
+		By("scaling with kubectl and as an autoscaler")
 		rest := now()
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
 		scale(ctx, "kube-controller-manager", 4)
@@ -116,7 +116,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("is just let go of if somebody else shares it: it has an owner", func(ctx SpecContext) {
+	It("is released without a hand-over when another manager shares the field", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		applyDeployment(ctx, "gitops", "spec: {replicas: 3}")
 		catchUp()
@@ -127,19 +127,19 @@ var _ = Describe("spec.replicas", func() {
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal([]string{v1alpha1.FieldManager}))
 	})
 
-	It("comes back as gracefully if nobody took it", func(ctx SpecContext) {
+	It("can be set again without an intermediate count if no other manager has scaled", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
 		counted, mark := countReplicas(ctx), now()
 
-		By("setting it to what it is: once the operator owns it and the hand-over manager does not, there is nothing left to apply")
+		By("setting spec.replicas to the live count, which takes one apply by each of the two managers")
 		given(ctx, scaledSpec)
 		eventuallyOwned(ctx, v1alpha1.FieldManager)
 		Expect(counted.course(ctx)).To(Equal([]int32{3}))
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal(
 			[]string{v1alpha1.FieldManager, v1alpha1.FieldManagerHandover}))
 
-		By("removing it and setting it to another count")
+		By("removing spec.replicas, then setting it to a different count")
 		given(ctx, unscaledSpec)
 		given(ctx, "{image: registry.example/web:1, replicas: 6}")
 		eventuallyOwned(ctx, v1alpha1.FieldManager)
@@ -149,7 +149,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("goes and comes with other changes in the same edit", func(ctx SpecContext) {
+	It("can be removed and set again together with other changes in the same edit", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		given(ctx, "{image: registry.example/web:2, port: 8080}")
@@ -159,7 +159,7 @@ var _ = Describe("spec.replicas", func() {
 		Expect(counted.course(ctx)).To(Equal([]int32{3, 2}))
 	})
 
-	It("FR-15: of 0 is not the same as no replicas, going and coming", func(ctx SpecContext) {
+	It("keeps a count of 0 when the field is removed and set again", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 0}")
 		counted := countReplicas(ctx)
 		given(ctx, unscaledSpec)
@@ -169,7 +169,7 @@ var _ = Describe("spec.replicas", func() {
 		Expect(counted.course(ctx)).To(Equal([]int32{0}))
 	})
 
-	It("stays what it was when the Deployment is deleted and comes back, and then is anybody's", func(ctx SpecContext) {
+	It("is optional: without it, a deleted Deployment is re-created with its last count", func(ctx SpecContext) {
 		given(ctx, unscaledSpec)
 		for _, count := range []int32{4, 0} {
 			scale(ctx, "kube-controller-manager", count)
@@ -181,7 +181,7 @@ var _ = Describe("spec.replicas", func() {
 			Expect(counted.course(ctx)).To(Equal([]int32{count}))
 		}
 
-		By("deleting it while the operator is down")
+		By("deleting the Deployment while the operator is down")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.Replicas", BeEquivalentTo(5)))
@@ -195,7 +195,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("is contested, not fought over, while an autoscaler owns it", func(ctx SpecContext) {
+	It("is reported as a conflict, and never overwritten, while an autoscaler owns the live count", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
 		scale(ctx, "kube-controller-manager", 4)
@@ -206,7 +206,7 @@ var _ = Describe("spec.replicas", func() {
 		waitForQuiet()
 		Expect(counted.course(ctx)).To(Equal([]int32{4}))
 
-		By("scaling further while that stands")
+		By("scaling again while the conflict persists")
 		scale(ctx, "kube-controller-manager", 5)
 		Expect(the(ctx, application)).To(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
 		given(ctx, unscaledSpec)
@@ -214,7 +214,7 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("stays at the 0 that somebody scaled it to, although that leaves no owner", func(ctx SpecContext) {
+	It("does not overwrite a manual scale to zero, although that scale leaves the field without an owner", func(ctx SpecContext) {
 		byScaling := onDeployment(replicasField, "", byUpdate, "scale")
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
@@ -225,23 +225,23 @@ var _ = Describe("spec.replicas", func() {
 			haveCondition("Synced", "False", v1alpha1.ReasonFieldConflict, ContainSubstring("no recorded owner")),
 		))
 
-		By("changing something else, and starting anew")
+		By("changing the image and restarting the operator")
 		write(ctx, "{image: registry.example/web:2, replicas: 3}")
 		whileOperatorIsDown(ctx, func() {})
 		waitForQuiet()
 		Expect(the(ctx, application)).To(haveConflicts(byScaling))
 
-		By("leaving the count to whoever scales")
+		By("switching to Yield")
 		write(ctx, "{image: registry.example/web:2, replicas: 3, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", v1alpha1.ReasonFieldsYielded, ContainSubstring("no recorded owner")))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 
-		By("scaling back to what is wanted")
+		By("scaling back to the desired count")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		eventuallySynced(ctx)
 		eventuallyOwned(ctx, v1alpha1.FieldManager)
 
-		By("scaling to zero once more, and agreeing")
+		By("scaling to zero again, then setting spec.replicas to 0")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ConsistOf(byScaling)))
 		given(ctx, "{image: registry.example/web:2, replicas: 0}")
@@ -250,8 +250,8 @@ var _ = Describe("spec.replicas", func() {
 		expectNoFailures()
 	})
 
-	It("is taken from an autoscaler that the API server has no record of, whose next write then is contested", func(ctx SpecContext) {
-		By("scaling what nobody owns: an Update through /scale is recorded only if somebody has an entry already")
+	It("overwrites an autoscaler's count that managedFields does not record, and conflicts with its next scale", func(ctx SpecContext) {
+		By("scaling while the field has no owner, so that the API server records no manager for the scale")
 		given(ctx, unscaledSpec)
 		scale(ctx, "kube-controller-manager", 4)
 		eventuallyOwned(ctx)
@@ -263,14 +263,14 @@ var _ = Describe("spec.replicas", func() {
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
-	It("can be changed through the Application's own scale, without a conflict", func(ctx SpecContext) {
+	It("can be changed through the Application's scale subresource without a conflict", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		kubectl(ctx, "scale", "appl/web", "--replicas=5")
 		eventuallySynced(ctx)
 		eventuallyOwned(ctx, v1alpha1.FieldManager)
 
-		By("doing so where the spec had none")
+		By("scaling an Application whose spec has no replicas")
 		Expect(env.MergeYAML(ctx, "kubectl-edit", theApplication(), "{spec: {replicas: null}}")).To(Succeed())
 		eventuallySynced(ctx)
 		kubectl(ctx, "scale", "appl/web", "--replicas=2")

@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("R10: what a Service keeps though it left the spec", func() {
-	DescribeTable("is said, and how to end it:",
+var _ = Describe("A Service value that persists after its field leaves the spec", func() {
+	DescribeTable("is reported with a remedy that works:",
 		func(ctx SpecContext, spec, kept string, end func(SpecContext)) {
 			given(ctx, partialService("ClusterIP", spec))
 			given(ctx, partialService("ClusterIP", "{sessionAffinity: ClientIP}"))
@@ -17,17 +17,17 @@ var _ = Describe("R10: what a Service keeps though it left the spec", func() {
 			expectRest(ctx)
 			Expect(the(ctx, application)).To(keeps)
 
-			By("doing what it says")
+			By("following the remedy")
 			end(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("keeps"))))
 		},
-		Entry("no cluster IP", "{clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
-		Entry("no cluster IP, by the other name", "{clusterIPs: [None], clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
-		Entry("a policy for two families", "{ipFamilyPolicy: PreferDualStack}", ".spec.ipFamilyPolicy PreferDualStack",
+		Entry("clusterIP None", "{clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
+		Entry("clusterIP None, also set in clusterIPs", "{clusterIPs: [None], clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
+		Entry("a dual-stack ipFamilyPolicy", "{ipFamilyPolicy: PreferDualStack}", ".spec.ipFamilyPolicy PreferDualStack",
 			func(ctx SpecContext) { write(ctx, partialService("ClusterIP", "{ipFamilyPolicy: SingleStack}")) }),
 	)
 
-	It("is said of node ports that are no longer asked for", func(ctx SpecContext) {
+	It("is reported for node ports after allocateLoadBalancerNodePorts becomes false", func(ctx SpecContext) {
 		given(ctx, partialService("LoadBalancer", "{sessionAffinity: ClientIP}"))
 		given(ctx, partialService("LoadBalancer", "{allocateLoadBalancerNodePorts: false}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("remove each nodePort with kubectl edit")))
@@ -36,7 +36,7 @@ var _ = Describe("R10: what a Service keeps though it left the spec", func() {
 		Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", BeZero())))
 	})
 
-	It("is the number of a node port, until the spec sets another one", func(ctx SpecContext) {
+	It("stays in place for a node port number until the spec sets another number", func(ctx SpecContext) {
 		numbered := func(number string) string { return partialService("NodePort", "{ports: [{port: 8080"+number+"}]}") }
 		for _, c := range []struct {
 			set  string
@@ -47,7 +47,7 @@ var _ = Describe("R10: what a Service keeps though it left the spec", func() {
 		}
 	})
 
-	It("is said, too, where it keeps the Service from becoming one of another type", func(ctx SpecContext) {
+	It("is reported as Invalid, with a remedy, when it prevents a change of the Service type", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{clusterIP: None}"))
 		write(ctx, partialService("LoadBalancer", "{sessionAffinity: ClientIP}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("delete the Service to recreate it")))

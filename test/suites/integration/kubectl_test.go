@@ -11,7 +11,7 @@ import (
 )
 
 var _ = Describe("kubectl", func() {
-	It("waits for conditions", func(ctx SpecContext) {
+	It("can wait for the conditions of an Application", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		rollOut(ctx)
 		for _, condition := range []string{"Ready", "Synced", "Available"} {
@@ -22,7 +22,7 @@ var _ = Describe("kubectl", func() {
 		kubectl(ctx, "wait", "--for=condition=Ready=false", "appl/web", "--timeout=3m")
 	})
 
-	It("U3: shows the columns that matter", func(ctx SpecContext) {
+	It("prints an Application's image, phase, conditions and conflict count as columns", func(ctx SpecContext) {
 		columns := func(line int) []string {
 			GinkgoHelper()
 			lines := strings.Split(kubectl(ctx, "get", "appl"), "\n")
@@ -51,7 +51,7 @@ var _ = Describe("kubectl", func() {
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(replicasField))
 
-		By("reading what an autoscaler reads")
+		By("reading the scale subresource as an autoscaler does")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.Replicas", BeEquivalentTo(4)))
 		scaled := &autoscalingv1.Scale{}
@@ -60,7 +60,7 @@ var _ = Describe("kubectl", func() {
 		Expect(scaled.Status).To(Equal(autoscalingv1.ScaleStatus{Replicas: 4, Selector: "app=web,owner=application-operator"}))
 	})
 
-	It("re-applies an Application without a new generation, in either way of applying", func(ctx SpecContext) {
+	It("re-applies an unchanged Application without a new generation, both client-side and server-side", func(ctx SpecContext) {
 		spec := `{image: registry.example/web:1, port: 8080, expose: ClusterIP, resources: {requests: {cpu: 1000m}}, env: [{name: A, value: ""}], livenessProbe: {tcpSocket: {port: app}}}`
 		file := writeFile(manifest(spec))
 		for _, way := range [][]string{{"apply"}, {"apply", "--server-side", "--field-manager=helm"}} {

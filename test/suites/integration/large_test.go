@@ -8,7 +8,7 @@ import (
 )
 
 var _ = Describe("An Application that just fits into etcd", func() {
-	It("is told that its status does not, and is no error of the operator's", func(ctx SpecContext) {
+	It("gets a Warning Event with the reason Invalid when its status no longer fits", func(ctx SpecContext) {
 		const limit, step = 3 << 19, 256
 		size := limit
 		Eventually(func() error {

@@ -71,25 +71,25 @@ func notes(ctx context.Context, reason string) ([]string, error) {
 	return all, nil
 }
 
-var _ = Describe("The life of a conflict", func() {
+var _ = Describe("A conflict", func() {
 	const spec = "{image: registry.example/web:1, replicas: 2, env: [{name: A, value: ours}], conflictPolicy: %s}"
 
 	for _, policy := range []string{"Abort", "Yield"} {
 		reason := map[string]string{"Abort": v1alpha1.ReasonFieldConflict, "Yield": v1alpha1.ReasonFieldsYielded}[policy]
 
-		It("is told by one Event for each change of the contested set, and one when that is empty, under "+policy, func(ctx SpecContext) {
+		It("emits one Event when the set of conflicting fields changes and one when it becomes empty, under "+policy, func(ctx SpecContext) {
 			given(ctx, fmt.Sprintf(spec, policy))
 
-			By("contesting one field")
+			By("causing a conflict on one field")
 			scale(ctx, "kubectl", 5)
 			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(ConsistOf(ContainSubstring(replicasField)))
 
-			By("contesting another")
+			By("causing a conflict on a second field")
 			editApp(ctx, "ops", "env: [{name: A, value: theirs}]")
 			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(ConsistOf(
 				Not(ContainSubstring("env")), And(ContainSubstring(replicasField), ContainSubstring(`env[name="A"].value`))))
 
-			By("waking the operator, restarting it, and changing what nobody contests")
+			By("triggering reconciles, changing unrelated fields, and restarting the operator")
 			waitForQuiet()
 			mark, message := now(), the(ctx, application).Status.Message
 			for _, value := range []string{"1", "2", "3"} {
@@ -99,10 +99,10 @@ var _ = Describe("The life of a conflict", func() {
 			scale(ctx, "kubectl", 6)
 			whileOperatorIsDown(ctx, func() {})
 			Consistently(func() int { return eventWritesSince(mark) }).Should(BeZero())
-			Expect(the(ctx, application).Status.Message).To(Equal(message), "messages are stable")
+			Expect(the(ctx, application).Status.Message).To(Equal(message), "the message should not change")
 			expectNoWrites(mark)
 
-			By("releasing one, then the other")
+			By("resolving the two conflicts one after the other")
 			editApp(ctx, "ops", "env: [{name: A, value: ours}]")
 			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(HaveLen(3))
 			scale(ctx, "kubectl", 2)
@@ -112,7 +112,7 @@ var _ = Describe("The life of a conflict", func() {
 		})
 	}
 
-	It("FR-08, FR-09: shows each field once for each manager, sorted, in words that stay the same", func(ctx SpecContext) {
+	It("lists each field once per manager, sorted, in a message that does not depend on the order of the writes", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, "Abort"))
 		applyDeployment(ctx, `ops "night" team`, otherImage, client.ForceOwnership)
 		applyDeployment(ctx, "a, b: c", otherImage, client.ForceOwnership)
@@ -127,7 +127,7 @@ var _ = Describe("The life of a conflict", func() {
 		Expect(message).To(ContainSubstring(`.spec.replicas is owned by "kubectl" (Update, subresource scale); %s is owned by "a, b: c" (Apply) and %q (Apply)`,
 			imageField, `ops "night" team`))
 
-		By("letting them write in another order, through a restart")
+		By("repeating the writes in a different order, with an operator restart")
 		applyDeployment(ctx, `ops "night" team`, otherImage, client.ForceOwnership)
 		whileOperatorIsDown(ctx, func() { scale(ctx, "kubectl", 7) })
 		waitForQuiet()
@@ -135,13 +135,13 @@ var _ = Describe("The life of a conflict", func() {
 		Expect(the(ctx, application).Status.Message).To(Equal(message))
 	})
 
-	It("is counted by kind and manager, and no series outlives its cause", func(ctx SpecContext) {
+	It("is counted in a metric by kind and manager, whose series disappears when the conflict ends", func(ctx SpecContext) {
 		gauge := withMetrics(ctx)
 		const exposed = "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, conflictPolicy: Yield}"
 		given(ctx, exposed)
 		Expect(gauge(ctx)).To(BeEmpty())
 
-		By("contesting by a well-known manager and by two that nobody knows")
+		By("causing conflicts as two well-known managers and two unknown ones")
 		scale(ctx, "kubectl", 5)
 		applyDeployment(ctx, "zoe", otherImage, client.ForceOwnership)
 		edit(ctx, "adam", theService(), "{spec: {ports: [{port: 8080, targetPort: 1}]}}")
@@ -149,29 +149,29 @@ var _ = Describe("The life of a conflict", func() {
 		Eventually(ctx, gauge).Should(Equal(conflictGauge{
 			"Deployment kubectl": 1, "Deployment other": 1, "Service other": 1, "Application kubectl-edit": 1}))
 
-		By("restarting: the count is right again")
+		By("restarting the operator, which must rebuild the metric")
 		gauge = withMetrics(ctx)
 		Eventually(ctx, gauge).Should(HaveLen(4))
 
-		By("resolving one, and deleting the Application")
+		By("resolving one conflict, then deleting the Application")
 		scale(ctx, "kubectl", 2)
 		Eventually(ctx, gauge).Should(Not(HaveKey("Deployment kubectl")))
 		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
 		Eventually(ctx, gauge).Should(BeEmpty())
 	})
 
-	It("FR-37: ends with the release, however long it lasted, without a touch of the Application", func(ctx SpecContext) {
+	It("is not retried, and ends as soon as the other manager restores the desired value", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, "Abort"))
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		By("waiting for longer than the longest back-off: there is no retry that could get rarer")
+		By("checking that no retry is sent for longer than the maximum back-off")
 		mark := now()
 		Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(maxBackoff + quiet).Should(BeEmpty())
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 	})
 
-	It("FR-05: of one child leaves the other child alone, costs no request while it stands, and says what it holds up", func(ctx SpecContext) {
+	It("on one child does not block the other child, causes no requests, and is reported as a blocked update", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
@@ -185,13 +185,13 @@ var _ = Describe("The life of a conflict", func() {
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(mark, cluster.InNamespace(namespace)) }).Should(BeEmpty())
 		kubectl(ctx, "scale", "deployment/web", "--replicas=2")
 		eventuallySynced(ctx)
-		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(HaveLen(1), "what was held up, once")
+		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(HaveLen(1), "the blocked update should be applied exactly once")
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })
 
-var _ = Describe("FR-25: a child whose creation is held up by slow admission", func() {
-	It("until its Application is replaced is never changed for the next one, which waits for its end", func(ctx SpecContext) {
+var _ = Describe("A child whose creation is delayed by admission until its Application has been replaced", func() {
+	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
 		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
 			Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
 			write(ctx, "{image: registry.example/web:2}")
@@ -206,7 +206,7 @@ var _ = Describe("FR-25: a child whose creation is held up by slow admission", f
 		waitForQuiet()
 		Expect(the(ctx, deployment).ResourceVersion).To(Equal(late.ResourceVersion))
 
-		By("collecting it, in place of the garbage collector")
+		By("deleting the child in place of the garbage collector")
 		Expect(env.Client.Delete(ctx, late)).To(Succeed())
 		eventuallySynced(ctx)
 		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("An edit that would lose something", func() {
-	DescribeTable("D6: is held for a working port of another manager, until its remedy is followed,", func(ctx SpecContext, target, edited, remedy string) {
+var _ = Describe("A spec edit that could interrupt traffic", func() {
+	DescribeTable("is blocked, until the remedy is followed, when another manager's working Service port", func(ctx SpecContext, target, edited, remedy string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		edit(ctx, "ops", theService(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")
 		before := the(ctx, deployment).Spec.Template
@@ -26,18 +26,18 @@ var _ = Describe("An edit that would lose something", func() {
 		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 80, targetPort: "+remedy+"}]}}")
 		eventuallySynced(ctx)
 	},
-		Entry("if it targets the old name", "app", "port: 8080, portName: http", "8080"),
-		Entry("if it targets the old number", "8080", "port: 9090", "app"),
+		Entry("targets the old port name", "app", "port: 8080, portName: http", "8080"),
+		Entry("targets the old port number", "8080", "port: 9090", "app"),
 	)
 
-	It("is not held for a port of another manager that reaches no pod anyway", func(ctx SpecContext) {
+	It("is not blocked by another manager's Service port that already reaches no pod", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		edit(ctx, "ops", theService(), "{spec: {ports: [{name: legacy, port: 80, targetPort: other}]}}")
 		catchUp()
 		given(ctx, "{image: registry.example/web:1, port: 8080, portName: http, expose: ClusterIP}")
 	})
 
-	It("targets the number of a renamed port until the rollout ends, also after a restart", func(ctx SpecContext) {
+	It("makes the Service target a renamed port by number until the rollout ends, even across a restart", func(ctx SpecContext) {
 		target := func(want string) OmegaMatcher {
 			return HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort", HaveField("String()", want))))
 		}
@@ -53,7 +53,7 @@ var _ = Describe("An edit that would lose something", func() {
 		Eventually(ctx, service).Should(target("http"))
 	})
 
-	DescribeTable("switches the Service to the new pods, although the next spec", func(ctx SpecContext, invalid string) {
+	DescribeTable("switches the Service to the new pods after the rollout, even if the next spec", func(ctx SpecContext, invalid string) {
 		const second = "image: registry.example/web:1, port: 9090, portName: http, servicePort: 80, expose: ClusterIP"
 		given(ctx, "{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP}")
 		rollOut(ctx)
@@ -69,7 +69,7 @@ var _ = Describe("An edit that would lose something", func() {
 		Entry("is rejected by the operator", "deployment: {spec: {unknown: 1}}"),
 	)
 
-	DescribeTable("D14: changes nothing if the spec is invalid,", func(ctx SpecContext, second, field string) {
+	DescribeTable("changes neither child when the spec has", func(ctx SpecContext, second, field string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {externalTrafficPolicy: Cluster, allocateLoadBalancerNodePorts: true}}}")
 		pods, ports := the(ctx, deployment), the(ctx, service)
 		write(ctx, "{image: registry.example/web:2, port: 8080, "+second+"}")
@@ -80,15 +80,15 @@ var _ = Describe("An edit that would lose something", func() {
 		Expect(the(ctx, service)).To(Equal(ports))
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
 	},
-		Entry("by a field of the former type", "expose: ClusterIP, service: {spec: {externalTrafficPolicy: Cluster}}", "spec.service.spec.externalTrafficPolicy"),
-		Entry("by a field of load balancers", "expose: NodePort, service: {spec: {allocateLoadBalancerNodePorts: true}}", "allocateLoadBalancerNodePorts"),
-		Entry("in the Service", "expose: ClusterIP, service: {spec: {sessionAffinity: Sometimes}}", "sessionAffinity"),
-		Entry("in the Deployment, beside a new type", "expose: ClusterIP, deployment: {spec: {minReadySeconds: -1}}", "minReadySeconds"),
-		Entry("in the Deployment, beside the removal of the Service", "deployment: {spec: {minReadySeconds: -1}}", "minReadySeconds"),
+		Entry("a Service field that is valid only for the previous type", "expose: ClusterIP, service: {spec: {externalTrafficPolicy: Cluster}}", "spec.service.spec.externalTrafficPolicy"),
+		Entry("a LoadBalancer field on a NodePort Service", "expose: NodePort, service: {spec: {allocateLoadBalancerNodePorts: true}}", "allocateLoadBalancerNodePorts"),
+		Entry("an invalid Service field", "expose: ClusterIP, service: {spec: {sessionAffinity: Sometimes}}", "sessionAffinity"),
+		Entry("an invalid Deployment field together with a new Service type", "expose: ClusterIP, deployment: {spec: {minReadySeconds: -1}}", "minReadySeconds"),
+		Entry("an invalid Deployment field together with the removal of the Service", "deployment: {spec: {minReadySeconds: -1}}", "minReadySeconds"),
 	)
 })
 
-var _ = DescribeTable("D13: The operator's own ServiceAccount is refused, and the pods stay,", func(ctx SpecContext, field string) {
+var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rejected and changes no pod", func(ctx SpecContext, field string) {
 	account := strings.Split(harness.OperatorUser, ":")
 	spec := partialPod("{" + field + ": " + account[3] + "}")
 	given(ctx, spec) // in another namespace, the name means another account
@@ -101,11 +101,11 @@ var _ = DescribeTable("D13: The operator's own ServiceAccount is refused, and th
 		ContainSubstring("spec.deployment.spec.template.spec.%s: it is the operator's own ServiceAccount", field)))
 	Expect(the(ctx, deployment)).To(Equal(before))
 },
-	Entry("by its name", "serviceAccountName"),
-	Entry("by the deprecated field", "serviceAccount"),
+	Entry("when set in serviceAccountName", "serviceAccountName"),
+	Entry("when set in the deprecated field serviceAccount", "serviceAccount"),
 )
 
-var _ = It("D12: An oversized Application and its Deployment are read from the API server, and stay in sync", func(ctx SpecContext) {
+var _ = It("An oversized Application and its Deployment are read from the API server instead of the cache, and stay in sync", func(ctx SpecContext) {
 	spec := func(image string) string {
 		return "{image: " + image + ", args: [" + strings.Repeat("x", 200_000) + "]}"
 	}

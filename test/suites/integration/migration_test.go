@@ -74,30 +74,30 @@ func recordPatches(resource string, mark cluster.Mark) cluster.Events {
 	return writesSince(mark, cluster.OnResource(resource), func(e cluster.Event) bool { return strings.HasPrefix(e.RequestBody(), "[") })
 }
 
-var _ = Describe("Children of an older operator", func() {
+var _ = Describe("Children that a legacy operator wrote with Update", func() {
 	const (
 		sameSpec = `{image: registry.example/web:1, replicas: 3, port: 8080, expose: NodePort, env: [{name: KEEP, value: a}]}`
 		nextSpec = `{image: registry.example/web:2, replicas: 3, port: 8080, expose: NodePort}`
 	)
 
-	It("become ours: what only the older one wanted goes, and nothing is in its own way", func(ctx SpecContext) {
+	It("are migrated to Apply without conflicts, and lose the fields that the spec does not have", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		var before *corev1.Service
 		old.isReplaced(ctx, sameSpec, func() { before = the(ctx, service) })
 		eventuallySynced(ctx)
 
-		By("looking for what the spec does not want")
+		By("checking that the fields outside the spec are gone")
 		child, service := the(ctx, deployment), the(ctx, service)
 		container := child.Spec.Template.Spec.Containers[0]
 		Expect(container.Env).To(ConsistOf(HaveField("Name", "KEEP")))
 		Expect(container.Ports).To(ConsistOf(corev1.ContainerPort{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}))
-		Expect(child.Spec.Template.Labels).To(Equal(v1alpha1.SelectorLabels(web)), "no default labels, not even with other changes")
+		Expect(child.Spec.Template.Labels).To(Equal(v1alpha1.SelectorLabels(web)), "the pod template should get no default labels, even when it changes anyway")
 		Expect(service.Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(8080))))
-		Expect(service.Spec.SessionAffinity).To(Equal(corev1.ServiceAffinityNone), "the default")
+		Expect(service.Spec.SessionAffinity).To(Equal(corev1.ServiceAffinityNone), "sessionAffinity should return to its default")
 		Expect(service.Spec.ClusterIP).To(Equal(before.Spec.ClusterIP))
 		Expect(service.Spec.Ports[0].NodePort).To(Equal(before.Spec.Ports[0].NodePort))
 
-		By("reading who owns what: as if the operator had made them itself")
+		By("checking that managedFields look as if the operator had created the children")
 		for _, object := range []client.Object{child, service} {
 			Expect(object.GetManagedFields()).To(ConsistOf(And(HaveField("Manager", v1alpha1.FieldManager), HaveField("Operation", byApply))))
 		}
@@ -105,7 +105,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(ownedByOperator(child)).NotTo(ContainElement(MatchRegexp("OLD|9090|strategy|progressDeadline")))
 		Expect(ownedByOperator(service)).NotTo(ContainElement(MatchRegexp("9090|sessionAffinity|clusterIP")))
 
-		By("counting: one patch of each record, with the lock, and one apply")
+		By("checking that each child got one managedFields patch with an optimistic lock, and one apply")
 		for _, resource := range []string{"deployments", "services"} {
 			patches := recordPatches(resource, begin)
 			Expect(patches).To(HaveLen(1))
@@ -113,7 +113,7 @@ var _ = Describe("Children of an older operator", func() {
 			Expect(appliesTo(resource, begin)).To(Equal(2))
 		}
 
-		By("changing and removing, and starting anew: the rest is as ever")
+		By("changing the spec and restarting the operator, as for any other child")
 		given(ctx, nextSpec)
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(BeEmpty())
 		mark := now()
@@ -122,7 +122,7 @@ var _ = Describe("Children of an older operator", func() {
 		expectNoFailures()
 	})
 
-	It("keep the pull policy that followed from the first tag, and so their pods", func(ctx SpecContext) {
+	It("keep the pull policy that was defaulted from the original image tag, so that no pod restarts", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager, image: "registry.example/web"}
 		old.isReplaced(ctx, sameSpec, func() {
 			child := the(ctx, deployment)
@@ -133,7 +133,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(Equal(corev1.PullAlways))
 	})
 
-	It("keep their count if the Application has none", func(ctx SpecContext) {
+	It("keep their replica count when the Application has no spec.replicas", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		var counted *counter
 		old.isReplaced(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort}", func() { counted = countReplicas(ctx) })
@@ -142,13 +142,13 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(counted.course(ctx)).To(Equal([]int32{3}))
 	})
 
-	It("of another name become ours if --legacy-field-managers has it, and only then", func(ctx SpecContext) {
+	It("are migrated from a manager of another name only if --legacy-field-managers lists it", func(ctx SpecContext) {
 		old := &olderOperator{manager: "Go-http-client"}
 		old.isReplaced(ctx, nextSpec, func() {})
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ContainElement(onDeployment(imageField, "Go-http-client", byUpdate))))
 		Expect(recordPatches("deployments", begin)).To(BeEmpty())
 
-		By("naming it")
+		By("adding the manager to --legacy-field-managers")
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--legacy-field-managers=other, Go-http-client")...)).To(Succeed())
 		eventuallySynced(ctx)
 		child := the(ctx, deployment)
@@ -157,7 +157,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(recordPatches("deployments", begin)).To(HaveLen(1))
 	})
 
-	It("of --one-time-field-managers are dropped once the spec has the same value, and not before", func(ctx SpecContext) {
+	It("lose the Update claims of --one-time-field-managers only once the spec has the same value", func(ctx SpecContext) {
 		given(ctx, "{image: a:1, replicas: 2, args: [one]}")
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--one-time-field-managers=kubectl,kubectl-set,gitops")...)).To(Succeed())
@@ -177,7 +177,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
-	It("become ours again after the older one came back, if the flag has the operator's own name", func(ctx SpecContext) {
+	It("are migrated again after a downgrade if --legacy-field-managers lists the operator's own name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 		whileOperatorIsDown(ctx, func() {
@@ -186,13 +186,13 @@ var _ = Describe("Children of an older operator", func() {
 		})
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, v1alpha1.FieldManager, byUpdate)))
 
-		By("naming it")
+		By("adding the operator's name to --legacy-field-managers")
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--legacy-field-managers="+v1alpha1.FieldManager)...)).To(Succeed())
 		eventuallySynced(ctx)
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:3"))
 	})
 
-	It("keep what others own, and the records of subresources", func(ctx SpecContext) {
+	It("keep other managers' fields and the managedFields entries of subresources", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.isReplaced(ctx, sameSpec, func() {
 			edit(ctx, "kubectl-edit", theDeployment(), `{metadata: {annotations: {note: mine}}, spec: {template: {spec: {containers: [{name: app, env: [{name: MINE, value: mine}]}]}}}}`)
@@ -211,7 +211,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(owned(child, "kube-controller-manager", byUpdate, "status")).NotTo(BeEmpty())
 	})
 
-	It("are left alone if the Application does not control them", func(ctx SpecContext) {
+	It("are not migrated when the Application does not control them", func(ctx SpecContext) {
 		(&olderOperator{manager: v1alpha1.FieldManager}).makes(ctx)
 		before := append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
 		write(ctx, sameSpec)
@@ -220,7 +220,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)).To(Equal(before))
 	})
 
-	It("are left alone while the Application is paused", func(ctx SpecContext) {
+	It("are not migrated while the Application is paused", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
@@ -229,7 +229,7 @@ var _ = Describe("Children of an older operator", func() {
 		Expect(owned(the(ctx, deployment), v1alpha1.FieldManager, byUpdate, "")).NotTo(BeEmpty())
 	})
 
-	DescribeTable("become ours although the operator is killed on the way,",
+	DescribeTable("are migrated even if the operator is killed",
 		func(ctx SpecContext, resource string, writesBefore int) {
 			old := &olderOperator{manager: v1alpha1.FieldManager}
 			old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
@@ -252,13 +252,13 @@ var _ = Describe("Children of an older operator", func() {
 			touch(ctx, "again")
 			expectNoWrites(mark)
 		},
-		Entry("before the Deployment's record", "deployments", 0),
-		Entry("between the Deployment's record and its apply", "deployments", 1),
-		Entry("before the Service's record", "services", 0),
-		Entry("between the Service's record and its apply", "services", 1),
+		Entry("before the Deployment's managedFields patch", "deployments", 0),
+		Entry("between the Deployment's managedFields patch and its apply", "deployments", 1),
+		Entry("before the Service's managedFields patch", "services", 0),
+		Entry("between the Service's managedFields patch and its apply", "services", 1),
 	)
 
-	It("FR-14: may come at any time, for instance by a POST under the operator's name", func(ctx SpecContext) {
+	It("are migrated when they appear after the Application was already synced", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		app := the(ctx, application)
 		whileOperatorIsDown(ctx, func() {
@@ -271,7 +271,7 @@ var _ = Describe("Children of an older operator", func() {
 		expectNoFailures()
 	})
 
-	It("become ours in spite of somebody who writes at the same moment", func(ctx SpecContext) {
+	It("are migrated without losing the claim of a manager that writes at the same time", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
@@ -283,8 +283,8 @@ var _ = Describe("Children of an older operator", func() {
 		given(ctx, sameSpec)
 		Expect(met.Load()).To(BeTrue())
 		sent := codes(recordPatches("deployments", mark))
-		Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}), "the lock holds, and the next attempt knows: %v", sent)
-		Expect(len(sent)).To(BeNumerically("<=", 3), "one more if the change is seen late: %v", sent)
+		Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}), "the optimistic lock should reject the stale patch, and the retry should succeed: %v", sent)
+		Expect(len(sent)).To(BeNumerically("<=", 3), "a stale cache should cause at most one extra attempt: %v", sent)
 		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
 	})
 })

@@ -43,7 +43,7 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	}
 	target := func() client.Object { return stub(k.object.DeepCopyObject().(client.Object)) }
 
-	By("leaving the user's own object alone, until it has the consent")
+	By("checking that a user's existing object is adopted only with the adopt annotation")
 	Expect(env.ApplyYAML(ctx, "user", namespace, childManifest(kind.GroupVersion().String(), kind.Kind, "spec: "+k.own))).To(Succeed())
 	given(ctx, spec(""))
 	write(ctx, spec(k.first))
@@ -52,7 +52,7 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	eventuallySynced(ctx)
 	Expect(the(ctx, live)).To(beControlledBy(the(ctx, application)))
 
-	By("re-creating it, and sending nothing at rest or after a restart")
+	By("deleting the child, and checking that it is re-created and then needs no writes, even after a restart")
 	Expect(env.Client.Delete(ctx, target())).To(Succeed())
 	Eventually(ctx, live).Should(beControlledBy(the(ctx, application)))
 	waitForQuiet()
@@ -61,7 +61,7 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	whileOperatorIsDown(ctx, func() {})
 	expectNoWrites(atRest)
 
-	By("reporting a conflict, and yielding")
+	By("causing a conflict, then yielding")
 	Expect(env.MergeYAML(ctx, "ops", target(), k.edit)).To(Succeed())
 	contested := conflict(kind.Kind, kind.GroupVersion().String(), k.field, "ops", byUpdate, nil)
 	Eventually(ctx, application).Should(haveConflicts(contested))
@@ -69,21 +69,21 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	Eventually(ctx, application).Should(haveYielded(contested))
 	given(ctx, spec(k.second))
 
-	By("pruning it only after a pause, and after a restart")
+	By("removing the child from the spec during a pause, then resuming while the operator is down")
 	write(ctx, spec("paused: true"))
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, ContainSubstring(kind.Kind+" web is no longer wanted")))
 	whileOperatorIsDown(ctx, func() { write(ctx, spec("")) })
 	eventuallyGone(ctx, target())
 	Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.OptionalChildren", BeEmpty())))
 
-	By("orphaning it")
+	By("deleting the Application under deletionPolicy Orphan")
 	given(ctx, spec("deletionPolicy: Orphan, "+k.first))
 	Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
 	eventuallyGone(ctx, theApplication())
 	Expect(the(ctx, live).GetOwnerReferences()).To(BeEmpty())
 }
 
-var _ = DescribeTable("An optional kind is a full child:", expectFullChild,
+var _ = DescribeTable("An optional child supports adoption, re-creation, conflicts, pruning and orphaning:", expectFullChild,
 	Entry("the autoscaler", optionalKind{
 		object: &autoscalingv2.HorizontalPodAutoscaler{},
 		first:  "autoscaling: {maxReplicas: 4, behavior: {scaleDown: {stabilizationWindowSeconds: 0}}, metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 1024Mi}}}]}",
@@ -117,7 +117,7 @@ var _ = Describe("spec.route", func() {
 			namespace, fmt.Sprintf(condition, "Accepted", accepted, reason), fmt.Sprintf(condition, "ResolvedRefs", "True", "ResolvedRefs")))
 	}
 
-	It("reports the missing CRD and right, recovers without a restart, and feeds Reachable", func(ctx SpecContext) {
+	It("reports a missing CRD or permission, recovers without a restart, and reflects the route's status in Reachable", func(ctx SpecContext) {
 		mayBeDenied = true
 		write(ctx, routed)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing, ContainSubstring("remove spec.route")))
@@ -136,13 +136,13 @@ var _ = Describe("spec.route", func() {
 		answer(ctx, "True", "Accepted")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
 
-		By("removing the CRD again, and then the route from the spec")
+		By("removing the CRD, then removing the route from the spec")
 		kubectl(ctx, "delete", routeCRD)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing))
 		given(ctx, "{image: registry.example/web:1}")
 	})
 
-	It("changes its port only together with the Service", func(ctx SpecContext) {
+	It("changes the route's backend port only together with the Service's port", func(ctx SpecContext) {
 		mayBeDenied = true
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		grantRoutes(ctx)
@@ -170,7 +170,7 @@ var _ = Describe("spec.route", func() {
 		expectPort(82)
 	})
 
-	It("is a full child", func(ctx SpecContext) {
+	It("supports adoption, re-creation, conflicts, pruning and orphaning of the HTTPRoute", func(ctx SpecContext) {
 		mayBeDenied = true // the authorizer takes a moment to see the right
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		grantRoutes(ctx)
@@ -186,7 +186,7 @@ var _ = Describe("spec.autoscaling", func() {
 	const autoscaled = "{image: registry.example/web:1, autoscaling: {minReplicas: 2, maxReplicas: 6}}"
 	replicas := func(count int) OmegaMatcher { return HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(count))) }
 
-	It("starts a Deployment at minReplicas, and says when the autoscaler cannot scale", func(ctx SpecContext) {
+	It("starts the Deployment at minReplicas, and reports when the autoscaler cannot scale", func(ctx SpecContext) {
 		given(ctx, autoscaled)
 		Expect(the(ctx, deployment)).To(replicas(2))
 		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(replicasField))
@@ -196,14 +196,14 @@ var _ = Describe("spec.autoscaling", func() {
 		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("HorizontalPodAutoscaler web cannot scale (FailedGetResourceMetric)")))
 	})
 
-	It("creates no autoscaler for a Deployment of somebody else", func(ctx SpecContext) {
+	It("creates no autoscaler for a Deployment that does not belong to the Application", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", fittingSpec)
 		write(ctx, autoscaled)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
 		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
 	})
 
-	DescribeTable("gives the count to spec.replicas and takes it back, although the operator ends", func(ctx SpecContext, verb, group, resource string) {
+	DescribeTable("can be switched to spec.replicas and back, even if the operator is stopped", func(ctx SpecContext, verb, group, resource string) {
 		given(ctx, autoscaled)
 		scale(ctx, autoscalerManager, 5)
 		grant := revoke(ctx, verb, group, resource)
@@ -222,12 +222,12 @@ var _ = Describe("spec.autoscaling", func() {
 		given(ctx, autoscaled)
 		Expect(the(ctx, deployment)).To(replicas(4))
 	},
-		Entry("before it drops the claim", "patch", "apps", "deployments"),
+		Entry("before it drops the autoscaler's claim", "patch", "apps", "deployments"),
 		Entry("before it pins the autoscaler", "patch", "autoscaling", "horizontalpodautoscalers"),
 		Entry("before it deletes the autoscaler", "delete", "autoscaling", "horizontalpodautoscalers"),
 	)
 
-	It("holds back pruning and Orphan while the autoscaler cannot be read", func(ctx SpecContext) {
+	It("delays pruning and orphaning while the operator cannot read the autoscaler", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: Orphan, autoscaling: {maxReplicas: 2}}")
 		grantList, grantGet := revoke(ctx, "list", "autoscaling", "horizontalpodautoscalers"), revoke(ctx, "get", "autoscaling", "horizontalpodautoscalers")
 		whileOperatorIsDown(ctx, func() { write(ctx, "{image: registry.example/web:2, deletionPolicy: Orphan}") })
@@ -255,7 +255,7 @@ var _ = Describe("spec.serviceName", func() {
 		return names, err
 	}
 
-	It("names the Service, which is pruned by its owner after a restart", func(ctx SpecContext) {
+	It("sets the Service's name, and a Service of a previous name is pruned after a restart", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, manifest(named("front")))).To(MatchError(ContainSubstring("spec.serviceName cannot be changed")))
 		for _, name := range []string{"front", "back"} {
@@ -270,7 +270,7 @@ var _ = Describe("spec.serviceName", func() {
 		Expect(serviceNames(ctx)).To(BeEmpty())
 	})
 
-	It("goes to the second Application that wants it once the first has given it up", func(ctx SpecContext) {
+	It("can be used by a second Application once the first one no longer has that Service", func(ctx SpecContext) {
 		first := "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: first}, spec: %s}"
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, named("front")))).To(Succeed())
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of first"))
@@ -281,7 +281,7 @@ var _ = Describe("spec.serviceName", func() {
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of web"))
 	})
 
-	It("does not prune a Service that a user has tied to the Application", func(ctx SpecContext) {
+	It("does not cause the pruning of a user's Service that has the Application as its owner", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		tied := the(ctx, service)
 		tied.Name, tied.ResourceVersion, tied.UID, tied.ManagedFields, tied.Spec.ClusterIP, tied.Spec.ClusterIPs = "copy", "", "", nil, "", nil
@@ -295,9 +295,9 @@ var _ = Describe("spec.serviceName", func() {
 var _ = DescribeTable("The CRD rejects", func(ctx SpecContext, rest, message string) {
 	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, "+rest+"}"))).To(MatchError(ContainSubstring(message)))
 },
-	Entry("autoscaling beside replicas", "replicas: 1, autoscaling: {maxReplicas: 2}", "both decide the number of pods"),
-	Entry("a minimum above the maximum", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "minReplicas is above maxReplicas"),
-	Entry("both limits of a budget", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "both minAvailable and maxUnavailable"),
-	Entry("a percentage above 100", "disruptionBudget: {minAvailable: 101%}", "from 0% to 100%"),
+	Entry("autoscaling together with replicas", "replicas: 1, autoscaling: {maxReplicas: 2}", "both decide the number of pods"),
+	Entry("minReplicas above maxReplicas", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "minReplicas is above maxReplicas"),
+	Entry("a disruption budget with both minAvailable and maxUnavailable", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "both minAvailable and maxUnavailable"),
+	Entry("a disruption budget above 100%", "disruptionBudget: {minAvailable: 101%}", "from 0% to 100%"),
 	Entry("a route without a Service", "route: {parentRefs: [{name: a}]}", "spec.route needs spec.expose"),
 )

@@ -47,11 +47,11 @@ func expectOrphans(ctx context.Context, before ...client.Object) {
 		Expect(child.GetOwnerReferences()).To(BeEmpty())
 		Expect(child.GetDeletionTimestamp()).To(BeNil())
 		Expect(remember(child)).To(Equal(before[i]))
-		Expect(child.GetLabels()).To(Equal(v1alpha1.SelectorLabels(web)), "R21: no tool takes it for its own")
+		Expect(child.GetLabels()).To(Equal(v1alpha1.SelectorLabels(web)), "an orphan should keep no label that a deployment tool tracks")
 		for _, entry := range child.GetManagedFields() {
 			if entry.Manager == v1alpha1.FieldManager || entry.Manager == v1alpha1.FieldManagerHandover {
 				Expect(owned(child, entry.Manager, entry.Operation, entry.Subresource)).To(ConsistOf(".metadata.labels.owner"),
-					"at most the label that says who made it, lest the record be empty")
+					"the operator should own only its label, which keeps managedFields from becoming empty")
 			}
 		}
 	}
@@ -62,13 +62,13 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		return []client.Object{remember(the(ctx, deployment)), remember(the(ctx, service))}
 	}
 
-	It("sets a finalizer, by apply under a manager of its own, before there is a child", func(ctx SpecContext) {
+	It("applies a finalizer under a separate field manager before any child is created", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		app := the(ctx, application)
 		Expect(app).To(haveFinalizer())
 		Expect(owned(app, v1alpha1.FieldManagerFinalizer, byApply, "")).To(ConsistOf(fmt.Sprintf(".metadata.finalizers[=%q]", v1alpha1.Finalizer)))
 
-		By("reading the requests: the finalizer comes first")
+		By("checking that the finalizer is the first write")
 		writes := writesSince(begin, cluster.WithCode(200, 201))
 		Expect(writes[0].ObjectRef.Resource).To(Equal("applications"))
 		Expect(writes[0].ObjectRef.Subresource).To(BeEmpty())
@@ -76,14 +76,14 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(writesSince(begin, cluster.OnResource("applications"))).To(HaveLen(1))
 		expectNoFailures()
 
-		By("resting")
+		By("checking that a reconcile and a restart cause no write")
 		mark := now()
 		touch(ctx, "again")
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
 	})
 
-	It("R21: gives both children up, with all that the spec asked for, when the Application goes", func(ctx SpecContext) {
+	It("orphans both children, with all their fields, when the Application is deleted", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		edit(ctx, "kubectl-edit", theDeployment(), "{metadata: {annotations: {note: mine}}}")
 		rollOut(ctx)
@@ -96,22 +96,22 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
 
-		By("counting: one patch of each record, then the finalizer")
+		By("checking that each child got one managedFields patch before the finalizer was removed")
 		Expect(recordPatches("deployments", mark)).To(HaveLen(1))
 		Expect(recordPatches("services", mark)).To(HaveLen(1))
 		writes := writesSince(mark)
 		Expect(writes[2].FieldManager()).To(Equal(v1alpha1.FieldManagerFinalizer))
 		Expect(codes(writes[:3])).To(HaveEach(200))
-		Expect(the(ctx, deployment).Generation).To(Equal(before[0].GetGeneration()), "no roll-out")
+		Expect(the(ctx, deployment).Generation).To(Equal(before[0].GetGeneration()), "orphaning should cause no rollout")
 
-		By("writing to the orphans: they are anybody's")
+		By("checking that another manager can change the orphans without force")
 		applyService(ctx, "gitops", "spec: {type: ClusterIP}")
 		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("ClusterIP"))
 		applyDeployment(ctx, "gitops", otherImage)
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
 	})
 
-	It("does so although the operator was down", func(ctx SpecContext) {
+	It("orphans the children of an Application that was deleted while the operator was down", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		before := children(ctx)
@@ -123,7 +123,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("does so in spite of contested, yielded and handed over fields", func(ctx SpecContext) {
+	It("orphans children that have conflicting, yielded and handed-over fields", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, deletionPolicy: Orphan, conflictPolicy: Yield}")
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:theirs'")
@@ -133,10 +133,10 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		before := children(ctx)
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		expectOrphans(ctx, before...)
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)), "held by the hand-over manager alone")
+		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)), "the count that only the hand-over manager owned should be kept")
 	})
 
-	It("can be switched on and off: the finalizer comes and goes, without touching a child", func(ctx SpecContext) {
+	It("adds and removes the finalizer, without writing a child, when the policy is switched", func(ctx SpecContext) {
 		given(ctx, deleteSpec)
 		Expect(the(ctx, application).Finalizers).To(BeEmpty())
 		waitForQuiet()
@@ -152,7 +152,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectNoFailures()
 	})
 
-	It("keeps the finalizers of others, and is not in their way", func(ctx SpecContext) {
+	It("neither removes nor blocks other controllers' finalizers", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		Expect(env.MergeYAML(ctx, "backup", theApplication(), fmt.Sprintf("{metadata: {finalizers: [%s, example.com/backup]}}", v1alpha1.Finalizer))).To(Succeed())
 		given(ctx, deleteSpec)
@@ -162,7 +162,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		waitForQuiet()
 		before := children(ctx)
 
-		By("deleting, while the other one holds")
+		By("deleting the Application while the other finalizer remains")
 		kubectl(ctx, "delete", "appl/web", "--wait=false")
 		Eventually(ctx, application).Should(HaveField("Finalizers", ConsistOf("example.com/backup")))
 		expectOrphans(ctx, before...)
@@ -170,7 +170,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		eventuallyGone(ctx, theApplication())
 	})
 
-	It("leaves alone what is not the Application's", func(ctx SpecContext) {
+	It("does not modify an object of a child's name that does not belong to the Application", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		before := snapshot(the(ctx, deployment))
 		write(ctx, orphanSpec)
@@ -180,7 +180,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(the(ctx, service).OwnerReferences).To(BeEmpty())
 	})
 
-	It("works during a pause", func(ctx SpecContext) {
+	It("orphans the children of a paused Application", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		Expect(env.MergeYAML(ctx, author, theApplication(), "{spec: {paused: true}}")).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))
@@ -189,7 +189,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("warns of no child that never was", func(ctx SpecContext) {
+	It("does not warn about lost children when none was ever created", func(ctx SpecContext) {
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, deletionPolicy: Orphan, paused: true}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
@@ -198,7 +198,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(reasons(ctx)).To(ConsistOf("Normal Paused"))
 	})
 
-	It("does not delay a namespace that is being deleted", func(ctx SpecContext) {
+	It("does not delay the deletion of a namespace", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		mark := now()
@@ -213,7 +213,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(eventWritesSince(mark)).To(BeNumerically("<=", 1), "the API server rejects the Event, which is not retried")
 	})
 
-	It("can be taken back while the deletion is under way", func(ctx SpecContext) {
+	It("can be changed to Delete while the Application is being deleted", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		owner := the(ctx, deployment).OwnerReferences
 		whileOperatorIsDown(ctx, func() {
@@ -221,10 +221,10 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			Expect(env.MergeYAML(ctx, "kubectl-edit", theApplication(), "{spec: {deletionPolicy: Delete}}")).To(Succeed())
 		})
 		eventuallyGone(ctx, theApplication())
-		Expect(the(ctx, deployment).OwnerReferences).To(Equal(owner), "for the garbage collector")
+		Expect(the(ctx, deployment).OwnerReferences).To(Equal(owner), "the owner reference should remain for the garbage collector")
 	})
 
-	It("can be chosen while the deletion is under way, as long as somebody else's finalizer holds it up", func(ctx SpecContext) {
+	It("can be set during a deletion, as long as another finalizer keeps the Application", func(ctx SpecContext) {
 		given(ctx, deleteSpec)
 		waitForQuiet()
 		before := children(ctx)
@@ -234,7 +234,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Eventually(ctx, service).Should(HaveField("OwnerReferences", BeEmpty()))
 		expectOrphans(ctx, before...)
 
-		By("counting: they are released once")
+		By("checking that the children are released only once")
 		waitForQuiet()
 		mark := now()
 		touch(ctx, "again")
@@ -245,7 +245,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("can be chosen again, and the Application deleted, just before the finalizer of before goes", func(ctx SpecContext) {
+	It("orphans the children when it is set again, and the Application deleted, just before the finalizer is removed", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		before := children(ctx)
@@ -259,7 +259,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("lets the Application go although somebody else applied the finalizer, too, as whoever restores a dump does", func(ctx SpecContext) {
+	It("completes the deletion when another manager, such as a backup tool, also owns the finalizer", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		Expect(env.ApplyYAML(ctx, "backup", namespace, fmt.Sprintf(
 			"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, finalizers: [%s]}}", v1alpha1.Finalizer))).To(Succeed())
@@ -269,23 +269,23 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	DescribeTable("loses nothing when the operator is killed",
+	DescribeTable("orphans both children even if the operator is killed",
 		func(ctx SpecContext, meant func(*admissionv1.AdmissionRequest) bool) {
 			given(ctx, orphanSpec)
 			waitForQuiet()
 			before := children(ctx)
 			crashAt(ctx, addGate(ctx), 1, meant, func() { kubectl(ctx, "delete", "appl/web", "--wait=false") }, func() {
-				Expect(the(ctx, application)).To(haveFinalizer(), "the Application stays until all is done")
+				Expect(the(ctx, application)).To(haveFinalizer(), "the finalizer should remain until all children are orphaned")
 			})
 			eventuallyGone(ctx, theApplication())
 			expectOrphans(ctx, before...)
 		},
-		Entry("before the Deployment", applyOf("deployments", v1alpha1.FieldManager)),
-		Entry("between the Deployment and the Service", applyOf("services", v1alpha1.FieldManager)),
-		Entry("before the finalizer goes", applyOf("applications", v1alpha1.FieldManagerFinalizer)),
+		Entry("before the Deployment is orphaned", applyOf("deployments", v1alpha1.FieldManager)),
+		Entry("between orphaning the Deployment and the Service", applyOf("services", v1alpha1.FieldManager)),
+		Entry("before the finalizer is removed", applyOf("applications", v1alpha1.FieldManagerFinalizer)),
 	)
 
-	It("gives up what somebody changes at the same moment, with their change", func(ctx SpecContext) {
+	It("keeps a change that another manager makes while the child is being orphaned", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		addGate(ctx).once(applyOf("services", v1alpha1.FieldManager), func() bool {
@@ -297,7 +297,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		Expect(the(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
 	})
 
-	It("releases what the garbage collector let go first, but nothing of an earlier Application", func(ctx SpecContext) {
+	It("releases children that the garbage collector orphaned first, but not those of an earlier Application", func(ctx SpecContext) {
 		collect := func() { // in place of the garbage collector, after kubectl delete --cascade=orphan
 			for _, child := range []client.Object{theDeployment(), theService()} {
 				Expect(env.MergeYAML(ctx, "kube-controller-manager", child, "{metadata: {ownerReferences: null}}")).To(Succeed())
@@ -315,7 +315,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		Expect(the(ctx, deployment).ManagedFields).To(Equal(kept))
 
-		By("adopting them")
+		By("adopting the children")
 		write(ctx, orphanSpec)
 		consentTo(ctx, web, "deployment/web")
 		consentTo(ctx, web, "service/web")
@@ -332,7 +332,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectOrphans(ctx, before...)
 	})
 
-	It("leaves a later Application list entries without an owner, which the status names", func(ctx SpecContext) {
+	It("leaves list entries without an owner, which the status of an adopting Application names", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: OLD, value: a}], deletionPolicy: Orphan}")
 		waitForQuiet()
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
@@ -342,7 +342,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			"Deployment web has fields with no owner on record: %s. They", appField(`env[name="OLD"]`))))
 	})
 
-	DescribeTable("lets a later Application of the name take the orphans, by consent and without a roll-out",
+	DescribeTable("lets a new Application of the same name adopt the orphans without a rollout",
 		func(ctx SpecContext, spec string) {
 			given(ctx, orphanSpec)
 			waitForQuiet()
@@ -360,11 +360,11 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 			Expect(codes(writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services"))))).To(HaveEach(Or(Equal(200), Equal(201))))
 
-			By("changing all of it")
+			By("changing every field of the spec")
 			given(ctx, "{image: registry.example/web:2, replicas: 4, port: 9090, expose: ClusterIP}")
 			Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 		},
-		Entry("as it was", orphanSpec),
-		Entry("with fewer wishes", "{image: registry.example/web:1, port: 8080, expose: NodePort}"),
+		Entry("with the same spec", orphanSpec),
+		Entry("with fewer fields in the spec", "{image: registry.example/web:1, port: 8080, expose: NodePort}"),
 	)
 })

@@ -12,38 +12,38 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("A conflict can be read", func() {
+var _ = Describe("A conflict report", func() {
 	const otherImage = `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`
 
 	// resolves follows the advice of the message: the spec takes the live value.
 	resolves := func(ctx SpecContext) {
 		GinkgoHelper()
-		By("setting the spec to the live value, as the message says")
+		By("setting the spec to the live value, as the message advises")
 		given(ctx, "{image: registry.example/web:theirs}")
 
-		By("changing it further on: now the former owner stands in the way, until it releases the field")
+		By("changing the image again, which conflicts because the other manager still shares the field")
 		write(ctx, "{image: registry.example/web:3}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(1)))
 	}
 
-	DescribeTable("FR-09: however oddly its manager is called:",
+	DescribeTable("names a manager correctly when its name",
 		func(ctx SpecContext, manager string) {
 			given(ctx, "{image: registry.example/web:1}")
 			edit(ctx, manager, theDeployment(), otherImage)
 			Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, manager, byUpdate)))
 			Expect(the(ctx, application).Status.Message).To(ContainSubstring("%q (Update)", manager))
 		},
-		Entry("with quotes", `ops "night" team`),
-		Entry("with a comma and a colon", "a, b: c"),
-		Entry("with what looks like the message", `x" using apps/v1: .spec.replicas`),
-		Entry("with a backslash and braces", `back\slash {{.}} %s`),
-		Entry("in other scripts", "Ünïcode-менеджер-管理"),
-		Entry("at full length", strings.Repeat("m", 128)),
-		Entry("like the operator", v1alpha1.FieldManager),
-		Entry("like the operator's status manager", v1alpha1.FieldManagerStatus),
+		Entry("contains quotes", `ops "night" team`),
+		Entry("contains a comma and a colon", "a, b: c"),
+		Entry("resembles the API server's conflict message", `x" using apps/v1: .spec.replicas`),
+		Entry("contains a backslash, braces and a format verb", `back\slash {{.}} %s`),
+		Entry("contains non-ASCII characters", "Ünïcode-менеджер-管理"),
+		Entry("has the maximum length", strings.Repeat("m", 128)),
+		Entry("equals the operator's manager name", v1alpha1.FieldManager),
+		Entry("equals the operator's status manager name", v1alpha1.FieldManagerStatus),
 	)
 
-	It("FR-09: however oddly its field is called", func(ctx SpecContext) {
+	It("names a field correctly when its key contains dots, quotes or brackets", func(ctx SpecContext) {
 		given(ctx, `{image: registry.example/web:1, env: [{name: A.B, value: ours}, {name: 'C["x"], D', value: ours}],
 			deployment: {metadata: {labels: {app.kubernetes.io/name: ours}}}}`)
 		edit(ctx, "ops", theDeployment(), `
@@ -56,7 +56,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		))
 	})
 
-	It("FR-14: not when somebody re-created the child by POST under the operator's name: that is folded into its own claims", func(ctx SpecContext) {
+	It("is not needed for a child that was re-created by POST under the operator's manager name, which is migrated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		child := the(ctx, deployment)
 
@@ -71,11 +71,11 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		eventuallySynced(ctx)
 	})
 
-	It("when somebody wiped managedFields", func(ctx SpecContext) {
+	It("has the reason OwnershipLost after a client cleared managedFields", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:theirs}")
 		Expect(env.MergeYAML(ctx, "wiper", theDeployment(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
 
-		By("seeing the operator claim its fields again, beside a claim from before")
+		By("waiting for the operator to claim its fields again, shared with before-first-apply")
 		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
 		eventuallySynced(ctx)
 
@@ -87,12 +87,12 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 			HaveField("Status.Conflicts", ConsistOf(onDeployment(imageField, "before-first-apply", byUpdate))),
 		))
 
-		By("writing the wanted value to the live object, as the message says")
+		By("writing the desired value to the live object, as the message advises")
 		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, image: registry.example/web:2}]}}}}")
 		eventuallySynced(ctx)
 	})
 
-	It("when the API server has folded many managers into one", func(ctx SpecContext) {
+	It("names ancient-changes when the API server has merged many managers into that entry", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "manager-0", theDeployment(), otherImage)
 		for i := range 12 {

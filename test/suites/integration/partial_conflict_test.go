@@ -23,7 +23,7 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		edit(ctx, "kubectl-patch", theService(), "{spec: {sessionAffinity: None}}")
 	}
 
-	It("stays as it is under Abort, and the message says where the spec wants it", func(ctx SpecContext) {
+	It("is left unchanged under Abort, and the message names the partial object that sets it", func(ctx SpecContext) {
 		given(ctx, under("Abort"))
 		contest(ctx)
 		Eventually(ctx, application).Should(And(
@@ -38,14 +38,14 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)))
 		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
 
-		By("doing what the message says: setting one, and removing the other")
+		By("setting one field to the live value and removing the other, as the message advises")
 		given(ctx, strings.NewReplacer("proxy:ours", "proxy:theirs", "sessionAffinity: ClientIP", "").Replace(under("Abort")))
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(proxyImage))
 		Expect(ownedByOperator(the(ctx, service))).NotTo(ContainElement(affinity))
 		Expect(the(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("None"))
 	})
 
-	It("is left to it under Yield, with all else applied, and taken back", func(ctx SpecContext) {
+	It("is yielded under Yield while the other fields are applied, and is owned again once the values match", func(ctx SpecContext) {
 		given(ctx, under("Yield"))
 		deploymentFields, serviceFields := ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))
 		contest(ctx)

@@ -53,10 +53,10 @@ func expectPorts(ctx context.Context, ports ...port) map[string]int32 {
 	return nodePorts
 }
 
-var _ = Describe("FR-17: ports of one number", func() {
+var _ = Describe("Ports that share a number", func() {
 	const tcp, udp = corev1.ProtocolTCP, corev1.ProtocolUDP
 
-	It("do not lose each other, in either child, when one is added, removed, renamed or gets another protocol", func(ctx SpecContext) {
+	It("stay intact in both children when one is added, removed, renamed or changes its protocol", func(ctx SpecContext) {
 		var before map[string]int32
 		for _, ports := range [][]port{
 			{{"dns", 53, tcp}},
@@ -69,12 +69,12 @@ var _ = Describe("FR-17: ports of one number", func() {
 			{{"dns-tcp", 53, tcp}, {"dns", 53, udp}},
 			{{"dns", 53, tcp}, {"dns-tcp", 53, udp}},
 		} {
-			By(fmt.Sprint("wanting ", ports))
+			By(fmt.Sprint("applying the ports ", ports))
 			given(ctx, portsSpec("NodePort", ports...))
 			after := expectPorts(ctx, ports...)
 			for key, nodePort := range before {
 				if _, stays := after[key]; stays {
-					Expect(after).To(HaveKeyWithValue(key, nodePort), "the node port of one that stays")
+					Expect(after).To(HaveKeyWithValue(key, nodePort), "a port that remains should keep its node port")
 				}
 			}
 			before = after
@@ -82,7 +82,7 @@ var _ = Describe("FR-17: ports of one number", func() {
 		expectNoFailures()
 	})
 
-	It("may be the main port's: the other protocol stands beside it", func(ctx SpecContext) {
+	It("can include the main port and a port with another protocol", func(ctx SpecContext) {
 		given(ctx, portsSpec("ClusterIP", port{"app-udp", 8080, udp}))
 		expectPorts(ctx, port{"app-udp", 8080, udp})
 		given(ctx, portsSpec("ClusterIP"))
@@ -91,8 +91,8 @@ var _ = Describe("FR-17: ports of one number", func() {
 	})
 })
 
-var _ = Describe("FR-19: a Service with a partial one over it", func() {
-	It("moves between all types, keeps its address, and rests in between", func(ctx SpecContext) {
+var _ = Describe("A Service with a partial object in spec.service", func() {
+	It("switches between all types, keeps its cluster IP, and needs no further writes after each switch", func(ctx SpecContext) {
 		partials := map[string]string{
 			"ClusterIP":    "metadata: {annotations: {example.com/pool: a}}, spec: {sessionAffinity: ClientIP, ports: [{name: more, port: 9090}]}",
 			"NodePort":     "spec: {externalTrafficPolicy: Local, ports: [{name: more, port: 9090}, {port: 8080, nodePort: 30457}]}",
@@ -100,7 +100,7 @@ var _ = Describe("FR-19: a Service with a partial one over it", func() {
 		}
 		address := ""
 		for _, expose := range []string{"ClusterIP", "NodePort", "LoadBalancer", "ClusterIP", "LoadBalancer", "NodePort", "ClusterIP"} {
-			By("exposing it as " + expose)
+			By("setting spec.expose to " + expose)
 			given(ctx, fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s, service: {%s}}", expose, partials[expose]))
 			live := the(ctx, service)
 			Expect(live.Spec.Type).To(BeEquivalentTo(expose))
@@ -126,7 +126,7 @@ var _ = Describe("FR-19: a Service with a partial one over it", func() {
 		expectNoFailures()
 	})
 
-	It("says in the API server's words which of its fields does not suit the type", func(ctx SpecContext) {
+	It("is reported as Invalid, with the API server's message, when a field does not suit the type", func(ctx SpecContext) {
 		given(ctx, partialService("NodePort", "{externalTrafficPolicy: Local}"))
 		write(ctx, partialService("ClusterIP", "{externalTrafficPolicy: Local}"))
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "Invalid", ContainSubstring("spec.externalTrafficPolicy")))
@@ -146,7 +146,7 @@ var _ = Describe("FR-19: a Service with a partial one over it", func() {
 		given(ctx, ports(9001, 9002))
 		before := nodePorts()
 		given(ctx, ports(9003, 9002))
-		Expect(nodePorts()).To(ContainElements(before[0], before[2]), "those of the other ports")
+		Expect(nodePorts()).To(ContainElements(before[0], before[2]), "the unchanged ports should keep their node ports")
 		before = nodePorts()
 		given(ctx, ports(9002, 9003))
 		Expect(nodePorts()).To(ConsistOf(before))

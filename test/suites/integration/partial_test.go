@@ -26,7 +26,7 @@ func leaves(ctx context.Context, path string) (list []string) {
 var _ = Describe("A partial Deployment or Service", func() {
 	const pod = ".spec.template.spec"
 
-	It("extends what the rest of the spec asks for, and only what it names is owned", func(ctx SpecContext) {
+	It("is merged over the generated child, and adds only its own fields to the operator's claims", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		before := ownedByOperator(the(ctx, deployment))
 		given(ctx, partialPod("{containers: [{name: app, securityContext: {runAsNonRoot: true}}, {name: proxy, image: proxy}], terminationGracePeriodSeconds: 5}"))
@@ -37,14 +37,14 @@ var _ = Describe("A partial Deployment or Service", func() {
 			pod+`.containers[name="app"].securityContext.runAsNonRoot`, pod+`.containers[name="proxy"].name`,
 			pod+`.containers[name="proxy"].image`, pod+".terminationGracePeriodSeconds")))
 
-		By("letting go of it")
+		By("removing the partial object")
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(podSpec(ctx).Containers).To(HaveExactElements(And(HaveField("Name", "app"), HaveField("SecurityContext", BeNil()))))
 		Expect(podSpec(ctx).TerminationGracePeriodSeconds).To(HaveValue(BeEquivalentTo(30)))
 		Expect(ownedByOperator(the(ctx, deployment))).To(Equal(before))
 	})
 
-	It("may hold empty values, which are owned if the kind tells them from none, and else as good as nothing, like nulls", func(ctx SpecContext) {
+	It("owns an empty value only if the API type distinguishes it from an absent field, and ignores nulls", func(ctx SpecContext) {
 		given(ctx, `{image: registry.example/web:1, deployment: {metadata: {annotations: {}}, spec: {strategy: null, minReadySeconds: null, paused: false, template: {spec: {
 			dnsPolicy: "", restartPolicy: "", schedulerName: "", terminationGracePeriodSeconds: 0, enableServiceLinks: false,
 			nodeSelector: {}, tolerations: [], affinity: null, hostAliases: null, containers: [{name: app, args: [], env: null, workingDir: null,
@@ -60,7 +60,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		}
 		expectRest(ctx)
 
-		By("filling what was empty, and emptying it again")
+		By("setting the empty fields, then emptying them again")
 		given(ctx, partialPod("{nodeSelector: {disk: ssd}, tolerations: [{key: a, operator: Exists}], containers: [{name: app, args: [a]}]}"))
 		given(ctx, partialPod("{nodeSelector: {}, tolerations: [], containers: [{name: app, args: []}]}"))
 		Expect(podSpec(ctx)).To(And(HaveField("NodeSelector", BeEmpty()), HaveField("Tolerations", BeEmpty())))
@@ -69,20 +69,20 @@ var _ = Describe("A partial Deployment or Service", func() {
 		expectNoFailures()
 	})
 
-	It("needs no request while nothing changes, in whatever form its values are written", func(ctx SpecContext) {
+	It("causes no write after a restart when its values are not in canonical form", func(ctx SpecContext) {
 		given(ctx, partialPod(`{tolerations: [{key: a, operator: Exists, effect: ""}], containers: [{name: app,
 			resources: {limits: {cpu: 1000m, memory: 1024Mi}, requests: {cpu: 0.5}}, ports: [{containerPort: 53}, {containerPort: 53, protocol: UDP}],
 			env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}, {name: EMPTY, value: ""}]}]}`))
 		expectRest(ctx)
 	})
 
-	It("needs no request, either, for empty values in a Service, which the API server replaces", func(ctx SpecContext) {
+	It("causes no write after a restart when the API server defaults its empty Service values", func(ctx SpecContext) {
 		given(ctx, partialService("NodePort", `{clusterIP: "", clusterIPs: [], ipFamilies: [], sessionAffinity: "", externalTrafficPolicy: "", internalTrafficPolicy: Cluster,
 			ports: [{name: more, port: 9090, protocol: "", targetPort: 0, nodePort: 0}]}`))
 		expectRest(ctx)
 	})
 
-	DescribeTable("is refused as a whole, and nothing of the spec is applied:",
+	DescribeTable("makes the whole spec invalid, so that no change is applied, when it has",
 		func(ctx SpecContext, partial, message string) {
 			given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, replicas: 2}")
 			mark := now()
@@ -96,24 +96,24 @@ var _ = Describe("A partial Deployment or Service", func() {
 			Expect(writesSince(mark, cluster.OnResource("deployments"))).To(BeEmpty())
 			Expect(writesSince(mark, cluster.OnResource("services"))).To(BeEmpty())
 
-			By("correcting it")
+			By("correcting the spec")
 			given(ctx, "{image: registry.example/web:2, port: 8081, expose: NodePort, replicas: 2}")
 			Expect(podSpec(ctx).Containers[0].Image).To(Equal("registry.example/web:2"))
 		},
 		Entry("a misspelt field", "deployment: {spec: {template: {spec: {contianers: [{name: app}]}}}}",
 			"spec.deployment.spec.template.spec.contianers: there is no such field; did you mean containers?"),
-		Entry("a wrong type, in the Service", "service: {spec: {externalIPs: {a: b}}}",
+		Entry("a Service field of the wrong type", "service: {spec: {externalIPs: {a: b}}}",
 			"spec.service.spec.externalIPs: it must be a list, not an object"),
-		Entry("what two fields set", "deployment: {spec: {replicas: 3}}",
+		Entry("a field that a short field also sets", "deployment: {spec: {replicas: 3}}",
 			"spec.deployment.spec.replicas: spec.replicas sets this field as well: keep one of the two"),
-		Entry("what is the operator's", "deployment: {metadata: {name: other}, spec: {selector: {matchLabels: {app: other}}}}",
+		Entry("fields that are reserved for the operator", "deployment: {metadata: {name: other}, spec: {selector: {matchLabels: {app: other}}}}",
 			"spec.deployment.metadata.name: the operator or Kubernetes sets it: remove it; "+
 				"spec.deployment.spec.selector: spec.selector says what selects the pods: remove it"),
-		Entry("several things in both", "deployment: {spec: {minReadySeconds: ten}}, service: {spec: {typ: NodePort}}",
+		Entry("errors in both partial objects", "deployment: {spec: {minReadySeconds: ten}}, service: {spec: {typ: NodePort}}",
 			"spec.deployment.spec.minReadySeconds: it must be a number, not a string; spec.service.spec.typ: there is no such field; did you mean type?"),
 	)
 
-	It("is refused by the API server itself where a list with keys is none", func(ctx SpecContext) {
+	It("is rejected by the CRD when a keyed list is malformed or has duplicate keys", func(ctx SpecContext) {
 		for spec, message := range map[string]string{
 			partialPod("{containers: [{name: a}, {name: a}]}"):                                         "duplicate entries for key",
 			partialPod("{containers: {name: a}}"):                                                      "containers: expected list",
@@ -129,7 +129,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		}
 	})
 
-	It("is merged in the Application, too, entry by entry: GitOps owns the image, the team its resources", func(ctx SpecContext) {
+	It("can be shared entry by entry between two managers of the Application", func(ctx SpecContext) {
 		gitops := func(image string) string {
 			return manifest("{image: " + image + ", deployment: {spec: {template: {spec: {containers: [{name: proxy, image: proxy}], tolerations: [{key: a}]}}}}}")
 		}
@@ -143,12 +143,12 @@ var _ = Describe("A partial Deployment or Service", func() {
 			And(HaveField("Name", "app"), HaveField("Image", "web:1"), HaveField("Env", HaveLen(1)), HaveField("Resources.Limits", HaveLen(1))),
 			HaveField("Name", "proxy")))
 
-		By("meeting: a list without keys is one value, and an entry of one has its fields")
+		By("causing conflicts on an atomic list and on a field of a keyed list entry")
 		err := env.ApplyYAML(ctx, "team", namespace, team(", {name: proxy, image: other}], tolerations: [{key: b}]"))
 		Expect(err).To(MatchError(apierrors.IsConflict, "IsConflict"))
 		Expect(err).To(MatchError(And(ContainSubstring(".spec.deployment.spec.template.spec.tolerations"), ContainSubstring(`containers[name="proxy"].image`))))
 
-		By("letting go, each of what it owns")
+		By("releasing each manager's fields in turn")
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, gitops("web:2"))).To(Succeed())
 		Expect(env.ApplyYAML(ctx, "team", namespace, manifest("{}"))).To(Succeed())
 		eventuallySynced(ctx)
@@ -159,7 +159,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		Expect(podSpec(ctx).Containers).To(ConsistOf(HaveField("Image", "web:3")))
 	})
 
-	It("hands the replicas over without a move: from one field to the other, and to nobody", func(ctx SpecContext) {
+	It("keeps the live count when replicas moves between spec.replicas and spec.deployment, or is removed", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 3}")
 		counter := countReplicas(ctx)
 		mark := now()
@@ -176,7 +176,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		Expect(counter.course(ctx)).To(Equal([]int32{3, 4}))
 	})
 
-	It("is contested like any other: reported, yielded, taken back", func(ctx SpecContext) {
+	It("has its conflicting fields reported, yielded and owned again like any other field", func(ctx SpecContext) {
 		const strategy, pool = ".spec.minReadySeconds", ".metadata.annotations.example.com/pool"
 		spec := func(policy string, seconds int) string {
 			return fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: %s, deployment: {spec: {minReadySeconds: %d}}, "+
@@ -197,7 +197,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		expectNoFailures()
 	})
 
-	It("is told of when the record of owners is wiped, and its entries are none of a stranger's", func(ctx SpecContext) {
+	It("reports OwnershipLost and leftovers for its sidecar after managedFields were cleared", func(ctx SpecContext) {
 		given(ctx, partialPod("{containers: [{name: proxy, image: proxy:1}]}"))
 		whileOperatorIsDown(ctx, func() {
 			Expect(env.MergeYAML(ctx, "wiper", theDeployment(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
@@ -212,7 +212,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {template: {spec: {containers: [{name: proxy, image: proxy:2}]}}}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced))
 
-		By("removing the sidecar, which stays as a leftover of nobody")
+		By("removing the sidecar from the spec, which leaves it as a leftover of before-first-apply")
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
 			ContainSubstring(pod+`.containers[name="proxy"] of "before-first-apply"`)))

@@ -32,8 +32,8 @@ func expectRest(ctx context.Context) {
 	expectNoWrites(mark)
 }
 
-var _ = Describe("FR-20: one of several fields of which there can be one", func() {
-	It("gives way to another: handlers of probes and hooks", func(ctx SpecContext) {
+var _ = Describe("Switching between mutually exclusive fields", func() {
+	It("succeeds for the handlers of probes and lifecycle hooks", func(ctx SpecContext) {
 		handlers := []string{"httpGet: {port: 80, path: /live}", "tcpSocket: {port: 80}", "grpc: {port: 9000}", "exec: {command: ['true']}", "httpGet: {port: 81}"}
 		for i, handler := range handlers {
 			hook := handlers[(i+1)%2]
@@ -48,7 +48,7 @@ var _ = Describe("FR-20: one of several fields of which there can be one", func(
 		expectNoFailures()
 	})
 
-	It("gives way to another: the value of a variable and where it comes from", func(ctx SpecContext) {
+	It("succeeds for a variable's value and each valueFrom source", func(ctx SpecContext) {
 		for _, source := range []string{
 			"value: a", "valueFrom: {fieldRef: {fieldPath: metadata.name}}", "valueFrom: {secretKeyRef: {name: s, key: k}}", "value: b",
 			"valueFrom: {resourceFieldRef: {resource: limits.cpu}}", "valueFrom: {configMapKeyRef: {name: c, key: k}}", "value: ''",
@@ -60,7 +60,7 @@ var _ = Describe("FR-20: one of several fields of which there can be one", func(
 		expectNoFailures()
 	})
 
-	It("gives way to another: the source of a volume, though it was the API server's default", func(ctx SpecContext) {
+	It("succeeds for volume sources, even if the API server defaulted the previous source", func(ctx SpecContext) {
 		for _, source := range []string{
 			"", ", configMap: {name: c}", "", ", secret: {secretName: s}", ", emptyDir: {}", ", persistentVolumeClaim: {claimName: data}",
 			", hostPath: {path: /data}", ", projected: {sources: [{serviceAccountToken: {path: token}}]}",
@@ -72,7 +72,7 @@ var _ = Describe("FR-20: one of several fields of which there can be one", func(
 		expectNoFailures()
 	})
 
-	It("gives way to another: the affinity of a Service's sessions, though its timeout was the API server's default", func(ctx SpecContext) {
+	It("succeeds for a Service's session affinity, even if the API server defaulted the timeout", func(ctx SpecContext) {
 		for _, affinity := range []string{"{sessionAffinity: ClientIP}", "{sessionAffinity: None}", "{sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 60}}}", "{sessionAffinity: ClientIP}", "{}"} {
 			given(ctx, partialService("ClusterIP", affinity))
 		}

@@ -12,7 +12,7 @@ import (
 var _ = Describe("A paused Application", func() {
 	const paused = "{image: registry.example/web:2, replicas: 2, paused: true}"
 
-	It("has nothing made for it", func(ctx SpecContext) {
+	It("gets no children until it is resumed", func(ctx SpecContext) {
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, paused: true}")
 		Eventually(ctx, application).Should(And(
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused),
@@ -20,25 +20,25 @@ var _ = Describe("A paused Application", func() {
 		))
 		Consistently(func() int { return appliesTo("deployments", begin) + appliesTo("services", begin) }).Should(BeZero())
 
-		By("un-pausing")
+		By("resuming the Application")
 		given(ctx, exposedSpec)
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 	})
 
-	It("is not changed, but still reported on", func(ctx SpecContext) {
+	It("keeps its children unchanged while its status is still updated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		mark := now()
 
-		By("pausing with a change, and without a Service")
+		By("pausing, changing the image and removing spec.expose in one edit")
 		write(ctx, paused)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, Equal(
 			"Deployment web differs from the spec and is left as it is, since spec.paused is true: set it to false to apply the spec. "+
 				"Service web is no longer wanted and is not deleted, since spec.paused is true: set it to false to have it deleted")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(2)))
-		Expect(service(ctx)).To(beControlledBy(the(ctx, application)), "the Service is gone")
+		Expect(service(ctx)).To(beControlledBy(the(ctx, application)), "the Service should not be deleted during the pause")
 
-		By("making a conflict, which is reported, too")
+		By("causing a conflict, which is also reported")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", Equal([]v1alpha1.FieldConflict{
 			onDeployment(replicasField, "kubectl", byUpdate, "scale"),
@@ -47,7 +47,7 @@ var _ = Describe("A paused Application", func() {
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 
-		By("ending the conflict and the pause")
+		By("resolving the conflict and resuming")
 		scale(ctx, "kubectl", 2)
 		Eventually(ctx, application).Should(haveNoConflicts())
 		given(ctx, "{image: registry.example/web:2, replicas: 2}")
@@ -55,13 +55,13 @@ var _ = Describe("A paused Application", func() {
 		eventuallyGone(ctx, theService())
 	})
 
-	It("says that it is paused although nothing is held up", func(ctx SpecContext) {
+	It("has the reason Paused even when no change is pending", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		write(ctx, "{image: registry.example/web:1, paused: true}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused, ContainSubstring("paused")))
 	})
 
-	It("stays ready where the API server does not keep what is applied", func(ctx SpecContext) {
+	It("stays Ready when the API server drops one of the applied fields", func(ctx SpecContext) {
 		ignored := oddSpec(oddities[v1alpha1.ReasonFieldsMutated][0])
 		write(ctx, ignored)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsMutated))
@@ -76,14 +76,14 @@ var _ = Describe("A paused Application", func() {
 		}
 		isReady()
 
-		By("changing what the spec leaves to others, and starting the operator anew")
+		By("labelling the Deployment and restarting the operator")
 		kubectl(ctx, "label", "deployment/web", "note=mine")
 		isReady()
 		whileOperatorIsDown(ctx, func() {})
 		isReady()
 	})
 
-	It("does not get back what is deleted", func(ctx SpecContext) {
+	It("does not get a deleted Deployment re-created", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:2, replicas: 2}")
 		write(ctx, paused)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))

@@ -6,7 +6,7 @@ import (
 )
 
 var _ = Describe("The name of spec.port", func() {
-	It("gives way to another manager's only as long as no probe refers to it", func(ctx SpecContext) {
+	It("keeps another manager's value only while no probe refers to the default name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080}")
 		editApp(ctx, "ops", "ports: [{containerPort: 8080, name: http}]")
 		given(ctx, "{image: registry.example/web:2, port: 8080}")
@@ -16,27 +16,27 @@ var _ = Describe("The name of spec.port", func() {
 		given(ctx, "{image: registry.example/web:2, port: 8080, readinessProbe: {tcpSocket: {port: 8080}}}")
 	})
 
-	It("is needed beside another manager's port of the Service", func(ctx SpecContext) {
+	It("cannot be empty while the Service also has another manager's port", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 9090, name: metrics}]}}")
 		conflict := onService(`.spec.ports[port=9090,protocol="TCP"]`, "ops", byUpdate)
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, portName: ''}")
 		Eventually(ctx, application).Should(haveConflicts(conflict))
 
-		By("yielding: the port keeps its name and target, so the pods keep theirs, and the rest of the Service is applied")
+		By("switching to Yield, which keeps the port's name in both children and applies the rest of the Service")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, portName: '', conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(HaveField("Status.Message",
 			And(ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("that conflictPolicy Yield leaves"))))
 		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
 
-		By("removing theirs")
+		By("removing the other manager's port")
 		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 9090, $patch: delete}]}}")
 		eventuallySynced(ctx)
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "")))
 	})
 
-	It("lets the Service lead to old pods and new ones while another number rolls out", func(ctx SpecContext) {
+	It("is the Service's target port, and the port number is the target when the name is empty", func(ctx SpecContext) {
 		for _, step := range []struct{ spec, target string }{
 			{"port: 80, portName: ''", "80"},
 			{"port: 80, service: {spec: {ports: [{port: 80, targetPort: 80}]}}", "80"}, // as long as there are pods without the name

@@ -30,14 +30,14 @@ spec:
 	itsSelector = "selector: {matchLabels: {app.kubernetes.io/name: catalog}}"
 )
 
-var _ = Describe("A program that runs already", func() {
+var _ = Describe("An existing workload with its own names and labels", func() {
 	// makeCatalog makes both children as kubectl apply does, and lets them be adopted.
 	makeCatalog := func(ctx SpecContext) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+catalogDeployment)+"\n---\n"+childManifest("v1", "Service", consent(web)+catalogService)))
 	}
 
-	It("R3, R4: is not touched under other names, and adopted under its own without a roll-out", func(ctx SpecContext) {
+	It("is left unchanged until the spec has its selector and container name, then adopted without a rollout", func(ctx SpecContext) {
 		makeCatalog(ctx)
 		before, serviceBefore := the(ctx, deployment), the(ctx, service)
 		write(ctx, `{image: "registry.example/catalog:1"}`)
@@ -47,17 +47,17 @@ var _ = Describe("A program that runs already", func() {
 		waitForQuiet()
 		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
 
-		By("following the message")
+		By("setting the selector and the container name, as the message advises")
 		given(ctx, "{"+catalogSpec+", "+itsSelector+"}")
 		after := the(ctx, deployment)
 		Expect(after).To(beControlledBy(the(ctx, application)))
-		Expect(after.Generation).To(Equal(before.Generation), "no roll-out")
+		Expect(after.Generation).To(Equal(before.Generation), "the adoption should cause no rollout")
 		Expect(after.Spec).To(Equal(before.Spec))
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 		Expect(the(ctx, service).Spec).To(Equal(serviceBefore.Spec))
-		Expect(the(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"), "for autoscalers")
+		Expect(the(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"), "status.selector should give autoscalers the custom selector")
 
-		By("R20: leaving the labels of Helm to Helm, without a word")
+		By("checking that Helm's labels are kept without a conflict")
 		for name, value := range before.Labels {
 			Expect(after.Labels).To(HaveKeyWithValue(name, value))
 		}
@@ -65,7 +65,7 @@ var _ = Describe("A program that runs already", func() {
 		Expect(appliesTo("services", begin)).To(Equal(1))
 		expectNoFailures()
 
-		By("resting, also after a restart")
+		By("checking that a reconcile and a restart cause no write")
 		waitForQuiet()
 		mark := now()
 		touch(ctx, "again")
@@ -73,7 +73,7 @@ var _ = Describe("A program that runs already", func() {
 		expectNoWrites(mark)
 	})
 
-	It("R5: names its extra list entries, and no default", func(ctx SpecContext) {
+	It("has its extra list entries reported as leftovers, but not its defaulted fields", func(ctx SpecContext) {
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+`
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -88,7 +88,7 @@ spec:
 			ContainSubstring(`has fields that are not in the spec: .spec.template.spec.initContainers[name="proxy"] of "kubectl-client-side-apply". They`)))
 	})
 
-	It("R20: gets the labels that somebody else wanted otherwise once these are released", func(ctx SpecContext) {
+	It("gets a default label back once another manager releases that label", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		waitForQuiet()
 		mark, generation := now(), the(ctx, deployment).Generation
@@ -104,7 +104,7 @@ spec:
 		Expect(the(ctx, deployment).Generation).To(Equal(generation))
 	})
 
-	It("R20: never contests such a label, not even if it is taken in the very moment of an apply", func(ctx SpecContext) {
+	It("has no conflict on a default label, even if another manager takes the label during an apply", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		waitForQuiet()
 		addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
@@ -116,7 +116,7 @@ spec:
 		Expect(notes(ctx, v1alpha1.ReasonFieldConflict)).To(BeEmpty())
 	})
 
-	It("R1, R2: can be said in a spec", func(ctx SpecContext) {
+	It("can be described by a spec with custom labels and port names", func(ctx SpecContext) {
 		given(ctx, `{image: "registry.example/web:1", port: 8080, portName: http, servicePort: 80, expose: ClusterIP,
 			deployment: {metadata: {labels: {app.kubernetes.io/name: shop}}, spec: {template: {metadata: {labels: {app.kubernetes.io/name: shop}}}}},
 			service: {metadata: {labels: {app.kubernetes.io/name: shop}}, spec: {ports: [{port: 443, name: https, targetPort: http}]}}}`)
@@ -126,13 +126,13 @@ spec:
 			And(HaveField("Name", "http"), HaveField("Port", BeEquivalentTo(80)), HaveField("TargetPort.StrVal", "http")),
 			And(HaveField("Name", "https"), HaveField("Port", BeEquivalentTo(443)))))
 
-		By("giving the Service none of the operator's ports")
+		By("removing spec.port, so that the Service has only the ports of spec.service")
 		given(ctx, `{image: "registry.example/web:1", expose: ClusterIP, service: {spec: {ports: [{port: 53, protocol: UDP}]}}}`)
 		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Protocol", corev1.ProtocolUDP)))
 		waitForQuiet()
 	})
 
-	It("has a selector that can be corrected until there is a Deployment, whose selector would stay", func(ctx SpecContext) {
+	It("can have spec.selector corrected only until the Deployment exists", func(ctx SpecContext) {
 		const image, misspelt = "{image: registry.example/web:1, ", "selector: {matchLabels: {app: other}, matchExpressions: [{key: tier, operator: in, values: [a]}]}"
 		write(ctx, image+misspelt+"}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("spec.selector: ")))

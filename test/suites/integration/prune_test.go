@@ -7,22 +7,22 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("An Application that shall no longer be exposed", func() {
+var _ = Describe("An Application without spec.expose", func() {
 	const (
 		exposed   = "{image: registry.example/web:1, port: 8080, expose: ClusterIP}"
 		unexposed = "{image: registry.example/web:1, port: 8080}"
 	)
 
-	It("loses its Service, by a delete that hits just the object that was seen", func(ctx SpecContext) {
+	It("has its previous Service deleted with UID and resourceVersion preconditions", func(ctx SpecContext) {
 		given(ctx, exposed)
 		before := the(ctx, service)
 		mark := now()
 
-		By("removing expose")
+		By("removing spec.expose")
 		given(ctx, unexposed)
 		eventuallyGone(ctx, theService())
 
-		By("reading the request")
+		By("checking the delete request")
 		deletes := writesSince(mark, cluster.WithVerb("delete"))
 		Expect(deletes).To(HaveLen(1))
 		Expect(deletes[0].RequestBody()).To(And(
@@ -33,7 +33,7 @@ var _ = Describe("An Application that shall no longer be exposed", func() {
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 	})
 
-	It("gets another when it is exposed again", func(ctx SpecContext) {
+	It("gets a new Service when spec.expose is set again", func(ctx SpecContext) {
 		given(ctx, exposed)
 		first := the(ctx, service)
 		given(ctx, unexposed)
@@ -41,16 +41,16 @@ var _ = Describe("An Application that shall no longer be exposed", func() {
 		Expect(the(ctx, service).UID).NotTo(Equal(first.UID))
 	})
 
-	It("loses its Service although the operator was down meanwhile", func(ctx SpecContext) {
+	It("has its Service deleted when the field was removed while the operator was down", func(ctx SpecContext) {
 		given(ctx, exposed)
 
-		By("removing expose while the operator is down")
+		By("removing spec.expose while the operator is down")
 		whileOperatorIsDown(ctx, func() { write(ctx, unexposed) })
 		eventuallySynced(ctx)
 		eventuallyGone(ctx, theService())
 	})
 
-	It("loses its Service although that has left the operator's cache", func(ctx SpecContext) {
+	It("has its Service deleted even if the Service has left the operator's cache", func(ctx SpecContext) {
 		given(ctx, exposed)
 
 		By("pausing, and removing the label by which the operator's cache selects")
@@ -59,12 +59,12 @@ var _ = Describe("An Application that shall no longer be exposed", func() {
 		edit(ctx, "somebody", theService(), "{metadata: {labels: {owner: null}}}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "Paused"))
 
-		By("going on without expose")
+		By("resuming without spec.expose")
 		given(ctx, unexposed)
 		eventuallyGone(ctx, theService())
 	})
 
-	It("loses its Service although that has left the cache and the first attempt fails", func(ctx SpecContext) {
+	It("has its Service deleted even if the Service has left the cache and the first attempt fails", func(ctx SpecContext) {
 		given(ctx, exposed)
 		var grant func()
 		whileOperatorIsDown(ctx, func() {
@@ -74,19 +74,19 @@ var _ = Describe("An Application that shall no longer be exposed", func() {
 		})
 		Eventually(ctx, application).Should(beForbidden("Service", `cannot delete resource "services"`))
 
-		By("waiting for longer than any back-off: it is not forgotten")
+		By("checking that the failure is still reported after the maximum back-off")
 		Consistently(ctx, application).WithTimeout(maxBackoff + quiet).Should(beForbidden("Service", `cannot delete resource "services"`))
 		grant()
 		eventuallySynced(ctx)
 		eventuallyGone(ctx, theService())
 	})
 
-	It("keeps its hands off a Service that is not its own", func(ctx SpecContext) {
-		By("making a Service of the Application's name by hand")
+	It("does not delete a Service of the same name that it does not own", func(ctx SpecContext) {
+		By("creating a Service of the Application's name by hand")
 		applyService(ctx, "somebody", "spec: {ports: [{port: 80}]}")
 		before := snapshot(the(ctx, service))
 
-		By("writing an Application that wants none")
+		By("applying an Application without spec.expose")
 		given(ctx, unexposed)
 		Consistently(ctx, service).Should(HaveField("ResourceVersion", before[1]))
 	})

@@ -24,7 +24,7 @@ spec:
     metadata: {labels: {app: theirs}}
     spec: {containers: [{name: app, image: "registry.example/web:1"}]}`
 
-var _ = Describe("Races that are no matter of ownership", func() {
+var _ = Describe("In a race that involves no field conflict, the operator", func() {
 	// neverConflicted claims that nobody was ever told of a conflict.
 	neverConflicted := func(ctx SpecContext) {
 		GinkgoHelper()
@@ -34,7 +34,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonFieldConflict)))
 	}
 
-	It("FR-10: pass quietly: labels of the Application that change while its status is written", func(ctx SpecContext) {
+	It("reports no conflict when the Application's labels change while its status is written", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:0}")
 		for i := range 60 {
 			touch(ctx, strconv.Itoa(i))
@@ -47,7 +47,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		neverConflicted(ctx)
 	})
 
-	It("FR-10: pass quietly: a child that is deleted while it is changed", func(ctx SpecContext) {
+	It("reports no conflict when a child is deleted while it is being updated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:0, port: 8080, expose: ClusterIP}")
 		for i := range 30 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: %d, expose: ClusterIP}", i+1, 8081+i))
@@ -61,7 +61,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		neverConflicted(ctx)
 	})
 
-	DescribeTable("D11: keep a child that the garbage collector orphans during its apply", func(ctx SpecContext, resource string, child func() client.Object) {
+	DescribeTable("does not restore an owner reference that the garbage collector removes during an apply of", func(ctx SpecContext, resource string, child func() client.Object) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		waitForQuiet()
 		orphaned := make(chan struct{})
@@ -84,7 +84,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		Entry("the Service", "services", func() client.Object { return theService() }),
 	)
 
-	It("B6: keep the status moving while each generation is overtaken by the next edit", func(ctx SpecContext) {
+	It("keeps updating the status when each generation is superseded before its status is written", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		waitForQuiet()
 		logged, err := env.OperatorLog()
@@ -108,8 +108,8 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		Expect(log[len(logged):]).NotTo(ContainSubstring("Reconciler error"))
 	})
 
-	It("leave alone what somebody creates while the operator is about to", func(ctx SpecContext) {
-		By("having a webhook create a Deployment of that name while it reviews the operator's")
+	It("does not modify a Deployment that a user creates just before the operator's own creation", func(ctx SpecContext) {
+		By("registering a webhook that creates a Deployment of the same name while it reviews the operator's request")
 		var asked, created atomic.Bool
 		webhook, err := env.ServeValidating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			asked.Store(true)
@@ -134,7 +134,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 		Expect(theirs.ManagedFields).To(HaveEach(HaveField("Manager", "somebody")))
 	})
 
-	It("FR-25: make nothing for an Application that is gone, and its successor's children are its own", func(ctx SpecContext) {
+	It("gives the final Application its own children after repeated deletion and re-creation", func(ctx SpecContext) {
 		for i := range 20 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: 8080, expose: ClusterIP}", i))
 			Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
@@ -143,7 +143,7 @@ var _ = Describe("Races that are no matter of ownership", func() {
 			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theService()))).To(Succeed())
 		}
 		write(ctx, "{image: registry.example/web:last, port: 8080, expose: ClusterIP}")
-		By("collecting what was made a moment too late, if anything was")
+		By("deleting any child that was created just after its Application was deleted")
 		Eventually(ctx, func(g Gomega, ctx SpecContext) {
 			app, err := application(ctx)
 			g.Expect(err).NotTo(HaveOccurred())

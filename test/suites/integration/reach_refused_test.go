@@ -14,29 +14,29 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A Service that the API server refuses to update", func() {
-	It("is waited for by a Deployment whose pods it would no longer reach", func(ctx SpecContext) {
+var _ = Describe("A Service update that the API server rejects", func() {
+	It("blocks a Deployment update whose new pods the old Service would not reach", func(ctx SpecContext) {
 		const spec = "{image: 'registry.example/web:%s', port: 8080, portName: %s, expose: LoadBalancer, service: {spec: {loadBalancerClass: example.com/%s}}}"
 		given(ctx, fmt.Sprintf(spec, "1", "app", "a"))
 
-		By("changing what cannot be changed, and the name of the port")
+		By("changing an immutable Service field and the port name")
 		write(ctx, fmt.Sprintf(spec, "2", "http", "b"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, And(
 			ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("loadBalancerClass"))))
 		Consistently(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:1"))))
 
-		By("changing the image alone, which the invalid Service holds back, too")
+		By("changing only the image, which the invalid Service also blocks")
 		write(ctx, fmt.Sprintf(spec, "2", "app", "b"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not changed")))
 
-		By("renaming the port again, and giving in")
+		By("renaming the port again, then reverting the immutable field")
 		write(ctx, fmt.Sprintf(spec, "3", "http", "b"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not updated")))
 		given(ctx, fmt.Sprintf(spec, "3", "http", "a"))
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Ports", ConsistOf(HaveField("Name", "http")))))
 	})
 
-	It("follows its Deployment as soon as a quota allows both, and no conflict is told meanwhile", func(ctx SpecContext) {
+	It("is applied after the Deployment once a quota allows it, and no conflict is reported meanwhile", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		setQuota := createQuota(ctx, "services.loadbalancers")
 		Eventually(ctx, func(ctx context.Context) error {
@@ -47,7 +47,7 @@ var _ = Describe("A Service that the API server refuses to update", func() {
 		write(ctx, "{image: registry.example/web:2, port: 8080, portName: http, expose: LoadBalancer}")
 		Eventually(ctx, application).Should(beForbidden("Service", "exceeded quota: few"))
 
-		By("raising it")
+		By("raising the quota")
 		setQuota("5")
 		eventuallySynced(ctx)
 		sent, err := env.OperatorWrites(begin, cluster.InNamespace(namespace), cluster.WithCode(http.StatusOK), cluster.Except(cluster.Event.DryRun))

@@ -9,10 +9,10 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("The condition Reachable", func() {
+var _ = Describe("The Reachable condition", func() {
 	const exposed = "image: a, port: 8080, expose: ClusterIP"
 
-	It("comes and goes with the Service and its address", func(ctx SpecContext) {
+	It("is present, together with status.address, only while the Application has a Service", func(ctx SpecContext) {
 		given(ctx, "{"+exposed+"}")
 		address := the(ctx, service).Spec.ClusterIP
 		Expect(the(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", address)))
@@ -23,7 +23,7 @@ var _ = Describe("The condition Reachable", func() {
 		Expect(status.Address).To(BeEmpty())
 	})
 
-	It("D3: waits for the address of a load balancer, while Ready keeps its meaning", func(ctx SpecContext) {
+	It("is False until a load balancer has an address, without affecting Ready", func(ctx SpecContext) {
 		given(ctx, "{image: a, port: 8080, expose: LoadBalancer}")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut),
@@ -39,13 +39,13 @@ var _ = Describe("The condition Reachable", func() {
 		edit(ctx, "other", theService(), patch)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", reason))
 	},
-		Entry("D4: changed the selector", "{spec: {selector: {app: primary}}}", v1alpha1.ReasonSelectorMismatch),
+		Entry("changed the Service's selector", "{spec: {selector: {app: primary}}}", v1alpha1.ReasonSelectorMismatch),
 		Entry("added a port whose target no container has", "{spec: {ports: [{name: legacy, port: 80, targetPort: gone}]}}", v1alpha1.ReasonPortWithoutTarget),
 		Entry("added a port whose target has another protocol", "{spec: {ports: [{name: udp, port: 53, protocol: UDP, targetPort: app}]}}", v1alpha1.ReasonPortWithoutTarget),
 	)
 })
 
-var _ = Describe("D5: A child that the API server rejects as invalid", func() {
+var _ = Describe("A child that the API server rejects as invalid", func() {
 	It("stalls the Application until the spec is corrected", func(ctx SpecContext) {
 		write(ctx, `{image: a, env: [{name: "A=B", value: "1"}]}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid))

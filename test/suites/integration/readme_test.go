@@ -21,7 +21,7 @@ func anyOtherField() map[string]string {
 	readme, err := os.ReadFile("../../../apis/README.md")
 	Expect(err).NotTo(HaveOccurred())
 	_, section, found := strings.Cut(string(readme), "\n## Any other field\n")
-	Expect(found).To(BeTrue(), "the README has such a section")
+	Expect(found).To(BeTrue(), "apis/README.md should have the section Any other field")
 	section, _, _ = strings.Cut(section, "\n## ")
 	manifests := map[string]string{}
 	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, -1) {
@@ -32,8 +32,8 @@ func anyOtherField() map[string]string {
 	return manifests
 }
 
-var _ = Describe("The README's examples of any other field", func() {
-	It("do what they say, as printed", func(ctx SpecContext) {
+var _ = Describe("The partial-object examples in apis/README.md", func() {
+	It("produce the documented children when applied verbatim", func(ctx SpecContext) {
 		manifests := anyOtherField()
 		expected := map[string]func(deployment *appsv1.Deployment, service *corev1.Service){
 			"resources-and-probes": func(deployment *appsv1.Deployment, _ *corev1.Service) {

@@ -20,8 +20,8 @@ type refused struct {
 
 const podTemplate = "\nspec:\n  template:\n    spec:\n      "
 
-var _ = Describe("R6: What others own makes the Deployment invalid", func() {
-	DescribeTable("which is a conflict, held back under Abort, left to them under Yield, and ended by a release:",
+var _ = Describe("A live field outside the spec that makes the desired Deployment invalid", func() {
+	DescribeTable("is a conflict that blocks under Abort, is yielded under Yield, and ends when released:",
 		func(ctx SpecContext, r refused) {
 			spec := func(policy, image, rest string) string {
 				return "{image: " + image + ", conflictPolicy: " + policy + ", " + rest + "}"
@@ -31,18 +31,18 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 			conflict := onDeployment(r.conflict, "other", byApply)
 			conflict.Name = web
 
-			By("holding the child back")
+			By("checking that the conflict blocks the Deployment under Abort")
 			write(ctx, spec("Abort", "registry.example/web:1", r.after))
 			Eventually(ctx, application).Should(haveConflicts(conflict))
 			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 				ContainSubstring("%s is owned by %q (Apply), and excludes the desired %s", r.conflict, "other", r.against)))
 
-			By("pausing")
+			By("pausing the Application")
 			write(ctx, spec("Abort", "registry.example/web:1", "paused: true, "+r.after))
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 			Expect(the(ctx, application).Status.Conflicts).To(ConsistOf(conflict))
 
-			By("yielding: the rest goes in, and nothing is sent at rest")
+			By("switching to Yield, which applies the other fields and then sends no more writes")
 			write(ctx, spec("Yield", "registry.example/web:2", r.after))
 			Eventually(ctx, application).Should(haveYielded(conflict))
 			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
@@ -51,69 +51,69 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 			touch(ctx, "again")
 			expectNoWrites(atRest)
 
-			By("letting go")
+			By("releasing the other manager's field")
 			applyDeployment(ctx, "other", "")
 			eventuallySynced(ctx)
 			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(BeEmpty())))
 			Expect(writesSince(atRest, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty())
 		},
-		Entry("a memory limit below the wanted request", refused{
+		Entry("a memory limit below the desired request", refused{
 			theirs:   podTemplate + "containers: [{name: app, resources: {limits: {memory: 64Mi}}}]",
 			after:    "resources: {requests: {memory: 128Mi}}",
 			conflict: appField("resources.limits.memory"),
 			against:  appField("resources.requests.memory"),
 		}),
-		Entry("a container that mounts a volume which leaves the spec", refused{
+		Entry("a container that mounts a volume that is removed from the spec", refused{
 			before:   "deployment: {spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}}",
 			theirs:   podTemplate + "containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].name`,
 			against:  `.spec.template.spec.volumes[name="data"].emptyDir`,
 		}),
-		Entry("a limit of a container which leaves the spec", refused{
+		Entry("a resource limit on a container that is removed from the spec", refused{
 			before:   "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
 			theirs:   podTemplate + "containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
 			against:  `.spec.template.spec.containers[name="sidecar"].image`,
 		}),
-		Entry("a seccomp profile of a type that is not wanted any more", refused{
+		Entry("a localhost seccomp profile when the spec changes the profile type", refused{
 			before:   "deployment: {spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: a.json}}}}}}",
 			theirs:   podTemplate + "securityContext: {seccompProfile: {localhostProfile: a.json}}",
 			after:    "deployment: {spec: {template: {spec: {securityContext: {seccompProfile: {type: RuntimeDefault}}}}}}",
 			conflict: ".spec.template.spec.securityContext.seccompProfile.localhostProfile",
 			against:  ".spec.template.spec.securityContext.seccompProfile.type",
 		}),
-		Entry("a container that moves to the init containers", refused{
+		Entry("a container that the spec moves to the init containers", refused{
 			before:   "deployment: {spec: {template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}}",
 			theirs:   podTemplate + "containers: [{name: proxy, image: registry.example/proxy}]",
 			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
 			conflict: `.spec.template.spec.containers[name="proxy"]`,
 			against:  `.spec.template.spec.initContainers[name="proxy"]`,
 		}),
-		Entry("the host's processes for a pod whose containers share theirs", refused{
+		Entry("hostPID when the spec sets shareProcessNamespace", refused{
 			theirs:   podTemplate + "hostPID: true",
 			after:    "deployment: {spec: {template: {spec: {shareProcessNamespace: true}}}}",
 			conflict: ".spec.template.spec.hostPID",
 			against:  ".spec.template.spec.shareProcessNamespace",
 		}),
-		Entry("the host's IPC for a pod with users of its own", refused{
+		Entry("hostIPC when the spec sets hostUsers to false", refused{
 			theirs:   podTemplate + "hostIPC: true",
 			after:    "deployment: {spec: {template: {spec: {hostUsers: false}}}}",
 			conflict: ".spec.template.spec.hostIPC",
 			against:  ".spec.template.spec.hostUsers",
 		}),
-		Entry("a deadline that is over before a pod counts as ready", refused{
+		Entry("minReadySeconds above the desired progress deadline", refused{
 			theirs:   "\nspec: {minReadySeconds: 300}",
 			after:    "deployment: {spec: {progressDeadlineSeconds: 120}}",
 			conflict: ".spec.minReadySeconds",
 			against:  ".spec.progressDeadlineSeconds",
 		}),
-		Entry("no surge where none may be unavailable", refused{
+		Entry("a maxSurge of 0 when the spec sets maxUnavailable to 0", refused{
 			theirs:   "\nspec: {strategy: {rollingUpdate: {maxSurge: 0}}}",
 			after:    "deployment: {spec: {strategy: {rollingUpdate: {maxUnavailable: 0}}}}",
 			conflict: ".spec.strategy.rollingUpdate.maxSurge",
 			against:  ".spec.strategy.rollingUpdate.maxUnavailable",
 		}),
-		Entry("a startup probe of an init container that is no sidecar any more", refused{
+		Entry("a startup probe on an init container that stops being a sidecar", refused{
 			before:   "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
 			theirs:   podTemplate + "initContainers: [{name: proxy, startupProbe: {exec: {command: [ready]}}}]",
 			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy}]}}}}",
@@ -122,7 +122,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		}),
 	)
 
-	DescribeTable("which is no contest, however often others change the child,", func(ctx SpecContext, policy string, synced metav1.ConditionStatus, reason string) {
+	DescribeTable("does not get the Application throttled, however often other managers change the Deployment,", func(ctx SpecContext, policy string, synced metav1.ConditionStatus, reason string) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, "{image: registry.example/web:1, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
@@ -143,7 +143,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Entry("under Yield", "Yield", metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded),
 	)
 
-	It("stays in the status beside a mistake in the spec, between the retries", func(ctx SpecContext) {
+	It("stays in status.conflicts between retries when the spec also has an error of its own", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, `{image: registry.example/web:1, resources: {requests: {memory: 128Mi}},
@@ -154,7 +154,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
 	})
 
-	It("is told apart from a mistake in the spec, which is nobody else's", func(ctx SpecContext) {
+	It("is not blamed for an unrelated error in the spec", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}")
@@ -162,7 +162,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Expect(the(ctx, application).Status.Conflicts).To(BeEmpty())
 	})
 
-	It("is told apart from a value that is written wrong, under Yield as well", func(ctx SpecContext) {
+	It("is not blamed for a malformed value in the spec under Yield", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, conflictPolicy: Yield}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, env: [{name: DEBUG, value: '1'}]}]")
 		write(ctx, "{image: registry.example/web:2, conflictPolicy: Yield, deployment: {spec: {template: {metadata: {labels: {tier: a b}}}}}}")
@@ -170,7 +170,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Expect(the(ctx, application).Status.Conflicts).To(BeEmpty())
 	})
 
-	It("is told apart from the API server's defaults, which whoever created the Deployment owns as well", func(ctx SpecContext) {
+	It("is not a conflict when it is an API server default that the Deployment's creator happens to own", func(ctx SpecContext) {
 		const gracePeriod = ".spec.template.spec.terminationGracePeriodSeconds"
 		spec := func(more string) string {
 			return "{image: registry.example/web:1, conflictPolicy: Yield, deployment: {spec: {template: {spec: {" + more +
@@ -183,19 +183,19 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 			ContainSubstring("less than terminationGracePeriodSeconds (30)")))
 		Expect(the(ctx, application)).To(haveNoConflicts())
 
-		By("needing more time than the default deadline of a rollout")
+		By("setting minReadySeconds above the default progress deadline")
 		write(ctx, partialDeployment("{minReadySeconds: 700}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring("greater than minReadySeconds")))
 		Expect(the(ctx, application)).To(haveNoConflicts())
 
-		By("asking for another value")
+		By("setting a different grace period in the spec")
 		write(ctx, spec("terminationGracePeriodSeconds: 60, "))
 		Eventually(ctx, application).Should(haveYielded(onDeployment(gracePeriod, "kubectl-create", byUpdate)))
 		Expect(podSpec(ctx).Containers[0].Lifecycle).To(BeNil())
 	})
 
-	It("is told apart from a grace period that nobody owns: that stays as it is", func(ctx SpecContext) {
+	It("is left unchanged, and the spec reported as Invalid, when it is a grace period without an owner", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "ops", theDeployment(), "{spec: {template: {spec: {terminationGracePeriodSeconds: 40}}}}")
 		forget(ctx, "ops", theDeployment())
@@ -204,12 +204,12 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring("less than terminationGracePeriodSeconds (40)")))
 
-		By("taking the hook back")
+		By("removing the preStop hook")
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
 	})
 
-	It("which is no conflict if nobody owns it, a name that only one may have as well: it goes", func(ctx SpecContext) {
+	It("is removed without a conflict when it is an unowned container with the name of a desired init container", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: proxy, image: registry.example/proxy}]")
 		forget(ctx, "other", theDeployment())
@@ -218,7 +218,7 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 		expectRest(ctx)
 	})
 
-	DescribeTable("D10: which is Invalid if nobody owns the limit, until the spec sets it,", func(ctx SpecContext, policy string) {
+	DescribeTable("is reported as Invalid when it is a limit without an owner, until the spec sets the limit,", func(ctx SpecContext, policy string) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "ops", "resources: {limits: {memory: 64Mi}}")
 		forget(ctx, "ops", theDeployment())
@@ -235,8 +235,8 @@ var _ = Describe("R6: What others own makes the Deployment invalid", func() {
 	)
 })
 
-var _ = Describe("A Service whose type somebody has changed under Yield", func() {
-	DescribeTable("yields that and what depends on it:", func(ctx SpecContext, rest string) {
+var _ = Describe("A LoadBalancer Service that another manager changed to ClusterIP under Yield", func() {
+	DescribeTable("has its type yielded together with the dependent field", func(ctx SpecContext, rest string) {
 		const spec = "{conflictPolicy: Yield, image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {sessionAffinity: %s, %s}}}"
 		given(ctx, fmt.Sprintf(spec, "None", rest))
 		edit(ctx, "ops", theService(), "{spec: {type: ClusterIP}}")
@@ -249,10 +249,10 @@ var _ = Describe("A Service whose type somebody has changed under Yield", func()
 		touch(ctx, "again")
 		expectNoWrites(atRest)
 	},
-		Entry("the traffic policy", "externalTrafficPolicy: Local"),
-		Entry("the class", "loadBalancerClass: example.com/a"),
-		Entry("whether it needs ports of the nodes", "allocateLoadBalancerNodePorts: false"),
-		Entry("a port of the nodes", "ports: [{port: 8080, nodePort: 30123}]"),
-		Entry("a port for health checks", "externalTrafficPolicy: Local, healthCheckNodePort: 30124"),
+		Entry("externalTrafficPolicy", "externalTrafficPolicy: Local"),
+		Entry("loadBalancerClass", "loadBalancerClass: example.com/a"),
+		Entry("allocateLoadBalancerNodePorts", "allocateLoadBalancerNodePorts: false"),
+		Entry("nodePort", "ports: [{port: 8080, nodePort: 30123}]"),
+		Entry("healthCheckNodePort", "externalTrafficPolicy: Local, healthCheckNodePort: 30124"),
 	)
 })

@@ -12,20 +12,20 @@ import (
 
 // A removed field must go from the child, and from what the operator owns of it: the child is then like one that never
 // had the field.
-var _ = DescribeTable("A field that is removed from the spec is removed from the child",
+var _ = DescribeTable("A field that is removed from the spec is removed from the child:",
 	func(ctx SpecContext, before, after, path string) {
-		By("writing a spec with " + before)
+		By("applying a spec with " + before)
 		given(ctx, fmt.Sprintf("{image: registry.example/web:1, %s}", before))
 		path = `.spec.template.spec.containers[name="app"].` + path
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(lieWithin(path)))
 
-		By("writing it without")
+		By("applying the spec without the field")
 		spec := fmt.Sprintf("{image: registry.example/web:1, %s}", after)
 		given(ctx, spec)
 		changed := the(ctx, deployment)
 		Expect(ownedByOperator(changed)).NotTo(ContainElement(lieWithin(path)))
 
-		By("comparing it with a twin that never had the field")
+		By("comparing the Deployment with that of an Application that never had the field")
 		twin := newTwin(ctx, spec)
 		Expect(changed.Spec.Template.Spec).To(Equal(twin.Spec.Template.Spec))
 		Expect(changed.Spec.Replicas).To(Equal(twin.Spec.Replicas))
@@ -33,18 +33,18 @@ var _ = DescribeTable("A field that is removed from the spec is removed from the
 	Entry("an entry of env", "env: [{name: KEEP, value: a}, {name: DROP, value: b}]", "env: [{name: KEEP, value: a}]", `env[name="DROP"]`),
 	Entry("all of env", "env: [{name: DROP, value: b}]", "", "env"),
 	Entry("the value of an env entry", "env: [{name: NAME, value: a}]", "env: [{name: NAME}]", `env[name="NAME"].value`),
-	Entry("an env value for a reference", "env: [{name: NAME, value: a}]",
+	Entry("an env value that is replaced by valueFrom", "env: [{name: NAME, value: a}]",
 		"env: [{name: NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]", `env[name="NAME"].value`),
 	Entry("envFrom", "envFrom: [{configMapRef: {name: settings}}]", "", "envFrom"),
 	Entry("command", "command: [serve]", "", "command"),
 	Entry("args", "args: [--verbose]", "", "args"),
-	Entry("a limit", "resources: {limits: {cpu: 2, memory: 1Gi}}", "resources: {limits: {cpu: 2}}", "resources.limits.memory"),
+	Entry("one resource limit", "resources: {limits: {cpu: 2, memory: 1Gi}}", "resources: {limits: {cpu: 2}}", "resources.limits.memory"),
 	Entry("all resources", "resources: {limits: {cpu: 2}, requests: {memory: 1Gi}}", "", "resources"),
 	Entry("livenessProbe", "livenessProbe: {httpGet: {path: /live, port: 80}, periodSeconds: 7}", "", "livenessProbe"),
 	Entry("readinessProbe", "readinessProbe: {tcpSocket: {port: 80}}", "", "readinessProbe"),
 	Entry("startupProbe", "startupProbe: {exec: {command: [check]}, failureThreshold: 9}", "", "startupProbe"),
-	Entry("a probe's handler for another", "readinessProbe: {httpGet: {path: /ready, port: 80}}", "readinessProbe: {exec: {command: [check]}}", "readinessProbe.httpGet"),
-	Entry("a setting of a probe", "readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 7}", "readinessProbe: {tcpSocket: {port: 80}}", "readinessProbe.periodSeconds"),
+	Entry("a probe handler that is replaced by another", "readinessProbe: {httpGet: {path: /ready, port: 80}}", "readinessProbe: {exec: {command: [check]}}", "readinessProbe.httpGet"),
+	Entry("a probe's periodSeconds", "readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 7}", "readinessProbe: {tcpSocket: {port: 80}}", "readinessProbe.periodSeconds"),
 	Entry("port", "port: 8080", "", "ports"),
 	Entry("imagePullPolicy", "imagePullPolicy: Never", "", "imagePullPolicy"),
 )

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("A container that somebody else has renamed", func() {
+var _ = Describe("A main container that another manager has renamed", func() {
 	const spec = `{image: "registry.example/web:2", port: 8080, env: [{name: A, value: a}], conflictPolicy: %s}`
 
 	// rollBack does to the Deployment what kubectl rollout undo does.
@@ -27,7 +27,7 @@ var _ = Describe("A container that somebody else has renamed", func() {
 		Expect(env.Client.Patch(ctx, theDeployment(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.FieldOwner("kubectl"))).To(Succeed())
 	}
 
-	DescribeTable("never runs beside the operator's own, under either policy:",
+	DescribeTable("is reported as a conflict, and never runs beside the desired container,",
 		func(ctx SpecContext, policy v1alpha1.ConflictPolicy, end func(ctx SpecContext), container, image string) {
 			given(ctx, fmt.Sprintf(spec, policy))
 			containers := countOf(ctx, func(child *appsv1.Deployment) int32 { return int32(len(child.Spec.Template.Spec.Containers)) })
@@ -45,11 +45,11 @@ var _ = Describe("A container that somebody else has renamed", func() {
 			Expect(containers.course(ctx)).To(Equal([]int32{1}))
 			expectNoFailures()
 		},
-		Entry("until it is taken, as the message says", v1alpha1.ConflictAbort, takeAll, "app", "registry.example/web:2"),
-		Entry("until it is taken, as the message says, under Yield", v1alpha1.ConflictYield, takeAll, "app", "registry.example/web:2"),
-		Entry("until its manager is off the record", v1alpha1.ConflictAbort, func(ctx SpecContext) { forget(ctx, "kubectl", theDeployment()) },
+		Entry("until kubectl application take resolves the conflict under Abort", v1alpha1.ConflictAbort, takeAll, "app", "registry.example/web:2"),
+		Entry("until kubectl application take resolves the conflict under Yield", v1alpha1.ConflictYield, takeAll, "app", "registry.example/web:2"),
+		Entry("until its manager is removed from managedFields", v1alpha1.ConflictAbort, func(ctx SpecContext) { forget(ctx, "kubectl", theDeployment()) },
 			"app", "registry.example/web:2"),
-		Entry("until the spec has the same", v1alpha1.ConflictYield, func(ctx SpecContext) {
+		Entry("until the spec has the same container name", v1alpha1.ConflictYield, func(ctx SpecContext) {
 			write(ctx, `{image: "registry.example/web:1", port: 8080, env: [{name: A, value: a}], containerName: old}`)
 		}, "old", "registry.example/web:1"),
 	)

@@ -13,7 +13,7 @@ import (
 
 // Each request is the API server's work, too. How long it takes is for `make bench`; how many there are does not depend on the
 // machine.
-var _ = Describe("What 50 Applications take", func() {
+var _ = Describe("Reconciling 50 Applications", func() {
 	const many = 50
 	each := func(do func(name string)) {
 		for n := range many {
@@ -39,8 +39,8 @@ var _ = Describe("What 50 Applications take", func() {
 		return counts
 	}
 
-	It("is one request for each change, and none at rest", func(ctx SpecContext) {
-		By("creating them")
+	It("takes one request per changed object, and none when nothing changes", func(ctx SpecContext) {
+		By("creating the Applications")
 		mark := now()
 		each(func(name string) {
 			Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
@@ -48,7 +48,7 @@ var _ = Describe("What 50 Applications take", func() {
 		})
 		Expect(took(ctx, mark, 1)).To(Equal(map[string]int{"patch deployments": many, "patch services": many, "patch applications": many}))
 
-		By("editing them")
+		By("changing the image of each Application")
 		mark = now()
 		each(func(name string) {
 			app := theApplication()
@@ -57,7 +57,7 @@ var _ = Describe("What 50 Applications take", func() {
 		})
 		Expect(took(ctx, mark, 2)).To(Equal(map[string]int{"patch deployments": many, "patch applications": many}))
 
-		By("touching their children, and starting the operator anew")
+		By("labelling the children and restarting the operator")
 		mark = now()
 		kubectl(ctx, "label", "deployments,services", "--all", "note=mine")
 		Expect(took(ctx, mark, 2)).To(BeEmpty())

@@ -8,18 +8,18 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("A conflict ends, without touching the operator,", func() {
+var _ = Describe("A conflict ends automatically", func() {
 	const image = `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`
 
 	AfterEach(func(ctx SpecContext) {
-		By("reading the end of the story: nothing of the conflict is left in the status")
+		By("checking that the status no longer mentions the conflict")
 		app := the(ctx, application)
 		Expect(app).To(beSynced())
 		Expect(app.Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(imageField), "what the spec wants is owned again")
+		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(imageField), "the operator should own the image again")
 	})
 
-	It("when its owner by Apply leaves the field out", func(ctx SpecContext) {
+	It("when the other applier omits the field", func(ctx SpecContext) {
 		const field = `.spec.template.spec.containers[name="app"].env[name="MODE"].value`
 		given(ctx, "{image: registry.example/web:1, env: [{name: MODE, value: ours}]}")
 		applyDeployment(ctx, "gitops", `
@@ -32,10 +32,10 @@ spec:
 		eventuallySynced(ctx)
 		child := the(ctx, deployment)
 		Expect(child.Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "ours")))
-		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)), "what gitops still claims stays")
+		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)), "the field that gitops still owns should remain")
 	})
 
-	It("when its owner by Update sets the wanted value", func(ctx SpecContext) {
+	It("when the other manager sets the desired value by Update", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
@@ -44,7 +44,7 @@ spec:
 		eventuallySynced(ctx)
 	})
 
-	It("FR-36: when its owner by Update gives up its claim in managedFields, and nothing else", func(ctx SpecContext) {
+	It("when the other manager's entry is removed from managedFields and no value changes", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
@@ -62,16 +62,16 @@ spec:
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
-	It("when the spec takes the live value", func(ctx SpecContext) {
+	It("when the spec is set to the live value", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
 		given(ctx, "{image: registry.example/web:theirs}")
-		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(imageField), "now both own it")
+		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(imageField), "the field should now be shared")
 	})
 
-	It("when the spec gives up the field", func(ctx SpecContext) {
+	It("when the field is removed from the spec", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "autoscaler", 6)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "autoscaler", byUpdate, "scale")))
@@ -80,7 +80,7 @@ spec:
 		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
 	})
 
-	It("when the contested child is deleted", func(ctx SpecContext) {
+	It("when the conflicting child is deleted", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		edit(ctx, "kubectl-edit", theDeployment(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
@@ -90,7 +90,7 @@ spec:
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
-	It("although its owner acts while the operator is down", func(ctx SpecContext) {
+	It("when the other manager sets the desired value while the operator is down", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 3)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("At rest", func() {
+var _ = Describe("Once an Application is synced, the operator", func() {
 	// The zero values that ordinary structs marshal to.
 	const zeros = `creationTimestamp|"status"|strategy|replicas|:\{\}|:\[\]|:null|:0[,}]|:""`
 	const spec = `{
@@ -24,8 +24,8 @@ var _ = Describe("At rest", func() {
 		livenessProbe: {httpGet: {path: /live, port: app}},
 		readinessProbe: {exec: {command: [check]}}}`
 
-	It("FR-01: nothing is written, whatever wakes the operator", func(ctx SpecContext) {
-		By("bringing an Application to rest")
+	It("writes nothing when labels change or when it restarts", func(ctx SpecContext) {
+		By("waiting until the Application is Ready and the operator is idle")
 		given(ctx, spec)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
@@ -33,7 +33,7 @@ var _ = Describe("At rest", func() {
 		mark := now()
 		children := append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
 
-		By("waking the operator twenty times by a label of the Application")
+		By("triggering twenty reconciles through a label on the Application")
 		for i := range 20 {
 			touch(ctx, strconv.Itoa(i))
 		}
@@ -42,13 +42,13 @@ var _ = Describe("At rest", func() {
 
 		Expect(append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)).To(Equal(children))
 
-		By("waking it by what others do to the children")
+		By("triggering reconciles through labels on the children")
 		kubectl(ctx, "label", "deployment/web", "service/web", "note=mine")
 		expectNoWrites(mark)
 		kubectl(ctx, "label", "deployment/web", "service/web", "note-")
 		expectNoWrites(mark)
 
-		By("restarting it")
+		By("restarting the operator")
 		children = append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
@@ -56,20 +56,20 @@ var _ = Describe("At rest", func() {
 		Expect(snapshot(the(ctx, application))).To(Equal(touched))
 		Expect(eventWritesSince(mark)).To(BeZero())
 
-		By("checking that it is awake: an edit takes one apply, and one of the status")
+		By("checking that an edit still causes exactly one apply of the Deployment")
 		given(ctx, "{image: registry.example/web:2, port: 80, expose: ClusterIP}")
 		Expect(appliesTo("deployments", mark)).To(Equal(1))
 		Expect(appliesTo("services", mark)).To(BeZero())
 	})
 
-	It("not even a read is sent", func(ctx SpecContext) {
+	It("sends no requests, not even reads", func(ctx SpecContext) {
 		given(ctx, spec)
 		waitForQuiet()
 		mark := now()
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(mark, cluster.InNamespace(namespace)) }).Should(BeEmpty())
 	})
 
-	It("FR-01: no apply carries a zero value, and none is owned", func(ctx SpecContext) {
+	It("has neither applied nor claimed any zero value", func(ctx SpecContext) {
 		given(ctx, spec)
 		bodies := writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")))
 		Expect(bodies).To(HaveLen(2))
@@ -81,7 +81,7 @@ var _ = Describe("At rest", func() {
 		}
 	})
 
-	It("what is empty in the spec is not even sent", func(ctx SpecContext) {
+	It("has claimed none of the spec's empty lists and maps", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, command: [], args: [], env: [], envFrom: [], resources: {limits: {}, requests: {}}}")
 		waitForQuiet()
 		mark := now()
@@ -90,7 +90,7 @@ var _ = Describe("At rest", func() {
 		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(MatchRegexp("command|args|env|resources")))
 	})
 
-	It("the order of env is the spec's, whoever changes it", func(ctx SpecContext) {
+	It("keeps the variables in the spec's order, even after another manager reorders them", func(ctx SpecContext) {
 		names := func() (names []string) {
 			for _, variable := range the(ctx, deployment).Spec.Template.Spec.Containers[0].Env {
 				names = append(names, variable.Name)
@@ -99,11 +99,11 @@ var _ = Describe("At rest", func() {
 		}
 		given(ctx, "{image: registry.example/web:1, env: [{name: A}, {name: B}, {name: C}]}")
 
-		By("changing it in the spec")
+		By("changing the order in the spec")
 		given(ctx, "{image: registry.example/web:1, env: [{name: C}, {name: A}, {name: B}]}")
 		Expect(names()).To(Equal([]string{"C", "A", "B"}))
 
-		By("changing it by hand, and adding something in between")
+		By("changing the order by hand and inserting another variable")
 		child := the(ctx, deployment)
 		container := &child.Spec.Template.Spec.Containers[0]
 		container.Env = []corev1.EnvVar{{Name: "B"}, {Name: "THEIRS", Value: "x"}, {Name: "A"}, {Name: "C"}}
@@ -118,7 +118,7 @@ var _ = Describe("At rest", func() {
 		Expect(names()).To(ContainElement("THEIRS"))
 	})
 
-	It("many Applications at once come to rest as well, each after a single apply", func(ctx SpecContext) {
+	It("has applied each child exactly once, even when 40 Applications are created together", func(ctx SpecContext) {
 		const many = 40
 		for i := range many {
 			manifest := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web-%d}, spec: %s}", i, spec)

@@ -9,14 +9,14 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("R19: what an autoscaler can target", func() {
-	It("is the Deployment without spec.replicas, which a condition says, and the Application with it", func(ctx SpecContext) {
+var _ = Describe("The scale subresource of an Application", func() {
+	It("works only with spec.replicas, and the Synced message points autoscalers to the Deployment otherwise", func(ctx SpecContext) {
 		scaleOf := func(object client.Object) error {
 			return env.Client.SubResource("scale").Get(ctx, object, &autoscalingv1.Scale{})
 		}
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(scaleOf(theDeployment())).To(Succeed())
-		Expect(scaleOf(theApplication())).To(MatchError(ContainSubstring(".spec.replicas")), "the API server has mended it: the hint can go")
+		Expect(scaleOf(theApplication())).To(MatchError(ContainSubstring(".spec.replicas")), "if the API server now serves the scale without spec.replicas, remove the hint")
 		hint := ContainSubstring("Without spec.replicas, autoscalers work on Deployment web, not on the Application")
 		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, hint))
 		kubectl(ctx, "autoscale", "deployment/web", "--min=2", "--max=5")

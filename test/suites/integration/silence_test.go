@@ -71,6 +71,6 @@ func waitForQuiet() {
 		catchUp()
 		g.Consistently(func() cluster.Events { return writesSince(mark, cluster.WithCode(http.StatusOK, http.StatusCreated)) }).
 			WithTimeout(silence()).Should(BeEmpty())
-		g.Expect(env.Queued(context.Background())).To(BeZero(), "it is slow, and not at rest")
+		g.Expect(env.Queued(context.Background())).To(BeZero(), "the operator's queue should be empty")
 	}).Should(Succeed())
 }

@@ -30,12 +30,12 @@ var _ = Describe("The status of an Application", func() {
 		return ContainElement(And(HaveField("Type", "Audited"), HaveField("Reason", "ByHand")))
 	}
 
-	It("is all that the operator owns of the Application", func(ctx SpecContext) {
+	It("is the only part of the Application that the operator owns", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 
-		By("reading managedFields")
+		By("checking managedFields")
 		app := the(ctx, application)
 		Expect(app.ManagedFields).To(ConsistOf(
 			HaveField("Manager", author),
@@ -45,7 +45,7 @@ var _ = Describe("The status of an Application", func() {
 		Expect(app.Finalizers).To(BeEmpty())
 	})
 
-	It("shows a load balancer's address as long as there is one", func(ctx SpecContext) {
+	It("mirrors the Service's load balancer status for as long as there is one", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer}")
 		setAddress := func(ingress ...corev1.LoadBalancerIngress) {
 			child := the(ctx, service)
@@ -53,11 +53,11 @@ var _ = Describe("The status of an Application", func() {
 			Expect(env.Client.Status().Update(ctx, child, client.FieldOwner("cloud-controller-manager"))).To(Succeed())
 		}
 
-		By("providing one, as the cloud's controller does")
+		By("setting an address, as a cloud controller does")
 		setAddress(corev1.LoadBalancerIngress{IP: "192.0.2.1"})
 		Eventually(ctx, application).Should(HaveField("Status.ServiceStatus.LoadBalancer.Ingress", ConsistOf(HaveField("IP", "192.0.2.1"))))
 
-		By("reporting what no rule of the Application's definition is known to: the status still arrives")
+		By("setting unusual port statuses and conditions, which the Application's CRD must accept too")
 		setAddress(corev1.LoadBalancerIngress{IP: "192.0.2.1", Ports: []corev1.PortStatus{
 			{Port: 8080, Protocol: corev1.ProtocolTCP}, // as cloud-provider-kind does
 			{Port: 0, Protocol: "QUIC", Error: new("no luck")},
@@ -68,19 +68,19 @@ var _ = Describe("The status of an Application", func() {
 		Expect(env.Client.Status().Update(ctx, child, client.FieldOwner("cloud-controller-manager"))).To(Succeed())
 		Eventually(ctx, application).Should(HaveField("Status.ServiceStatus.Conditions", ConsistOf(HaveField("Status", BeEquivalentTo("maybe")))))
 
-		By("taking it away")
+		By("removing the address")
 		setAddress()
 		Eventually(ctx, application).Should(HaveField("Status.ServiceStatus", BeNil()))
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
 	})
 
-	It("is shared with other controllers, whose conditions survive everything", func(ctx SpecContext) {
+	It("keeps another controller's condition through a rollout and a conflict", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
 		By("adding a condition as another controller does")
 		audited(ctx, `[{"type": "Audited", "status": "True", "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`)
 
-		By("going through Ready, a conflict, and its end")
+		By("rolling out, causing a conflict, and resolving the conflict")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		Expect(the(ctx, application).Status.Conditions).To(beAudited())
@@ -90,17 +90,17 @@ var _ = Describe("The status of an Application", func() {
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 
-		By("looking for what is no longer true: gone, unlike the other controller's")
+		By("checking that Stalled is gone and the other controller's condition remains")
 		conditions := the(ctx, application).Status.Conditions
 		Expect(conditions).To(beAudited())
 		Expect(conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 
-		By("taking that away again, as its controller")
+		By("removing the condition as the other controller")
 		audited(ctx, "[]")
 		Consistently(ctx, application).Should(HaveField("Status.Conditions", Not(beAudited())))
 	})
 
-	It("leaves other controllers their conditions when somebody wiped managedFields", func(ctx SpecContext) {
+	It("leaves another controller's condition unclaimed after managedFields were cleared", func(ctx SpecContext) {
 		const condition = `[{"type": "Audited", "status": %q, "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		audited(ctx, fmt.Sprintf(condition, "True"))
@@ -111,21 +111,21 @@ var _ = Describe("The status of an Application", func() {
 		waitForQuiet()
 		Expect(the(ctx, application).Status.Conditions).To(beAudited())
 
-		By("changing the condition, without force")
+		By("changing the condition as the other controller, without force")
 		audited(ctx, fmt.Sprintf(condition, "False"))
 		Expect(the(ctx, application).Status.Conditions).To(ContainElement(And(HaveField("Type", "Audited"), HaveField("Status", metav1.ConditionFalse))))
 		waitForQuiet()
 		Expect(the(ctx, application)).To(beSynced())
 	})
 
-	It("FR-29: stays put under a standing conflict while other things happen", func(ctx SpecContext) {
+	It("is not rewritten for unrelated changes while a conflict persists", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		waitForQuiet()
 		before, mark := the(ctx, application), now()
 
-		By("changing what nobody contests")
+		By("annotating the children and restarting the operator")
 		for i := range 5 {
 			kubectl(ctx, "annotate", "--overwrite", "deployment/web", "service/web", fmt.Sprintf("count=%d", i))
 		}
@@ -133,22 +133,22 @@ var _ = Describe("The status of an Application", func() {
 		expectNoWrites(mark)
 		after := the(ctx, application)
 		Expect(snapshot(after)).To(Equal(snapshot(before)))
-		Expect(eventWritesSince(mark)).To(BeZero(), "an Event is repeated")
+		Expect(eventWritesSince(mark)).To(BeZero(), "no Event should be repeated")
 
-		By("changing what the status mirrors: times stay")
+		By("changing the Deployment's status, which must not change the transition times")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.ReadyReplicas", BeEquivalentTo(5)))
 		after = the(ctx, application)
 		for _, conditionType := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionSynced, v1alpha1.ConditionStalled} {
 			Expect(transition(after, conditionType)).To(Equal(transition(before, conditionType)), conditionType)
 		}
-		Expect(appliesTo("applications", mark)).To(BeZero(), "only the status subresource is written")
+		Expect(appliesTo("applications", mark)).To(BeZero(), "only the status subresource should be written")
 		reports := func() cluster.Events { return writesSince(mark, cluster.OnResource("applications/status")) }
 		Eventually(reports).ShouldNot(BeEmpty()) // a write is logged after it took effect
 		Expect(reports()).To(HaveLen(1))
 	})
 
-	It("FR-42: costs its author no conflict, however often the same or another spec is applied", func(ctx SpecContext) {
+	It("is written without changing the spec, so that repeated server-side applies cause no conflict", func(ctx SpecContext) {
 		const spec = `{image: "registry.example/web:%d", port: 8080, expose: ClusterIP, resources: {limits: {cpu: 1000m, memory: 1024Mi}}, env: [{name: EMPTY, value: ""}], readinessProbe: {tcpSocket: {port: 8080}}}`
 		raw := func() any {
 			object := &unstructured.Unstructured{}
@@ -157,16 +157,16 @@ var _ = Describe("The status of an Application", func() {
 			Expect(env.Client.Get(ctx, key(), object)).To(Succeed())
 			return object.Object["spec"]
 		}
-		By("applying as Helm does")
+		By("applying the Application as Helm does")
 		write(ctx, fmt.Sprintf(spec, 1))
 		written := raw()
 		eventuallySynced(ctx)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-		Expect(raw()).To(Equal(written), "the spec was rewritten")
+		Expect(raw()).To(Equal(written), "the stored spec should not be rewritten")
 		waitForQuiet()
 
-		By("applying the same again")
+		By("applying the same spec again")
 		generation, mark := the(ctx, application).Generation, now()
 		write(ctx, fmt.Sprintf(spec, 1))
 		Expect(the(ctx, application).Generation).To(Equal(generation))
@@ -176,7 +176,7 @@ var _ = Describe("The status of an Application", func() {
 		given(ctx, fmt.Sprintf(spec, 2))
 	})
 
-	It("FR-42: costs an author by client-side apply nothing either", func(ctx SpecContext) {
+	It("is written without changing the spec, so that a repeated client-side apply reports no change", func(ctx SpecContext) {
 		file := writeFile(manifest(`{image: "registry.example/web:1", resources: {limits: {cpu: 1000m}}}`))
 		kubectl(ctx, "apply", "-f", file)
 		eventuallySynced(ctx)

@@ -70,24 +70,24 @@ func stored(ctx context.Context) map[string]any {
 	return status
 }
 
-var _ = Describe("A field of the status that somebody wrote by hand", func() {
-	DescribeTable("is theirs until they let go; the rest arrives, and says so:",
+var _ = Describe("A status field that another manager wrote", func() {
+	DescribeTable("is reported and left unchanged until it is released, while the rest of the status is updated:",
 		func(ctx SpecContext, field, byHand, value, letGo string) {
 			given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 			waitForQuiet()
 
-			By("writing it")
+			By("writing the field by hand")
 			hold(ctx, "by-hand", byHand)
 			Eventually(ctx, application).Should(haveContested(onStatus(field, "by-hand")))
 			Eventually(func() ([]string, error) { return notes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
 			Eventually(env.OperatorLog).Should(And(ContainSubstring("Other field managers own fields of the status"), ContainSubstring(field)))
 			encoded, err := json.Marshal(stored(ctx))
 			Expect(err).NotTo(HaveOccurred())
-			Expect(string(encoded)).To(ContainSubstring(value), "no seizure")
+			Expect(string(encoded)).To(ContainSubstring(value), "the other manager's value should not be overwritten")
 
-			By("changing what the rest tells of")
+			By("causing and resolving a conflict on the Deployment, which changes other status fields")
 			scale(ctx, "kubectl", 4)
 			rollOut(ctx)
 			Eventually(ctx, application).Should(HaveField("Status.Conflicts", ContainElements(
@@ -96,14 +96,14 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveContested(onStatus(field, "by-hand")))
 
-			By("resting: a standing contest is no loop")
+			By("checking that the persistent conflict causes no write loop")
 			waitForQuiet()
 			mark := now()
 			touch(ctx, "again")
 			whileOperatorIsDown(ctx, func() {})
 			expectNoWrites(mark)
 
-			By("letting go")
+			By("releasing the field")
 			hold(ctx, "by-hand", letGo)
 			eventuallySynced(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
@@ -113,13 +113,13 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 			Expect(string(encoded)).NotTo(ContainSubstring(value))
 			expectNoFailures()
 		},
-		Entry("phase", ".status.phase", `{"phase": "Failed"}`, `"Failed"`, `{"phase": null}`),
-		Entry("message", ".status.message", `{"message": "I know better"}`, "I know better", `{"message": "Deployment web has rolled out"}`),
-		Entry("selector", ".status.selector", `{"selector": "other=pods"}`, "other=pods", `{"selector": null}`),
-		Entry("a number of the Deployment's status", ".status.deploymentStatus.readyReplicas", `{"deploymentStatus": {"readyReplicas": 77}}`, "77", `{"deploymentStatus": {"readyReplicas": null}}`),
+		Entry("status.phase", ".status.phase", `{"phase": "Failed"}`, `"Failed"`, `{"phase": null}`),
+		Entry("status.message", ".status.message", `{"message": "I know better"}`, "I know better", `{"message": "Deployment web has rolled out"}`),
+		Entry("status.selector", ".status.selector", `{"selector": "other=pods"}`, "other=pods", `{"selector": null}`),
+		Entry("a count in status.deploymentStatus", ".status.deploymentStatus.readyReplicas", `{"deploymentStatus": {"readyReplicas": 77}}`, "77", `{"deploymentStatus": {"readyReplicas": null}}`),
 	)
 
-	DescribeTable("may be one that the operator does not want now: it is named as well, and no loop:",
+	DescribeTable("is reported without a write loop even if the operator does not currently set the field:",
 		func(ctx SpecContext, field, byHand, letGo string) {
 			given(ctx, "{image: registry.example/web:1, replicas: 2}")
 			rollOut(ctx)
@@ -137,28 +137,28 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 			}
 			Eventually(func() ([]string, error) { return notes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
 
-			By("resting")
+			By("checking that a reconcile causes no write")
 			waitForQuiet()
 			mark := now()
 			touch(ctx, "again")
 			expectNoWrites(mark)
 
-			By("letting go")
+			By("releasing the field")
 			hold(ctx, "by-hand", letGo)
 			eventuallySynced(ctx)
 			Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 			expectNoFailures()
 		},
-		Entry("the list of conflicts", ".status.conflicts",
+		Entry("status.conflicts", ".status.conflicts",
 			`{"conflicts": [{"kind": "Deployment", "name": "web", "field": "made up", "manager": "nobody"}]}`, `{"conflicts": null}`),
-		Entry("the status of a Service that is not there", ".status.serviceStatus.loadBalancer.ingress",
+		Entry("status.serviceStatus of an Application without a Service", ".status.serviceStatus.loadBalancer.ingress",
 			`{"serviceStatus": {"loadBalancer": {"ingress": [{"ip": "192.0.2.1"}]}}}`, `{"serviceStatus": null}`),
-		Entry("a condition", `.status.conditions[type="Stalled"]`,
+		Entry("the Stalled condition", `.status.conditions[type="Stalled"]`,
 			`condition {"type": "Stalled", "status": "True", "reason": "MadeUp", "message": "I say so", "lastTransitionTime": "2020-01-01T00:00:00Z"}`,
 			`{"conditions": CONDITIONS}`),
 	)
 
-	It("may be observedGeneration: the conditions are about the newest generation all the same", func(ctx SpecContext) {
+	It("does not stop the conditions from following the current generation when it is observedGeneration", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		hold(ctx, "by-hand", `{"observedGeneration": 99}`)
 		contested := And(
@@ -176,7 +176,7 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("may be the list of conflicts itself: the condition still names it", func(ctx SpecContext) {
+	It("is named in the Synced message when it is status.conflicts itself", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
@@ -189,13 +189,13 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 		touch(ctx, "again")
 		expectNoWrites(mark)
 
-		By("letting go")
+		By("releasing the field")
 		hold(ctx, "by-hand", `{"conflicts": null}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		expectNoFailures()
 	})
 
-	It("may be a condition: whoever wrote it keeps it, and status.conflicts names it", func(ctx SpecContext) {
+	It("is kept and listed in status.conflicts when it is the message of a condition", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		app := the(ctx, application)
 		apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced).Message = "I know better"
@@ -205,7 +205,7 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 			HaveField("Status.Conflicts", ContainElement(onStatus(field, "by-hand"))),
 			HaveField("Status.Conditions", ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("Message", "I know better"))))))
 
-		By("looking at the rest: it is up to date")
+		By("checking that the rest of the status follows a spec change")
 		write(ctx, "{image: registry.example/web:2, replicas: 2}")
 		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(2)))
 		waitForQuiet()
@@ -216,7 +216,7 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("may come in a race: the apply fails once, and the next knows", func(ctx SpecContext) {
+	It("is reported after at most two rejected applies when it is written during the operator's status apply", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		gate := addGate(ctx)
 		gate.once(statusApply, func() bool {
@@ -226,17 +226,17 @@ var _ = Describe("A field of the status that somebody wrote by hand", func() {
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveContested(onStatus(".status.phase", "by-hand")))
 		waitForQuiet()
-		Expect(len(writesSince(begin, cluster.OnResource("applications/status"), cluster.WithCode(409)))).To(BeNumerically("<=", 2), "a second one if the operator hears late of it")
+		Expect(len(writesSince(begin, cluster.OnResource("applications/status"), cluster.WithCode(409)))).To(BeNumerically("<=", 2), "a stale cache should cause at most one extra rejection")
 	})
 })
 
-var _ = Describe("FR-31: the conditions of an Application", func() {
-	It("survive each other: the operator touches none but its own", func(ctx SpecContext) {
+var _ = Describe("Another controller's condition on an Application", func() {
+	It("is neither changed nor claimed by the operator's status applies", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		hold(ctx, "auditor", `{"conditions": `+conditionsWith(ctx, `{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)
 		audited := ContainElement(And(HaveField("Type", "Audited"), HaveField("Message", "fine")))
 
-		By("going through Ready, a conflict and its end, orphaning and yielding")
+		By("rolling out, causing a conflict, yielding, and resolving the conflict")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		scale(ctx, "kubectl", 5)
@@ -247,7 +247,7 @@ var _ = Describe("FR-31: the conditions of an Application", func() {
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 		Expect(the(ctx, application).Status.Conditions).To(audited)
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "what is over goes")
+		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "Stalled should be removed once the conflict ends")
 		Expect(owned(the(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).NotTo(ContainElement(ContainSubstring("Audited")))
 		Expect(owned(the(ctx, application), v1alpha1.FieldManager, byApply, "")).To(BeEmpty())
 	})

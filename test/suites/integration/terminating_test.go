@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("R14: an Application that is being deleted", func() {
-	It("says so, and what it waits for", func(ctx SpecContext) {
+var _ = Describe("An Application that is being deleted", func() {
+	It("reports Terminating with the children and finalizers that it waits for", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
@@ -22,7 +22,7 @@ var _ = Describe("R14: an Application that is being deleted", func() {
 		}
 		going("waits for the garbage collector to delete its children first: Deployment web and Service web, and for the owner of the finalizer example.com/guard to remove it")
 
-		By("collecting a child, in place of the garbage collector")
+		By("deleting a child in place of the garbage collector")
 		mark := now()
 		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		going("children first: Service web, and")

@@ -39,8 +39,8 @@ func parseApplication(manifest []byte) *unstructured.Unstructured {
 	return object
 }
 
-var _ = Describe("R22: Terraform's kubernetes_manifest", func() {
-	It("can plan the Applications of well-known programs", func(ctx SpecContext) {
+var _ = Describe("Terraform's kubernetes_manifest resource", func() {
+	It("can plan the Applications that were converted from well-known workloads", func(ctx SpecContext) {
 		spec := specSchema(ctx)
 		files, err := filepath.Glob("../../../cmd/kubectl-application/internal/model/conversion/testdata/*.yaml")
 		Expect(err).NotTo(HaveOccurred())
@@ -57,7 +57,7 @@ var _ = Describe("R22: Terraform's kubernetes_manifest", func() {
 		Expect(terraform.Plan(spec, map[string]any{"image": "a", "imagee": "b"})).To(MatchError(".imagee: unsupported attribute"))
 	})
 
-	It("finds after an apply what it has planned", func(ctx SpecContext) {
+	It("finds the planned values after an apply, provided that each port states its protocol", func(ctx SpecContext) {
 		schema := specSchema(ctx)
 		for _, c := range []struct {
 			protocol string

@@ -72,9 +72,9 @@ func oddSpec(oddity string) string {
 	return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, " + oddity + "}"
 }
 
-var _ = Describe("What does not stay as it is written", func() {
-	DescribeTable("is refused or reported, and not sent time and again", func(ctx SpecContext, minor string, oddities map[string][]string) {
-		Expect(env.SkipBefore(minor, "these fields are treated so", Skip)).To(Succeed())
+var _ = Describe("A value that the API server would not store as written", func() {
+	DescribeTable("gets the expected Synced reason and is not applied repeatedly", func(ctx SpecContext, minor string, oddities map[string][]string) {
+		Expect(env.SkipBefore(minor, "the API server handles these fields as expected", Skip)).To(Succeed())
 		want := map[string]string{}
 		for reason, list := range oddities {
 			for _, oddity := range list {
@@ -100,7 +100,7 @@ var _ = Describe("What does not stay as it is written", func() {
 		Eventually(ctx, reasons).Should(Equal(want))
 		waitForQuiet()
 
-		By("waking the operator by each Application: what differs is tried once more")
+		By("triggering a reconcile of each Application, which retries each mutated child at most once")
 		mark := now()
 		wake := func(object client.Object, patch string) {
 			GinkgoHelper()
@@ -116,7 +116,7 @@ var _ = Describe("What does not stay as it is written", func() {
 		wakeAll(0)
 		Expect(len(acceptedApplies(mark))).To(BeNumerically("<=", len(oddities[v1alpha1.ReasonFieldsMutated])))
 
-		By("waking it again, by each Deployment's controller as well")
+		By("triggering more reconciles through the Applications and the Deployments' status")
 		mark = now()
 		for round := range 2 {
 			wakeAll(round + 1)
@@ -131,15 +131,15 @@ var _ = Describe("What does not stay as it is written", func() {
 		Expect(acceptedApplies(mark)).To(BeEmpty())
 		Expect(reasons(ctx)).To(Equal(want))
 
-		By("changing the children otherwise: each is tried once more, in a dry run")
+		By("labelling the children, which retries each mutated child once in a dry run")
 		kubectl(ctx, "label", "deployments,services", "--all", "note=mine")
 		waitForQuiet()
 		Expect(acceptedApplies(mark)).To(BeEmpty())
 		Expect(env.OperatorRequests(mark, cluster.Event.DryRun, cluster.InNamespace(namespace))).To(HaveLen(len(oddities[v1alpha1.ReasonFieldsMutated])))
 		Expect(reasons(ctx)).To(Equal(want))
 	},
-		Entry("by each version of Kubernetes", "1.34", oddities),
-		Entry("by the newest", "1.37", newestOddities),
+		Entry("on every supported Kubernetes version", "1.34", oddities),
+		Entry("on Kubernetes 1.37 and later", "1.37", newestOddities),
 	)
 })
 

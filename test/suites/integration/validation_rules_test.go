@@ -30,9 +30,9 @@ func TestEveryRuleIsTested(t *testing.T) {
 			rules++
 			switch {
 			case !strings.Contains(rule.Message, strings.TrimPrefix(path, ".")):
-				t.Errorf("%s: the message of a rule names the field: %q", path, rule.Message)
+				t.Errorf("%s: the rule's message does not name the field: %q", path, rule.Message)
 			case !slices.Contains(tested, rule.Message):
-				t.Errorf("%s: no spec is refused with %q", path, rule.Message)
+				t.Errorf("%s: no test expects a rejection with %q", path, rule.Message)
 			}
 		})
 	}

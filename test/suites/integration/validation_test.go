@@ -24,7 +24,7 @@ const fixedSelector = "spec.selector cannot be set, changed or removed while the
 // fixedServiceName is the rule for a change of spec.serviceName.
 const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 
-var _ = It("The CustomResourceDefinition refuses to rename an existing Service", func(ctx SpecContext) {
+var _ = It("The CRD rejects a change of spec.serviceName while the Service exists", func(ctx SpecContext) {
 	write(ctx, "{image: a, port: 80, expose: ClusterIP}")
 	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, port: 80, expose: ClusterIP, serviceName: front}"))).To(MatchError(ContainSubstring(fixedServiceName)))
 })
@@ -37,63 +37,63 @@ func badPort(probe string) string {
 type refusal struct{ because, spec, message string }
 
 var refusals = []refusal{
-	{"it exposes no port", "expose: ClusterIP",
+	{"expose is set without a port", "expose: ClusterIP",
 		"spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"},
-	{"its Service has a port that leads nowhere", "expose: ClusterIP, service: {}, servicePort: 80",
+	{"servicePort is set without port", "expose: ClusterIP, service: {}, servicePort: 80",
 		"spec.servicePort needs spec.expose and spec.port: it is the port of the Service that leads to spec.port; set both, or remove spec.servicePort"},
-	{"it names a port that it has not", "portName: http", "spec.portName needs spec.port: set the port that has this name, or remove spec.portName"},
-	{"it has both replicas and autoscaling", "replicas: 1, autoscaling: {maxReplicas: 2}", "spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"},
-	{"its minimum is above its maximum", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second"},
-	{"it has both a CPU target and metrics", "autoscaling: {maxReplicas: 2, targetCPUUtilizationPercentage: 50, metrics: [{type: Pods}]}",
+	{"portName is set without port", "portName: http", "spec.portName needs spec.port: set the port that has this name, or remove spec.portName"},
+	{"replicas and autoscaling are both set", "replicas: 1, autoscaling: {maxReplicas: 2}", "spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"},
+	{"minReplicas is above maxReplicas", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second"},
+	{"autoscaling has both a CPU target and metrics", "autoscaling: {maxReplicas: 2, targetCPUUtilizationPercentage: 50, metrics: [{type: Pods}]}",
 		"spec.autoscaling has both targetCPUUtilizationPercentage and metrics: keep one of the two"},
-	{"its budget has both bounds", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "spec.disruptionBudget has both minAvailable and maxUnavailable: keep one of the two"},
-	{"its budget needs over 100%", "disruptionBudget: {minAvailable: 101%}", "spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"},
-	{"its budget exceeds 32 bits", "disruptionBudget: {maxUnavailable: 2147483648}", "spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"},
-	{"its eviction policy is unknown", "disruptionBudget: {unhealthyPodEvictionPolicy: Never}",
+	{"the disruption budget has both bounds", "disruptionBudget: {minAvailable: 1, maxUnavailable: 1}", "spec.disruptionBudget has both minAvailable and maxUnavailable: keep one of the two"},
+	{"the disruption budget is above 100%", "disruptionBudget: {minAvailable: 101%}", "spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"},
+	{"the disruption budget exceeds 32 bits", "disruptionBudget: {maxUnavailable: 2147483648}", "spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"},
+	{"the eviction policy is unknown", "disruptionBudget: {unhealthyPodEvictionPolicy: Never}",
 		`spec.disruptionBudget.unhealthyPodEvictionPolicy must be one of "AlwaysAllow", "IfHealthyBudget", ""`},
-	{"its route has no Service", "route: {parentRefs: [{name: a}]}",
+	{"route is set without expose", "route: {parentRefs: [{name: a}]}",
 		"spec.route needs spec.expose and spec.port: it leads to that port of the Service; set both, or remove spec.route"},
-	{"its path prefix is relative", "port: 80, expose: ClusterIP, route: {parentRefs: [{name: a}], pathPrefix: a}", "spec.route.pathPrefix must begin with /"},
-	{"its Service's name is invalid", "port: 80, expose: ClusterIP, serviceName: Front",
+	{"the route's path prefix is relative", "port: 80, expose: ClusterIP, route: {parentRefs: [{name: a}], pathPrefix: a}", "spec.route.pathPrefix must begin with /"},
+	{"serviceName is invalid", "port: 80, expose: ClusterIP, serviceName: Front",
 		"spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"},
-	{"its port has no name of a port", "port: 80, portName: 80-", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
-	{"its container has no name of a container", "containerName: App", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
-	{"its selector selects nothing", "selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
-	{"its selector has no labels", "selector: {matchExpressions: [{key: a, operator: Exists}]}", "spec.selector.matchLabels: Required value"},
-	{"its selector has a value that is none of a label", "selector: {matchLabels: {a: 'b c'}}", "spec.selector.matchLabels.a in body should match"},
-	{"it has a partial Service, and no Service", "service: {metadata: {annotations: {a: b}}}",
+	{"portName is invalid", "port: 80, portName: 80-", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
+	{"containerName is invalid", "containerName: App", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
+	{"the selector's matchLabels is empty", "selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
+	{"the selector has no matchLabels", "selector: {matchExpressions: [{key: a, operator: Exists}]}", "spec.selector.matchLabels: Required value"},
+	{"the selector has an invalid label value", "selector: {matchLabels: {a: 'b c'}}", "spec.selector.matchLabels.a in body should match"},
+	{"service is set without expose", "service: {metadata: {annotations: {a: b}}}",
 		"spec.service needs spec.expose: without it there is no Service; set spec.expose, or remove spec.service"},
-	{"it exposes in no known way", "port: 80, expose: Public",
+	{"expose has an unknown value", "port: 80, expose: Public",
 		`spec.expose must be one of "ClusterIP", "NodePort", "LoadBalancer"`},
-	{"its port is 0", "port: 0", "spec.port in body should be greater than or equal to 1"},
-	{"its port is too large", "port: 65536", "spec.port in body should be less than or equal to 65535"},
-	{"its replicas are negative", "replicas: -1", "spec.replicas in body should be greater than or equal to 0"},
-	{"its pull policy is none", "imagePullPolicy: Sometimes",
+	{"port is 0", "port: 0", "spec.port in body should be greater than or equal to 1"},
+	{"port is too large", "port: 65536", "spec.port in body should be less than or equal to 65535"},
+	{"replicas is negative", "replicas: -1", "spec.replicas in body should be greater than or equal to 0"},
+	{"imagePullPolicy has an unknown value", "imagePullPolicy: Sometimes",
 		`spec.imagePullPolicy must be one of "Always", "Never", "IfNotPresent"`},
-	{"its conflict policy is none", "conflictPolicy: Force", `spec.conflictPolicy must be one of "Abort", "Yield"`},
-	{"its deletion policy is none", "deletionPolicy: Retain", `spec.deletionPolicy must be one of "Delete", "Orphan"`},
+	{"conflictPolicy has an unknown value", "conflictPolicy: Force", `spec.conflictPolicy must be one of "Abort", "Yield"`},
+	{"deletionPolicy has an unknown value", "deletionPolicy: Retain", `spec.deletionPolicy must be one of "Delete", "Orphan"`},
 	{"an env entry has an empty name", `env: [{name: ""}]`, "each entry of spec.env needs a name that is not empty"},
 	{"an env entry has both a value and a reference", "env: [{name: A, value: a, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]",
 		"an entry of spec.env has both value and valueFrom: keep one of the two"},
-	{"a liveness probe does nothing", "livenessProbe: {periodSeconds: 3}",
+	{"a liveness probe has no handler", "livenessProbe: {periodSeconds: 3}",
 		"spec.livenessProbe needs exactly one of exec, httpGet, tcpSocket and grpc"},
-	{"a liveness probe does two things", "livenessProbe: {tcpSocket: {port: 1}, exec: {command: [a]}}",
+	{"a liveness probe has two handlers", "livenessProbe: {tcpSocket: {port: 1}, exec: {command: [a]}}",
 		"spec.livenessProbe needs exactly one of exec, httpGet, tcpSocket and grpc"},
-	{"a liveness probe has a threshold of success", "livenessProbe: {tcpSocket: {port: 1}, successThreshold: 2}",
+	{"a liveness probe has a successThreshold above 1", "livenessProbe: {tcpSocket: {port: 1}, successThreshold: 2}",
 		"spec.livenessProbe.successThreshold must be 1: remove it"},
-	{"a readiness probe does nothing", "readinessProbe: {}",
+	{"a readiness probe has no handler", "readinessProbe: {}",
 		"spec.readinessProbe needs exactly one of exec, httpGet, tcpSocket and grpc"},
-	{"a startup probe does nothing", "startupProbe: {periodSeconds: 3}",
+	{"a startup probe has no handler", "startupProbe: {periodSeconds: 3}",
 		"spec.startupProbe needs exactly one of exec, httpGet, tcpSocket and grpc"},
-	{"a startup probe has a threshold of success", "startupProbe: {tcpSocket: {port: 1}, successThreshold: 2}",
+	{"a startup probe has a successThreshold above 1", "startupProbe: {tcpSocket: {port: 1}, successThreshold: 2}",
 		"spec.startupProbe.successThreshold must be 1: remove it"},
-	{"an env entry refers to nothing", "env: [{name: A, valueFrom: {}}]", "valueFrom of an entry of spec.env needs exactly one source"},
-	{"an env entry refers to two things", "env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}, configMapKeyRef: {name: a, key: b}}}]",
+	{"an env entry's valueFrom has no source", "env: [{name: A, valueFrom: {}}]", "valueFrom of an entry of spec.env needs exactly one source"},
+	{"an env entry's valueFrom has two sources", "env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}, configMapKeyRef: {name: a, key: b}}}]",
 		"valueFrom of an entry of spec.env needs exactly one source"},
-	{"an envFrom entry refers to nothing", "envFrom: [{prefix: A_}]", "each entry of spec.envFrom needs exactly one of configMapRef and secretRef"},
-	{"an envFrom entry refers to two things", "envFrom: [{configMapRef: {name: a}, secretRef: {name: a}}]",
+	{"an envFrom entry has no source", "envFrom: [{prefix: A_}]", "each entry of spec.envFrom needs exactly one of configMapRef and secretRef"},
+	{"an envFrom entry has two sources", "envFrom: [{configMapRef: {name: a}, secretRef: {name: a}}]",
 		"each entry of spec.envFrom needs exactly one of configMapRef and secretRef"},
-	{"it claims a resource of the pod", "resources: {claims: [{name: gpu}]}",
+	{"resources.claims is set", "resources: {claims: [{name: gpu}]}",
 		"spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"},
 	{"a liveness probe has a negative number", "livenessProbe: {tcpSocket: {port: 1}, failureThreshold: -1}",
 		"spec.livenessProbe has a negative number: delays, periods and thresholds are 0 or more"},
@@ -103,24 +103,24 @@ var refusals = []refusal{
 		"spec.startupProbe has a negative number: delays, periods and thresholds are 0 or more"},
 	{"a readiness probe has a grace period", "readinessProbe: {tcpSocket: {port: 1}, terminationGracePeriodSeconds: 5}",
 		"spec.readinessProbe.terminationGracePeriodSeconds is not allowed, since a failing readiness probe does not stop the container: remove it"},
-	{"a liveness probe asks a port number that cannot be", "livenessProbe: {httpGet: {port: 0}}", badPort("livenessProbe")},
-	{"a readiness probe asks a port number that cannot be", "readinessProbe: {tcpSocket: {port: 65536}}", badPort("readinessProbe")},
-	{"a startup probe asks a port number that cannot be", "startupProbe: {grpc: {port: 0}}", badPort("startupProbe")},
-	{"a probe asks a port by a name that is too long", "readinessProbe: {httpGet: {port: abcdefghijklmnop}}", badPort("readinessProbe")},
-	{"a probe asks a port by a name in capitals", "readinessProbe: {httpGet: {port: App}}", badPort("readinessProbe")},
-	{"a probe asks a port by a number in quotes", "readinessProbe: {tcpSocket: {port: '8080'}}", badPort("readinessProbe")},
-	{"a probe asks a port by a name that ends badly", "readinessProbe: {tcpSocket: {port: app-}}", badPort("readinessProbe")},
+	{"a liveness probe has a port number out of range", "livenessProbe: {httpGet: {port: 0}}", badPort("livenessProbe")},
+	{"a readiness probe has a port number out of range", "readinessProbe: {tcpSocket: {port: 65536}}", badPort("readinessProbe")},
+	{"a startup probe has a port number out of range", "startupProbe: {grpc: {port: 0}}", badPort("startupProbe")},
+	{"a probe's port name is too long", "readinessProbe: {httpGet: {port: abcdefghijklmnop}}", badPort("readinessProbe")},
+	{"a probe's port name has a capital letter", "readinessProbe: {httpGet: {port: App}}", badPort("readinessProbe")},
+	{"a probe's port is a quoted number", "readinessProbe: {tcpSocket: {port: '8080'}}", badPort("readinessProbe")},
+	{"a probe's port name ends with a hyphen", "readinessProbe: {tcpSocket: {port: app-}}", badPort("readinessProbe")},
 	{"a liveness probe has no command to run", "livenessProbe: {exec: {}}", "spec.livenessProbe.exec needs a command"},
 	{"a startup probe has an empty command to run", "startupProbe: {exec: {command: []}}", "spec.startupProbe.exec needs a command"},
 	{"a readiness probe has no command to run", "readinessProbe: {exec: {command: []}}", "spec.readinessProbe.exec needs a command"},
-	{"a liveness probe has a scheme that is none", "livenessProbe: {httpGet: {port: 80, scheme: http}}", "spec.livenessProbe.httpGet.scheme must be HTTP or HTTPS"},
-	{"a startup probe has a scheme that is none", "startupProbe: {httpGet: {port: 80, scheme: TCP}}", "spec.startupProbe.httpGet.scheme must be HTTP or HTTPS"},
-	{"a readiness probe has a scheme that is none", "readinessProbe: {httpGet: {port: 80, scheme: FTP}}", "spec.readinessProbe.httpGet.scheme must be HTTP or HTTPS"},
-	{"it has more than 1000 env entries", "env: [" + manyVariables(1001) + "]", "spec.env: Too many: 1001: must have at most 1000 items"},
+	{"a liveness probe has an unknown scheme", "livenessProbe: {httpGet: {port: 80, scheme: http}}", "spec.livenessProbe.httpGet.scheme must be HTTP or HTTPS"},
+	{"a startup probe has an unknown scheme", "startupProbe: {httpGet: {port: 80, scheme: TCP}}", "spec.startupProbe.httpGet.scheme must be HTTP or HTTPS"},
+	{"a readiness probe has an unknown scheme", "readinessProbe: {httpGet: {port: 80, scheme: FTP}}", "spec.readinessProbe.httpGet.scheme must be HTTP or HTTPS"},
+	{"env has more than 1000 entries", "env: [" + manyVariables(1001) + "]", "spec.env: Too many: 1001: must have at most 1000 items"},
 }
 
 var _ = Describe("An Application", func() {
-	It("is refused as it is written, by POST and by Server-Side Apply, whichever rule it breaks", func(ctx SpecContext) {
+	It("is rejected on POST and on Server-Side Apply when it breaks any validation rule", func(ctx SpecContext) {
 		for _, r := range refusals {
 			object := manifest("{image: registry.example/web:1, " + r.spec + "}")
 			Expect(env.CreateYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by POST, if %s", r.because)
@@ -128,41 +128,41 @@ var _ = Describe("An Application", func() {
 		}
 	})
 
-	It("is refused without an image worth the name", func(ctx SpecContext) {
+	It("is rejected when its image is missing, empty or padded with white space", func(ctx SpecContext) {
 		expectRefused(ctx, web, "{replicas: 1}", "spec.image: Required value")
 		expectRefused(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long")
 		expectRefused(ctx, web, `{image: " registry.example/web:1"}`, badImage)
 		expectRefused(ctx, web, `{image: "registry.example/web:1 "}`, badImage)
 	})
 
-	It("FR-23: is refused if an env name is there twice, also when it exists already", func(ctx SpecContext) {
+	It("is rejected on creation and on update when two variables have the same name", func(ctx SpecContext) {
 		const spec = "{image: registry.example/web:1, env: [{name: A, value: a}, {name: B}, {name: A, value: b}]}"
-		By("writing it anew")
+		By("creating the Application with the duplicate")
 		expectRefused(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`)
 
-		By("writing it over another")
+		By("adding the duplicate to an existing Application")
 		file := writeFile(manifest("{image: registry.example/web:1, env: [{name: A, value: a}]}"))
 		kubectl(ctx, "apply", "-f", file)
 		expectRefused(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`, "already exists")
 		eventuallySynced(ctx)
 	})
 
-	DescribeTable("FR-27: is refused if its name does not suit its children:",
+	DescribeTable("is rejected when its name is not a valid Service name:",
 		func(ctx SpecContext, name string) {
 			expectRefused(ctx, name, "{image: registry.example/web:1}", badName)
 		},
-		Entry("with a dot", "web.example"),
-		Entry("that begins with a digit", "1web"),
-		Entry("of 64 characters", strings.Repeat("w", 64)),
+		Entry("a name with a dot", "web.example"),
+		Entry("a name that begins with a digit", "1web"),
+		Entry("a name of 64 characters", strings.Repeat("w", 64)),
 	)
 
-	It("takes every port that a probe can have", func(ctx SpecContext) {
+	It("is accepted with every valid form of probe port", func(ctx SpecContext) {
 		given(ctx, `{image: registry.example/web:1, port: 8080, livenessProbe: {httpGet: {port: 1, scheme: HTTPS}},
 			readinessProbe: {tcpSocket: {port: app}}, startupProbe: {grpc: {port: 65535}}}`)
 		given(ctx, "{image: registry.example/web:1, readinessProbe: {httpGet: {port: abc-1-8080-defg}}, livenessProbe: {exec: {command: [a]}}, startupProbe: {tcpSocket: {port: 80-a}}}")
 	})
 
-	It("works throughout with a name of 63 characters", func(ctx SpecContext) {
+	It("is synced when its name has the maximum length of 63 characters", func(ctx SpecContext) {
 		name := strings.Repeat("w", 63)
 		manifest := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, exposedSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, manifest)).To(Succeed())

@@ -20,32 +20,32 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A webhook that reviews Deployments", func() {
-	It("may deny: reported in its words, and overcome when it changes its mind", func(ctx SpecContext) {
+var _ = Describe("A validating webhook for Deployments", func() {
+	It("has its denial reported as Forbidden until it admits the Deployment", func(ctx SpecContext) {
 		webhook := serveWebhook(ctx)
 		webhook.deny("not on a Friday", 0)
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", "not on a Friday"))
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
-		By("letting it deny in other words, which it may have at each try: they are nothing new to tell")
+		By("denying with a different message, which must not cause a status write")
 		before, mark := webhook.reviews(), now()
 		webhook.deny("not on a Saturday either", http.StatusUnprocessableEntity)
 		Eventually(webhook.reviews).Should(BeNumerically(">", before+1))
 		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
 		Expect(the(ctx, application)).To(beForbidden("Deployment", "not on a Friday"))
 
-		By("letting it allow")
+		By("admitting the Deployment")
 		webhook.allow()
 		eventuallySynced(ctx)
 	})
 
-	It("may be broken: reported, tried again, and overcome when it works", func(ctx SpecContext) {
+	It("has its server error reported as ApplyFailed and retried until the webhook works", func(ctx SpecContext) {
 		webhook := serveWebhook(ctx)
 		webhook.breakDown()
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonApplyFailed, ContainSubstring("failed calling webhook")))
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "no person has to act")
+		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "a retried error should not stall the Application")
 		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
 
 		webhook.allow()

@@ -31,13 +31,13 @@ func haveLost(object string, conflicts ...v1alpha1.FieldConflict) types.GomegaMa
 	)
 }
 
-var _ = Describe("A child whose managedFields were wiped", func() {
+var _ = Describe("A child whose managedFields were cleared", func() {
 	const spec = "{image: 'registry.example/web:%d', replicas: 2, port: 8080, expose: ClusterIP, env: [{name: A, value: a%[1]d}], conflictPolicy: %s}"
 	lost := func(field string) v1alpha1.FieldConflict {
 		return onDeployment(field, managedfields.BeforeFirstApply, byUpdate)
 	}
 
-	DescribeTable("is owned again, unforced and by one apply, if it is as the spec wants it,",
+	DescribeTable("is owned again after one unforced apply if it matches the spec, when the clearing happens",
 		func(ctx SpecContext, during func(ctx context.Context, wipe func())) {
 			given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 			rollOut(ctx)
@@ -61,10 +61,10 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 			expectNoFailures()
 		},
 		Entry("while the operator runs", func(_ context.Context, wipe func()) { wipe() }),
-		Entry("while it is down", func(ctx context.Context, wipe func()) { whileOperatorIsDown(ctx, wipe) }),
+		Entry("while the operator is down", func(ctx context.Context, wipe func()) { whileOperatorIsDown(ctx, wipe) }),
 	)
 
-	It("FR-14: is reported as OwnershipLost when a change would seize a field, and the way out that this names works", func(ctx SpecContext) {
+	It("is reported as OwnershipLost when the spec changes a field, and the remedy in the message works", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		wipe(ctx, theDeployment())
 		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
@@ -72,10 +72,10 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 		By("changing the spec")
 		write(ctx, fmt.Sprintf(spec, 2, "Abort"))
 		Eventually(ctx, application).Should(haveLost("Deployment web", lost(appField(`env[name="A"].value`)), lost(imageField)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"), "no silent seizure")
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"), "the live image should not be overwritten")
 		Eventually(ctx, notes).WithArguments(v1alpha1.ReasonOwnershipLost).Should(ConsistOf(ContainSubstring(imageField)))
 
-		By("waking and restarting the operator: it is no loop")
+		By("checking that reconciles and a restart cause no write")
 		waitForQuiet()
 		mark := now()
 		for _, value := range []string{"1", "2", "3"} {
@@ -84,7 +84,7 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
 
-		By("doing what the message says, one field after the other")
+		By("following the remedy for one field at a time")
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:2'")
 		Eventually(ctx, application).Should(haveLost("Deployment web", lost(appField(`env[name="A"].value`))))
 		editApp(ctx, "kubectl-edit", "env: [{name: A, value: a2}]")
@@ -93,7 +93,7 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 		expectNoFailures()
 	})
 
-	It("is reported as OwnershipLost if it changed together with that", func(ctx SpecContext) {
+	It("is reported as OwnershipLost when its image was changed just before the clearing", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		whileOperatorIsDown(ctx, func() {
 			editApp(ctx, "kubectl-edit", "image: 'registry.example/web:theirs'")
@@ -105,7 +105,7 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
 	})
 
-	It("is reported as OwnershipLost under Yield, too, which applies the rest", func(ctx SpecContext) {
+	It("is reported as OwnershipLost under Yield too, and the other fields are applied", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Yield"))
 		wipe(ctx, theDeployment())
 		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
@@ -127,18 +127,18 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 		eventuallySynced(ctx)
 	})
 
-	It("tells that a removed field stays, instead of being plainly Synced", func(ctx SpecContext) {
+	It("keeps a field that is removed from the spec, and the Synced message names the leftover", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		wipe(ctx, theDeployment())
 		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
 		write(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(2)))
 		waitForQuiet()
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1), "nobody can tell whose it is")
+		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1), "the variable should remain, because its owner is unknown")
 		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(`env[name="A"]`)))
 	})
 
-	It("is wiped again and again without a loop", func(ctx SpecContext) {
+	It("causes no write loop when the clearing is repeated", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		waitForQuiet()
 		mark := now()
@@ -153,8 +153,8 @@ var _ = Describe("A child whose managedFields were wiped", func() {
 	})
 })
 
-var _ = Describe("A child of more managers than the API server keeps apart", func() {
-	It("FR-14: is contested by ancient-changes, and the way out works", func(ctx SpecContext) {
+var _ = Describe("A child with more Update managers than the API server tracks separately", func() {
+	It("has a conflict with ancient-changes, which ends when the desired value is written", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "manager-0", "image: 'registry.example/web:theirs'")
 		for i := range 12 {

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A field that conflictPolicy Yield gave up", func() {
+var _ = Describe("A field that was yielded under conflictPolicy Yield", func() {
 	const spec = `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: A, value: ours}, {name: B, value: ours}]}`
 	var field string
 
@@ -29,7 +29,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(field))
 	})
 
-	DescribeTable("is taken back, unforced,",
+	DescribeTable("is owned again without force",
 		func(ctx SpecContext, release func(ctx SpecContext)) {
 			release(ctx)
 			eventuallySynced(ctx)
@@ -38,14 +38,14 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 			Expect(ownedByOperator(child)).To(ContainElement(field))
 			expectNoFailures()
 		},
-		Entry("when its owner leaves it out of an apply", func(ctx SpecContext) {
+		Entry("when the other manager omits the field from an apply", func(ctx SpecContext) {
 			applyDeployment(ctx, "gitops", `  annotations: {gitops: "2"}`)
 			Expect(the(ctx, deployment).Annotations).To(HaveKeyWithValue("gitops", "2"))
 		}),
-		Entry("when its owner sets the wanted value", func(ctx SpecContext) {
+		Entry("when the other manager sets the desired value", func(ctx SpecContext) {
 			applyDeployment(ctx, "gitops", `spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ours}]}]}}}`)
 		}),
-		Entry("when its owner gives up its claim, and nothing else", func(ctx SpecContext) {
+		Entry("when the other manager's entry is removed from managedFields and no value changes", func(ctx SpecContext) {
 			child := the(ctx, deployment)
 			var others []metav1.ManagedFieldsEntry
 			for _, entry := range child.ManagedFields {
@@ -59,23 +59,23 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 		Entry("when the child is deleted", func(ctx SpecContext) {
 			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
 		}),
-		Entry("although its owner acts while the operator is down", func(ctx SpecContext) {
+		Entry("when the other manager releases the field while the operator is down", func(ctx SpecContext) {
 			whileOperatorIsDown(ctx, func() { applyDeployment(ctx, "gitops", "") })
 		}),
 	)
 
-	It("is no longer reported once the spec does not want it, and stays with its owner", func(ctx SpecContext) {
+	It("is no longer reported, and keeps the other manager's value, once it is removed from the spec", func(ctx SpecContext) {
 		given(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: B, value: ours}]}`)
 		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "theirs"), HaveField("Value", "ours")))
 	})
 
-	It("is shared once the spec takes its owner's value", func(ctx SpecContext) {
+	It("is shared once the spec has the other manager's value", func(ctx SpecContext) {
 		given(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: A, value: theirs}, {name: B, value: ours}]}`)
 		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(field))
 		Expect(owned(the(ctx, deployment), "gitops", byApply, "")).To(ContainElement(field))
 	})
 
-	It("is joined by more, and taken back one by one", func(ctx SpecContext) {
+	It("is owned again independently of other yielded fields", func(ctx SpecContext) {
 		scale(ctx, "kubectl", 5)
 		editApp(ctx, "ops", "env: [{name: B, value: theirs}]")
 		Eventually(ctx, application).Should(haveYielded(
@@ -105,19 +105,19 @@ var _ = Describe("The conflict policy", func() {
 		return HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", fmt.Sprintf("registry.example/web:%d", version))))
 	}
 
-	It("can be switched back and forth while a field is contested", func(ctx SpecContext) {
+	It("can be switched between Abort and Yield while a conflict persists", func(ctx SpecContext) {
 		given(ctx, spec("Abort", 1))
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(contested()))
 		write(ctx, spec("Abort", 2))
 		Eventually(ctx, application).Should(haveConflicts(contested()))
 
-		By("yielding: what was held up goes in")
+		By("switching to Yield, which applies the blocked change")
 		write(ctx, spec("Yield", 2))
 		Eventually(ctx, application).Should(haveYielded(contested()))
 		Expect(the(ctx, deployment)).To(haveImage(2))
 
-		By("aborting again: the child stays as it is")
+		By("switching back to Abort, which leaves the Deployment unchanged")
 		before := snapshot(the(ctx, deployment))
 		write(ctx, spec("Abort", 2))
 		Eventually(ctx, application).Should(haveConflicts(contested()))
@@ -125,7 +125,7 @@ var _ = Describe("The conflict policy", func() {
 		Eventually(ctx, application).Should(haveConflicts(contested()))
 		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
 
-		By("yielding, until the field is released")
+		By("switching to Yield until the conflict is resolved")
 		write(ctx, spec("Yield", 3))
 		Eventually(ctx, application).Should(haveYielded(contested()))
 		scale(ctx, "kubectl", 2)
@@ -136,7 +136,7 @@ var _ = Describe("The conflict policy", func() {
 		expectNoFailures()
 	})
 
-	It("is Abort unless the spec says otherwise, and takes nothing but the two", func(ctx SpecContext) {
+	It("defaults to Abort, and accepts only Abort and Yield", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(contested()))
@@ -144,7 +144,7 @@ var _ = Describe("The conflict policy", func() {
 			ContainSubstring("spec.conflictPolicy"), ContainSubstring(`"Abort", "Yield"`))))
 	})
 
-	DescribeTable("Yield folds in what somebody else takes in a race, and applies once more:",
+	DescribeTable("Yield retries without a field that another manager takes during the apply:",
 		func(ctx SpecContext, take func(ctx SpecContext), contested v1alpha1.FieldConflict) {
 			given(ctx, spec("Yield", 1))
 			met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
@@ -154,23 +154,23 @@ var _ = Describe("The conflict policy", func() {
 			mark := now()
 			write(ctx, "{conflictPolicy: Yield, image: 'registry.example/web:2', replicas: 2, imagePullPolicy: Always}")
 			Eventually(ctx, application).Should(haveYielded(contested))
-			Expect(met.Load()).To(BeTrue(), "there was no race")
+			Expect(met.Load()).To(BeTrue(), "the test should have caused the race")
 			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(BeEquivalentTo("Always"))
 
-			By("reading the requests: the refused apply, and the next one after the change is seen")
+			By("checking that one apply was rejected and the retry succeeded")
 			sent := codes(writesSince(mark, cluster.OnResource("deployments")))
 			Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}), "%v", sent)
-			Expect(len(sent)).To(BeNumerically("<=", 3), "one more if the change is seen late: %v", sent)
+			Expect(len(sent)).To(BeNumerically("<=", 3), "a stale cache should cause at most one extra attempt: %v", sent)
 			for _, write := range writesSince(mark, cluster.OnResource("applications/status")) {
 				Expect(write.RequestBody()).NotTo(ContainSubstring(v1alpha1.ReasonFieldConflict))
 			}
 			Expect(loggedErrors()).To(BeEmpty())
 		},
-		Entry("a value", func(ctx SpecContext) { applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership) }, onDeployment(imageField, "gitops", byApply)),
+		Entry("the image", func(ctx SpecContext) { applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership) }, onDeployment(imageField, "gitops", byApply)),
 		Entry("the replicas", func(ctx SpecContext) { scale(ctx, "kubectl", 5) }, onDeployment(replicasField, "kubectl", byUpdate, "scale")),
 	)
 
-	It("Yield folds in a second race by the event that it is", func(ctx SpecContext) {
+	It("Yield also yields a second field that another manager takes during the retry", func(ctx SpecContext) {
 		given(ctx, spec("Yield", 1))
 		gate, round := addGate(ctx), int32(0)
 		gate.once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
@@ -187,7 +187,7 @@ var _ = Describe("The conflict policy", func() {
 		Expect(round).To(BeEquivalentTo(1))
 	})
 
-	It("Abort reports what somebody else takes in a race, and tries no more", func(ctx SpecContext) {
+	It("Abort reports a field that another manager takes during the apply, and does not retry", func(ctx SpecContext) {
 		given(ctx, spec("Abort", 1))
 		addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
 			scale(ctx, "kubectl", 5)

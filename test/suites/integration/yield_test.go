@@ -57,7 +57,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 	const spec = `{conflictPolicy: Yield, image: "registry.example/web:%d", replicas: 2, port: 8080, expose: ClusterIP, command: [serve],
 		env: [{name: A, value: "ours-%[1]d"}, {name: B, value: "ours-%[1]d"}]}`
 
-	It("does not give up a container: a renamed one waits, and says so", func(ctx SpecContext) {
+	It("reports a conflict instead of yielding when a renamed container has another manager's field", func(ctx SpecContext) {
 		const renamed = `{conflictPolicy: Yield, image: "registry.example/web:2", containerName: web}`
 		given(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1"}`)
 		applyDeployment(ctx, "tuner", "spec: {template: {spec: {containers: [{name: app, tty: true}]}}}")
@@ -73,11 +73,11 @@ var _ = Describe("conflictPolicy Yield", func() {
 		expectNoFailures()
 	})
 
-	It("gives up exactly the contested fields, and applies all others", func(ctx SpecContext) {
+	It("omits exactly the conflicting fields and applies all others", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1))
 		deploymentFields, serviceFields := ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))
 
-		By("letting others take a scalar, an item's value, a whole list, and a field of the Service")
+		By("taking a scalar, a list item's value, an atomic list and a Service field as other managers")
 		applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership)
 		editApp(ctx, "kubectl-edit", "command: [theirs], env: [{name: A, value: theirs}]")
 		scale(ctx, "kubectl", 5)
@@ -91,7 +91,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		)
 		Eventually(ctx, application).Should(yielded)
 
-		By("changing everything in the spec")
+		By("changing the image and the variables in the spec")
 		write(ctx, fmt.Sprintf(spec, 2))
 		Eventually(ctx, application).Should(yielded)
 		child := the(ctx, deployment)
@@ -102,7 +102,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 			HaveField("Env", ConsistOf(HaveField("Value", "theirs"), HaveField("Value", "ours-2"))),
 		)))
 
-		By("reading who owns what: everything but that, and the items keep their keys")
+		By("checking that the operator owns all other fields, including the keys of the list items")
 		Expect(ownedByOperator(child)).To(ConsistOf(without(deploymentFields,
 			replicasField, appField("command"), appField(`env[name="A"].value`), imageField)))
 		Expect(ownedByOperator(child)).To(ContainElement(appField(`env[name="A"].name`)))
@@ -110,7 +110,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		expectNoFailures()
 	})
 
-	It("leaves what has nothing but its key valid: a container, an env entry, a port", func(ctx SpecContext) {
+	It("keeps a container, a variable and a port valid when only their keys are left to apply", func(ctx SpecContext) {
 		const minimal = `{conflictPolicy: Yield, image: "registry.example/web:1", port: 8080, env: [{name: A, value: ours}], expose: NodePort}`
 		given(ctx, minimal)
 		port := appField(`ports[containerPort=8080,protocol="TCP"]`)
@@ -124,7 +124,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 			onService(servicePort+".targetPort", "ops", byUpdate), // its name is a default, and gives way
 		))
 
-		By("making the operator apply that: a new field beside them")
+		By("changing another field of each child, so that the operator applies the reduced intent")
 		write(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", port: 8080, env: [{name: A, value: ours}], expose: ClusterIP, imagePullPolicy: Always}`)
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("ImagePullPolicy", BeEquivalentTo("Always")))))
 		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("ClusterIP")))
@@ -134,7 +134,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		expectNoFailures()
 	})
 
-	It("lets an Application be Ready, and says on the way what it lacks", func(ctx SpecContext) {
+	It("lets the Application become Ready while the status and an Event name the yielded field", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1))
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveYielded(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
@@ -145,7 +145,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		Expect(kubectl(ctx, "get", "appl", web)).To(MatchRegexp(`FieldsYielded +1 `))
 		Eventually(ctx, notes).WithArguments(v1alpha1.ReasonFieldsYielded).Should(ConsistOf(ContainSubstring(replicasField)))
 
-		By("waking the operator, and restarting it: there is nothing to write")
+		By("checking that reconciles and a restart cause no write")
 		waitForQuiet()
 		mark := now()
 		for _, value := range []string{"1", "2", "3"} {
@@ -155,7 +155,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		expectNoWrites(mark)
 	})
 
-	It("is not Ready while somebody has scaled it to zero: no manager will release that", func(ctx SpecContext) {
+	It("is not Ready after a manual scale to zero, because no manager can release that count", func(ctx SpecContext) {
 		given(ctx, "{conflictPolicy: Yield, image: 'registry.example/web:1', replicas: 3}")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		rollOut(ctx)
@@ -165,14 +165,14 @@ var _ = Describe("conflictPolicy Yield", func() {
 			haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonFieldsYielded),
 		))
 
-		By("doing what the message says")
+		By("scaling to the count in the spec, as the message advises")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		eventuallySynced(ctx)
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
 
-	DescribeTable("does not drop a field that was the operator's own and was seized",
+	DescribeTable("yields, without a write loop, a field that another manager took while the operator was down",
 		func(ctx SpecContext, seize func(ctx SpecContext), conflict v1alpha1.FieldConflict) {
 			given(ctx, fmt.Sprintf(spec, 1))
 			whileOperatorIsDown(ctx, func() { seize(ctx) })
@@ -183,11 +183,11 @@ var _ = Describe("conflictPolicy Yield", func() {
 			expectNoWrites(mark)
 			Expect(the(ctx, application)).To(haveYielded(conflict))
 		},
-		Entry("by force", func(ctx SpecContext) { applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership) }, onDeployment(imageField, "gitops", byApply)),
+		Entry("by a forced apply", func(ctx SpecContext) { applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership) }, onDeployment(imageField, "gitops", byApply)),
 		Entry("by an Update", func(ctx SpecContext) { editApp(ctx, "kubectl-edit", `env: [{name: B, value: theirs}]`) },
 			onDeployment(appField(`env[name="B"].value`), "kubectl-edit", byUpdate)),
-		Entry("through a subresource", func(ctx SpecContext) { scale(ctx, "autoscaler", 6) }, onDeployment(replicasField, "autoscaler", byUpdate, "scale")),
-		Entry("in a Service", func(ctx SpecContext) { edit(ctx, "balancer", theService(), "{spec: {type: LoadBalancer}}") },
+		Entry("through the scale subresource", func(ctx SpecContext) { scale(ctx, "autoscaler", 6) }, onDeployment(replicasField, "autoscaler", byUpdate, "scale")),
+		Entry("by an Update of the Service", func(ctx SpecContext) { edit(ctx, "balancer", theService(), "{spec: {type: LoadBalancer}}") },
 			onService(".spec.type", "balancer", byUpdate)),
 	)
 })
