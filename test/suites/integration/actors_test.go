@@ -45,7 +45,7 @@ func deployment(ctx context.Context) (*appsv1.Deployment, error) { return get[ap
 func service(ctx context.Context) (*corev1.Service, error)       { return get[corev1.Service](ctx) }
 
 // the returns what must be there.
-func the[T client.Object](ctx context.Context, read func(context.Context) (T, error)) T {
+func mustGet[T client.Object](ctx context.Context, read func(context.Context) (T, error)) T {
 	GinkgoHelper()
 	object, err := read(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -59,9 +59,9 @@ func stub[T client.Object](object T) T {
 	return object
 }
 
-func theApplication() *v1alpha1.Application { return stub(&v1alpha1.Application{}) }
-func theDeployment() *appsv1.Deployment     { return stub(&appsv1.Deployment{}) }
-func theService() *corev1.Service           { return stub(&corev1.Service{}) }
+func applicationStub() *v1alpha1.Application { return stub(&v1alpha1.Application{}) }
+func deploymentStub() *appsv1.Deployment     { return stub(&appsv1.Deployment{}) }
+func serviceStub() *corev1.Service           { return stub(&corev1.Service{}) }
 
 func manifest(spec string) string {
 	return fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", web, spec)
@@ -83,7 +83,7 @@ func given(ctx context.Context, spec string) {
 // touch wakes the operator without changing anything that it cares about.
 func touch(ctx context.Context, value string) {
 	GinkgoHelper()
-	Expect(env.MergeYAML(ctx, "toucher", theApplication(), fmt.Sprintf("{metadata: {labels: {touched: %q}}}", value))).To(Succeed())
+	Expect(env.MergeYAML(ctx, "toucher", applicationStub(), fmt.Sprintf("{metadata: {labels: {touched: %q}}}", value))).To(Succeed())
 }
 
 // edit changes an object as kubectl edit does: managedFields record an Update.
@@ -115,14 +115,14 @@ func childManifest(apiVersion, kind, rest string) string {
 func scale(ctx context.Context, manager string, replicas int32) {
 	GinkgoHelper()
 	body := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
-	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(), client.WithSubResourceBody(body), client.FieldOwner(manager))).To(Succeed())
+	Expect(env.Client.SubResource("scale").Update(ctx, deploymentStub(), client.WithSubResourceBody(body), client.FieldOwner(manager))).To(Succeed())
 }
 
 // rollOut does what the Deployment controller and the kubelets would do in the end.
 func rollOut(ctx context.Context) {
 	GinkgoHelper()
 	Expect(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		replicas := ptr.Deref(child.Spec.Replicas, 1)
 		child.Status = appsv1.DeploymentStatus{
 			ObservedGeneration: child.Generation,

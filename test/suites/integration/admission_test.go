@@ -30,7 +30,7 @@ var _ = Describe("Admission control of the children", func() {
 
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", "exceeded quota: few"))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("raising the quota")
 		setQuota("5")
@@ -44,7 +44,7 @@ var _ = Describe("Admission control of the children", func() {
 
 		write(ctx, "{image: registry.example/web:1, replicas: 4, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("lowering the replicas to comply with the policy")
 		given(ctx, "{image: registry.example/web:1, replicas: 3, port: 8080, expose: ClusterIP}")
@@ -54,7 +54,7 @@ var _ = Describe("Admission control of the children", func() {
 		Eventually(ctx, application).Should(beForbidden("Deployment", "at most three, says the platform team"))
 		kubectl(ctx, "delete", "validatingadmissionpolicy,validatingadmissionpolicybinding", name)
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
 	It("asks for two separate edits when a policy that the live Deployment violates blocks the replica hand-over", func(ctx SpecContext) {
@@ -71,9 +71,9 @@ var _ = Describe("Admission control of the children", func() {
 		By("making the two edits separately, as the message advises")
 		given(ctx, "{image: new.example/web:1, replicas: 3}")
 		given(ctx, "{image: new.example/web:1}")
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
 		Expect(liveImage(ctx)).To(Equal("new.example/web:1"))
-		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 	})
 
 	It("asks for two separate edits when a policy that the live Deployment violates blocks a strategy change", func(ctx SpecContext) {
@@ -138,40 +138,40 @@ var _ = Describe("Admission control of the children", func() {
 		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(`containers[name="app"].image`))
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(mutated)
-		before := the(ctx, deployment)
+		before := mustGet(ctx, deployment)
 		Expect(before.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:1"))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
-		before = the(ctx, deployment)
+		before = mustGet(ctx, deployment)
 
 		By("triggering twenty reconciles through the Application and twenty through the Deployment")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		for i := range 20 {
 			touch(ctx, strconv.Itoa(i))
-			edit(ctx, "somebody", theDeployment(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations are part of the generation
+			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations are part of the generation
 		}
 		waitForQuiet()
 		Expect(appliesTo("deployments", mark)).To(BeZero())
-		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
-		Expect(the(ctx, application)).To(mutated)
+		Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
+		Expect(mustGet(ctx, application)).To(mutated)
 
 		By("deleting the Deployment, which the operator re-creates without throttling")
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(before.UID))))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
-		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
-		before = the(ctx, deployment)
+		Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
+		before = mustGet(ctx, deployment)
 
 		By("changing the image, which causes exactly one new generation")
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(mutated)
 		waitForQuiet()
-		after := the(ctx, deployment)
+		after := mustGet(ctx, deployment)
 		Expect(after.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:2"))
 		Expect(after.Generation).To(Equal(before.Generation + 1))
-		Expect(the(ctx, application)).To(mutated)
+		Expect(mustGet(ctx, application)).To(mutated)
 	},
 		Entry("by a webhook", func(ctx context.Context) {
 			rewriteDeployments(ctx, func(d *appsv1.Deployment) {
@@ -212,15 +212,15 @@ var _ = Describe("Admission control of the children", func() {
 
 		Expect(webhook.Unregister(ctx)).To(Succeed())
 		Eventually(ctx, imageOfProbe).ShouldNot(HavePrefix("mirror.example"))
-		edit(ctx, "somebody", theDeployment(), "{metadata: {annotations: {note: a}}}")
+		edit(ctx, "somebody", deploymentStub(), "{metadata: {annotations: {note: a}}}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", Not(BeEmpty())))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal(image))
 	})
 
 	It("takes the replicas back and applies the rest of the spec when a webhook enforces a minimum count", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
 		rewriteDeployments(ctx, func(d *appsv1.Deployment) { d.Spec.Replicas = new(max(*d.Spec.Replicas, 2)) })
 		Eventually(ctx, func(ctx context.Context) (*int32, error) {
 			probe := probeDeployment()
@@ -232,9 +232,9 @@ var _ = Describe("Admission control of the children", func() {
 		counted := countReplicas(ctx)
 		write(ctx, "{image: registry.example/web:2, replicas: 1}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(replicasField)))
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 2}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 2}))
 		expectNoFailures()
 	})
 
@@ -257,7 +257,7 @@ var _ = Describe("Admission control of the children", func() {
 			kubectl(ctx, "label", "--overwrite", "deployment/web", fmt.Sprintf("n=%d", i))
 			waitForQuiet()
 		}
-		Expect(the(ctx, application)).To(mutated)
+		Expect(mustGet(ctx, application)).To(mutated)
 	})
 
 	It("reports FieldsMutated when a webhook drops a field that the spec sets to false", func(ctx SpecContext) {
@@ -270,7 +270,7 @@ var _ = Describe("Admission control of the children", func() {
 		}).Should(BeNil())
 		write(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {automountServiceAccountToken: false}}}}}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated", ContainSubstring("automountServiceAccountToken")))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	It("names a webhook as a possible source of an injected container that has no owner", func(ctx SpecContext) {
@@ -288,7 +288,7 @@ var _ = Describe("Admission control of the children", func() {
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", ContainSubstring(
 			`no owner on record: .spec.template.spec.containers[name="mesh"]. They are left over from an earlier spec, or set by a webhook or policy`)))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	It("does not replace the pods when a webhook pins tags to digests and the tag is pushed again", func(ctx SpecContext) {
@@ -300,7 +300,7 @@ var _ = Describe("Admission control of the children", func() {
 
 		By("pushing the tag again, labelling the Deployment, and restarting the operator")
 		push("@sha256:b")
-		mark := now()
+		mark := auditMark()
 		kubectl(ctx, "label", "deployment/web", "note=mine")
 		waitForQuiet()
 		whileOperatorIsDown(ctx, func() {})
@@ -325,7 +325,7 @@ var _ = Describe("Admission control of the children", func() {
 		waitForQuiet()
 		whileOperatorIsDown(ctx, func() {})
 		waitForQuiet()
-		Expect(the(ctx, application)).To(haveCondition("Synced", "True", "FieldsMutated"))
+		Expect(mustGet(ctx, application)).To(haveCondition("Synced", "True", "FieldsMutated"))
 		write(ctx, "{"+pods+"}")
 		waitForQuiet()
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
@@ -373,7 +373,7 @@ var _ = Describe("Admission control of the children", func() {
 		_, push := pinImages(ctx)
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: NodePort}}")
 		write(ctx, "{image: registry.example/web:2, port: 8080, portName: http, expose: ClusterIP}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "FieldConflict", ContainSubstring("until the Service can follow")))
 		waitForQuiet()
@@ -382,7 +382,7 @@ var _ = Describe("Admission control of the children", func() {
 		Expect(liveImage(ctx)).To(Equal("registry.example/web:1@sha256:a"))
 
 		By("resolving the conflict")
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: ClusterIP}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: ClusterIP}}")
 		Eventually(ctx, liveImage).Should(Equal("registry.example/web:2@sha256:b"))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort.StrVal", "http"))))
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "FieldsMutated"))
@@ -414,7 +414,7 @@ func probedImage(ctx context.Context) (string, error) {
 
 // liveImage returns the image of the Deployment.
 func liveImage(ctx context.Context) string {
-	return the(ctx, deployment).Spec.Template.Spec.Containers[0].Image
+	return mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image
 }
 
 // rewriteDeployments registers a webhook that changes the Deployments of the spec's namespace. It goes with the spec.

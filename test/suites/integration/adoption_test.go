@@ -13,7 +13,7 @@ import (
 )
 
 // fittingSpec is that of a Deployment made by hand which an Application could take over.
-const fittingSpec = `
+const adoptableSpec = `
 spec:
   replicas: 2
   selector: {matchLabels: {app: web, owner: application-operator}}
@@ -35,14 +35,14 @@ func consentTo(ctx context.Context, name, object string) {
 var _ = Describe("An existing object with the adopt annotation", func() {
 	It("is adopted by one unforced apply and keeps its existing fields", func(ctx SpecContext) {
 		By("creating a Deployment and a Service by hand, without the operator's label")
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		applyService(ctx, "somebody", consent(web)+"\nspec: {ports: [{name: app, port: 8080, targetPort: app}], sessionAffinity: ClientIP}")
-		deploymentBefore, serviceBefore := the(ctx, deployment), the(ctx, service)
+		deploymentBefore, serviceBefore := mustGet(ctx, deployment), mustGet(ctx, service)
 
 		By("applying an Application of the same name")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
-		app := the(ctx, application)
-		child, service := the(ctx, deployment), the(ctx, service)
+		app := mustGet(ctx, application)
+		child, service := mustGet(ctx, deployment), mustGet(ctx, service)
 		Expect(child).To(beControlledBy(app))
 		Expect(child.UID).To(Equal(deploymentBefore.UID))
 		Expect(child.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Ports", ConsistOf(HaveField("ContainerPort", BeEquivalentTo(8080))))))
@@ -57,36 +57,36 @@ var _ = Describe("An existing object with the adopt annotation", func() {
 		By("releasing the original manager's fields, which leaves only the fields of the spec")
 		applyDeployment(ctx, "somebody", "")
 		given(ctx, "{image: registry.example/web:2, replicas: 2, port: 8080, expose: ClusterIP}")
-		Expect(the(ctx, deployment).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
-		Expect(the(ctx, deployment)).To(beControlledBy(app), "the annotation should only be needed for the adoption itself")
+		Expect(mustGet(ctx, deployment).Annotations).NotTo(HaveKey(v1alpha1.AnnotationAdopt))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(app), "the annotation should only be needed for the adoption itself")
 	})
 
 	It("keeps its pod template, without the default labels, when the spec matches the template", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
-		before := the(ctx, deployment)
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
+		before := mustGet(ctx, deployment)
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		Expect(the(ctx, deployment)).To(And(beControlledBy(the(ctx, application)), HaveField("Spec", before.Spec)))
-		expectRest(ctx)
+		Expect(mustGet(ctx, deployment)).To(And(beControlledBy(mustGet(ctx, application)), HaveField("Spec", before.Spec)))
+		expectQuietRestart(ctx)
 	})
 
 	It("is adopted when the annotation is added after the Application was created", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", fittingSpec)
+		applyDeployment(ctx, "somebody", adoptableSpec)
 		applyService(ctx, "somebody", "spec: {ports: [{name: http, port: 80}]}")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 
 		consentTo(ctx, web, "deployment/web")
-		Eventually(ctx, application).Should(beRefused("Service"))
-		Eventually(ctx, deployment).Should(beControlledBy(the(ctx, application)))
+		Eventually(ctx, application).Should(haveResourceExists("Service"))
+		Eventually(ctx, deployment).Should(beControlledBy(mustGet(ctx, application)))
 		consentTo(ctx, web, "service/web")
 		eventuallySynced(ctx)
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(80)), HaveField("Port", BeEquivalentTo(8080))))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(80)), HaveField("Port", BeEquivalentTo(8080))))
 	})
 
 	It("is adopted when the annotation is added while the operator is down", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", fittingSpec)
+		applyDeployment(ctx, "somebody", adoptableSpec)
 		write(ctx, "{image: registry.example/web:1}")
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		whileOperatorIsDown(ctx, func() { consentTo(ctx, web, "deployment/web") })
 		eventuallySynced(ctx)
 	})
@@ -94,74 +94,74 @@ var _ = Describe("An existing object with the adopt annotation", func() {
 	DescribeTable("is left unchanged, and the status gives the reason, when",
 		func(ctx SpecContext, metadata, spec string, reason types.GomegaMatcher) {
 			applyDeployment(ctx, "somebody", metadata+spec)
-			before := snapshot(the(ctx, deployment))
+			before := snapshot(mustGet(ctx, deployment))
 			write(ctx, exposedSpec)
-			Eventually(ctx, application).Should(beRefused("Deployment", reason))
-			Eventually(ctx, service).Should(beControlledBy(the(ctx, application)))
+			Eventually(ctx, application).Should(haveResourceExists("Deployment", reason))
+			Eventually(ctx, service).Should(beControlledBy(mustGet(ctx, application)))
 			waitForQuiet()
-			Expect(snapshot(the(ctx, deployment))).To(Equal(before))
+			Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
 			Expect(appliesTo("deployments", begin)).To(BeZero())
-			Eventually(ctx, notes).WithArguments(v1alpha1.ReasonResourceExists).Should(ConsistOf(reason))
+			Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonResourceExists).Should(ConsistOf(reason))
 		},
-		Entry("the annotation names another Application", consent("other"), fittingSpec, ContainSubstring("does not belong to this Application")),
-		Entry("the annotation is empty", consent(""), fittingSpec, ContainSubstring("does not belong to this Application")),
+		Entry("the annotation names another Application", consent("other"), adoptableSpec, ContainSubstring("does not belong to this Application")),
+		Entry("the annotation is empty", consent(""), adoptableSpec, ContainSubstring("does not belong to this Application")),
 		Entry("the object has a different selector", consent(web), foreignDeployment,
 			And(ContainSubstring("cannot be adopted"), ContainSubstring(`"made=by-hand"`), ContainSubstring("cannot be changed"))),
 		Entry("the object already has a controller", consent(web)+
 			"\n  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gateway, uid: 11111111-2222-3333-4444-555555555555, controller: true}]",
-			fittingSpec, And(ContainSubstring("cannot be adopted"), ContainSubstring("already controlled by ConfigMap gateway"))),
+			adoptableSpec, And(ContainSubstring("cannot be adopted"), ContainSubstring("already controlled by ConfigMap gateway"))),
 	)
 
 	It("is not adopted when the annotation is on the Application instead of the object", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", fittingSpec)
+		applyDeployment(ctx, "somebody", adoptableSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(
 			"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, annotations: {%s: web}}, spec: {image: registry.example/web:2}}",
 			v1alpha1.AnnotationAdopt))).To(Succeed())
-		Eventually(ctx, application).Should(beRefused("Deployment"))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
 	It("is not adopted while the Application is paused", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
-		before := snapshot(the(ctx, deployment))
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
+		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, "{image: registry.example/web:1, paused: true}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
-		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("is not adopted under conflictPolicy Abort while a field conflicts", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
-		before := snapshot(the(ctx, deployment))
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
+		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "somebody", byApply)))
 		waitForQuiet()
-		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
 
 		By("setting the spec to the live image")
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("is adopted as soon as its manager resolves a conflict, although the object lacks the operator's label", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "somebody", byApply)))
 		waitForQuiet()
 
 		By("changing only the live image to the spec's value, with no change to metadata or ownership")
-		applyDeployment(ctx, "somebody", consent(web)+strings.ReplaceAll(fittingSpec, "web:1", "web:2"))
+		applyDeployment(ctx, "somebody", consent(web)+strings.ReplaceAll(adoptableSpec, "web:1", "web:2"))
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("is adopted without its conflicting fields under conflictPolicy Yield", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		write(ctx, "{image: registry.example/web:2, conflictPolicy: Yield, env: [{name: NEW, value: a}]}")
 		Eventually(ctx, application).Should(haveYielded(onDeployment(imageField, "somebody", byApply)))
-		child := the(ctx, deployment)
-		Expect(child).To(beControlledBy(the(ctx, application)))
+		child := mustGet(ctx, deployment)
+		Expect(child).To(beControlledBy(mustGet(ctx, application)))
 		Expect(child.Spec.Template.Spec.Containers).To(ConsistOf(And(
 			HaveField("Image", "registry.example/web:1"), HaveField("Env", ConsistOf(HaveField("Name", "NEW"))))))
 		expectNoFailures()
@@ -178,16 +178,16 @@ spec:
       containers: [{name: app, image: "registry.example/web:1", env: [{name: OLD, value: a}], ports: [{name: app, containerPort: 8080}, {containerPort: 9090}]}]`)))
 		const withOld = "{image: registry.example/web:1, port: 8080, env: [{name: OLD, value: a}]}"
 		write(ctx, withOld)
-		Eventually(ctx, deployment).Should(beControlledBy(the(ctx, application)))
+		Eventually(ctx, deployment).Should(beControlledBy(mustGet(ctx, application)))
 
 		By("removing OLD from the spec, which leaves the variable in place because kubectl still owns it")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
 			ContainSubstring(`env[name="OLD"]`), ContainSubstring("containerPort=9090"), ContainSubstring(`"kubectl-client-side-apply"`))))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1))
 
 		By("removing the leftovers as their manager, as the message advises")
-		edit(ctx, "kubectl-client-side-apply", theDeployment(),
+		edit(ctx, "kubectl-client-side-apply", deploymentStub(),
 			`{spec: {template: {spec: {containers: [{name: app, env: [{name: OLD, $patch: delete}], ports: [{containerPort: 9090, $patch: delete}]}]}}}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("OLD"))))
 	})
@@ -195,19 +195,19 @@ spec:
 	It("has list entries without an owner named in the Synced message, as does a child that the operator created", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		editApp(ctx, "ops", "env: [{name: OLD, value: a}]")
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 90, name: old, targetPort: 90}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 90, name: old, targetPort: 90}]}}")
 		waitForQuiet()
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
 			ContainSubstring(`%s of "ops"`, appField(`env[name="OLD"]`))))
-		forget(ctx, "ops", theDeployment())
-		forget(ctx, "ops", theService())
+		dropManager(ctx, "ops", deploymentStub())
+		dropManager(ctx, "ops", serviceStub())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
 			ContainSubstring(`no owner on record: %s`, appField(`env[name="OLD"]`)), ContainSubstring(`no owner on record: .spec.ports[port=90,protocol="TCP"]`))))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 90, $patch: delete}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 90, $patch: delete}]}}")
 		editApp(ctx, "ops", "env: [{name: OLD, $patch: delete}]")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("no owner on record"))))
 	})
@@ -224,7 +224,7 @@ spec:
 		given(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Env", BeEmpty()))))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
 	})

@@ -21,10 +21,10 @@ import (
 )
 
 // fewRejections is how often one object may answer 409 within a story: races happen, hot loops don't.
-const fewRejections = 5
+const maxRejections = 5
 
 // now marks the end of the audit log.
-func now() cluster.Mark {
+func auditMark() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
@@ -103,7 +103,7 @@ func expectWellBehavedWrites(mark cluster.Mark) {
 		if write.Code() == 409 && write.ResponseStatus.Details != nil && len(write.ResponseStatus.Details.Causes) > 0 {
 			object := fmt.Sprintf("%s %s/%s", write.ObjectRef.Resource, write.ObjectRef.Namespace, write.ObjectRef.Name)
 			rejections[object]++
-			Expect(rejections[object]).To(BeNumerically("<=", fewRejections), "a hot loop of conflicts at %s", object)
+			Expect(rejections[object]).To(BeNumerically("<=", maxRejections), "a hot loop of conflicts at %s", object)
 		}
 	}
 }
@@ -124,7 +124,7 @@ func expectApplyEntry(apply cluster.Event) {
 }
 
 // onPurpose are the fields of which a spec of this suite wants the empty value, in a partial object.
-var onPurpose = []string{"annotations", "args", "emptyDir", "nodeSelector", "securityContext", "tolerations"}
+var intentionallyEmpty = []string{"annotations", "args", "emptyDir", "nodeSelector", "securityContext", "tolerations"}
 
 // expectNoEmptyValues claims that an apply carries no value that stands for nothing: each would be owned.
 func expectNoEmptyValues(body map[string]any, patch cluster.Event) {
@@ -133,10 +133,10 @@ func expectNoEmptyValues(body map[string]any, patch cluster.Event) {
 		return // the status mirrors what the children report
 	}
 	version := (&unstructured.Unstructured{Object: body}).GetResourceVersion()
-	claims := version != "" && version != "1" // it repeats what is there, in order to remove it; a creation has version 1
+	isUpdate := version != "" && version != "1" // it repeats what is there, in order to remove it; a creation has version 1
 	walk("", body, func(path string, value any) {
 		name := path[strings.LastIndex(path, ".")+1:]
-		if slices.Contains(onPurpose, name) || claims && name == "resources" {
+		if slices.Contains(intentionallyEmpty, name) || isUpdate && name == "resources" {
 			return
 		}
 		switch v := value.(type) {

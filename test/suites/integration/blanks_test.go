@@ -11,7 +11,7 @@ import (
 )
 
 // blanks is a spec as a template renders it from nothing.
-const blanks = `image: registry.example/web:1
+const nullSpec = `image: registry.example/web:1
   imagePullPolicy:
   command:
   args:
@@ -44,8 +44,8 @@ var _ = Describe("A null in the spec", func() {
 		func(ctx SpecContext, spec string, args ...string) {
 			kubectl(ctx, append(args, "--filename="+writeFile(specManifest(spec)))...)
 			eventuallySynced(ctx)
-			Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:1")))
-			Expect(leaves(ctx, ".spec.replicas")).To(BeEmpty())
+			Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:1")))
+			Expect(ownedLeaves(ctx, ".spec.replicas")).To(BeEmpty())
 
 			By("setting some of the fields, then setting them to null again")
 			kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--filename="+writeFile(specManifest("image: registry.example/web:1\n  port: 80\n  expose: ClusterIP\n  env: [{name: A, value: a}]")))
@@ -54,11 +54,11 @@ var _ = Describe("A null in the spec", func() {
 			eventuallySynced(ctx)
 			Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Env", Not(ContainElement(HaveField("Value", "a")))))))
 		},
-		Entry("a server-side apply", blanks, "apply", "--server-side"),
-		Entry("a client-side apply", blanks, "apply"),
-		Entry("kubectl create", blanks, "create"),
-		Entry("kubectl create, with null replicas", blanks+"\n  replicas:", "create"),
-		Entry("a client-side apply, with null replicas", blanks+"\n  replicas:", "apply"),
+		Entry("a server-side apply", nullSpec, "apply", "--server-side"),
+		Entry("a client-side apply", nullSpec, "apply"),
+		Entry("kubectl create", nullSpec, "create"),
+		Entry("kubectl create, with null replicas", nullSpec+"\n  replicas:", "create"),
+		Entry("a client-side apply, with null replicas", nullSpec+"\n  replicas:", "apply"),
 		Entry("a server-side apply, with nulls in nested fields", inner, "apply", "--server-side"),
 		Entry("a client-side apply, with nulls in nested fields", inner, "apply"),
 	)
@@ -75,7 +75,7 @@ var _ = Describe("A resource quantity in the spec", func() {
 		Expect(podSpec(ctx).Containers[0].Resources.Requests.Cpu().String()).To(Equal("500m"))
 		Expect(podSpec(ctx).Containers[0].Resources.Requests.Memory().Value()).To(BeEquivalentTo(1e9))
 		Expect(podSpec(ctx).Containers[0].Resources.Limits.Cpu().String()).To(Equal("1500m"))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	It("is rejected when it is neither a number nor a quantity string", func(ctx SpecContext) {
@@ -94,7 +94,7 @@ var _ = Describe("An Application that has not been reconciled yet", func() {
 	It("has observedGeneration -1, so that kstatus, Helm and Flux see it as in progress", func(ctx SpecContext) {
 		whileOperatorIsDown(ctx, func() {
 			write(ctx, "{image: registry.example/web:1}")
-			Expect(the(ctx, application).Status).To(Equal(v1alpha1.ApplicationStatus{ObservedGeneration: -1}))
+			Expect(mustGet(ctx, application).Status).To(Equal(v1alpha1.ApplicationStatus{ObservedGeneration: -1}))
 		})
 		eventuallySynced(ctx)
 	})

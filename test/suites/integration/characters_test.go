@@ -15,7 +15,7 @@ var _ = Describe("Characters that YAML forbids or normalizes", func() {
 			{Name: "CSI", Value: "\u009b31m"}, {Name: "NEL", Value: "a\u0085b"}, {Name: "DEL", Value: "\u007f"}, {Name: "NONE", Value: "\ufffe\uffff"},
 			{Name: "BREAKS", Value: " \u2028 \u2029 \n \t "}, {Name: "BOM", Value: "\ufeff"}, {Name: "BEYOND", Value: "\U0001F600\U0010FFFF"},
 		}
-		app := theApplication()
+		app := applicationStub()
 		app.Spec.Image = "registry.example/web:1"
 		for _, variable := range variables {
 			app.Spec.Env = append(app.Spec.Env, v1alpha1.EnvVar{Name: variable.Name, Value: &variable.Value})

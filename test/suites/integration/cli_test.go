@@ -20,19 +20,19 @@ import (
 
 var _ = Describe("The operator binary", func() {
 	It("logs an error and keeps waiting when the API server is unreachable", func(ctx SpecContext) {
-		session := run(ctx, "--kubeconfig="+writeKubeconfig("https://127.0.0.1:1"))
+		session := runOperator(ctx, "--kubeconfig="+writeKubeconfig("https://127.0.0.1:1"))
 		Eventually(session.Err).Should(gbytes.Say("the API server https://127.0.0.1:1 does not answer.*connection refused"))
 		Eventually(session.Interrupt()).Should(gexec.Exit(0))
 	})
 
 	It("exits with a one-line error when the kubeconfig is missing", func(ctx SpecContext) {
-		expectOneLine(run(ctx, "--kubeconfig=no-such-file"), ContainSubstring("no-such-file"))
+		expectOneLineError(runOperator(ctx, "--kubeconfig=no-such-file"), ContainSubstring("no-such-file"))
 	})
 
 	It("exits with a one-line error when it lacks the permission to list Applications", func(ctx SpecContext) {
 		kubeconfig, err := env.KubeconfigFor("nobody")
 		Expect(err).NotTo(HaveOccurred())
-		expectOneLine(run(ctx, "--kubeconfig="+kubeconfig), And(
+		expectOneLineError(runOperator(ctx, "--kubeconfig="+kubeconfig), And(
 			ContainSubstring("the operator's user lacks rights"),
 			ContainSubstring(`User "nobody" cannot list resource "applications"`),
 			ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
@@ -43,8 +43,8 @@ var _ = Describe("The operator binary", func() {
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed())
-			Expect(env.Client.DeleteAllOf(ctx, theApplication(), client.InNamespace(other))).To(Succeed())
-			Expect(env.Client.DeleteAllOf(ctx, theDeployment(), client.InNamespace(other))).To(Succeed())
+			Expect(env.Client.DeleteAllOf(ctx, applicationStub(), client.InNamespace(other))).To(Succeed())
+			Expect(env.Client.DeleteAllOf(ctx, deploymentStub(), client.InNamespace(other))).To(Succeed())
 		})
 
 		By("replacing the ClusterRoleBinding with a RoleBinding in the test namespace")
@@ -65,12 +65,12 @@ var _ = Describe("The operator binary", func() {
 			whileOperatorIsDown(ctx, func() {}) // StopOperator fails unless the code is 0
 		}
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:4"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:4"))
 	})
 })
 
 // run starts the command beside the suite's operator.
-func run(ctx context.Context, args ...string) *gexec.Session {
+func runOperator(ctx context.Context, args ...string) *gexec.Session {
 	GinkgoHelper()
 	args = append([]string{"--metrics-bind-address=0", "--health-probe-bind-address=0"}, args...)
 	session, err := gexec.Start(env.OperatorCommand(ctx, args...), GinkgoWriter, GinkgoWriter)
@@ -80,7 +80,7 @@ func run(ctx context.Context, args ...string) *gexec.Session {
 }
 
 // expectOneLine waits for the end with code 1 and a single line on standard error.
-func expectOneLine(session *gexec.Session, line types.GomegaMatcher) {
+func expectOneLineError(session *gexec.Session, line types.GomegaMatcher) {
 	GinkgoHelper()
 	Eventually(session).Should(gexec.Exit(1))
 	text := string(session.Err.Contents())

@@ -12,13 +12,13 @@ var _ = Describe("A dual-stack Service whose lists the API server completes", fu
 	DescribeTable("stays synced without further writes when the API server adds",
 		func(ctx SpecContext, spec string, families ...corev1.IPFamily) {
 			given(ctx, partialService("ClusterIP", spec))
-			Expect(the(ctx, service).Spec.IPFamilies).To(Equal(families))
-			expectRest(ctx)
+			Expect(mustGet(ctx, service).Spec.IPFamilies).To(Equal(families))
+			expectQuietRestart(ctx)
 			expectNoFailures()
 
 			By("changing the Service type")
 			given(ctx, partialService("NodePort", spec))
-			Expect(the(ctx, service).Spec.IPFamilies).To(Equal(families))
+			Expect(mustGet(ctx, service).Spec.IPFamilies).To(Equal(families))
 			expectNoFailures()
 		},
 		Entry("the second IP family under PreferDualStack", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}", corev1.IPv4Protocol, corev1.IPv6Protocol),
@@ -31,14 +31,14 @@ var _ = Describe("A dual-stack Service whose lists the API server completes", fu
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
 		kubectl(ctx, "label", "service", web, v1alpha1.LabelInstance+"=shop", "--overwrite")
 		given(ctx, partialService("NodePort", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
-		Expect(the(ctx, service).Labels).To(HaveKeyWithValue(v1alpha1.LabelInstance, "shop"))
+		Expect(mustGet(ctx, service).Labels).To(HaveKeyWithValue(v1alpha1.LabelInstance, "shop"))
 	})
 
 	It("loses its second IP family and address when the spec changes to SingleStack", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}"))
 		given(ctx, partialService("ClusterIP", "{ipFamilyPolicy: SingleStack, ipFamilies: [IPv4]}"))
-		Expect(the(ctx, service).Spec.IPFamilies).To(Equal([]corev1.IPFamily{corev1.IPv4Protocol}))
-		Expect(the(ctx, service).Spec.ClusterIPs).To(HaveLen(1))
-		expectRest(ctx)
+		Expect(mustGet(ctx, service).Spec.IPFamilies).To(Equal([]corev1.IPFamily{corev1.IPv4Protocol}))
+		Expect(mustGet(ctx, service).Spec.ClusterIPs).To(HaveLen(1))
+		expectQuietRestart(ctx)
 	})
 })

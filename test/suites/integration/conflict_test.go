@@ -26,20 +26,20 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "gitops", byApply)))
 
 		By("changing the spec, which the conflict blocks")
-		before := the(ctx, deployment)
+		before := mustGet(ctx, deployment)
 		write(ctx, "{image: registry.example/web:2, env: [{name: NEW, value: a}]}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "gitops", byApply)))
-		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
+		Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
 	})
 
 	It("is reported and left unchanged after an Update, such as kubectl edit", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 
-		edit(ctx, "kubectl-edit", theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:hotfix"}]}}}}`)
+		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:hotfix"}]}}}}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 			And(ContainSubstring(imageField), ContainSubstring(`"kubectl-edit" (Update)`), Not(ContainSubstring("hotfix")))))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:hotfix"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:hotfix"))
 	})
 
 	It("is reported and left unchanged after kubectl scale", func(ctx SpecContext) {
@@ -47,15 +47,15 @@ var _ = Describe("A field that another manager owns with another value", func() 
 
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 	})
 
 	It("is reported and left unchanged in a Service", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: NodePort}}")
 		Eventually(ctx, application).Should(haveConflicts(onService(".spec.type", "kubectl-patch", byUpdate)))
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
+		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
 	})
 
 	It("is listed once per manager, in an order that does not depend on the order of the writes", func(ctx SpecContext) {
@@ -63,7 +63,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, env: [{name: B, value: a}, {name: A, value: a}]}")
 		take := func(value string, managers ...string) {
 			setEnv := func(manager, name string) {
-				edit(ctx, manager, theDeployment(), fmt.Sprintf(`{spec: {template: {spec: {containers: [{name: app, env: [{name: %s, value: %s}]}]}}}}`, name, value))
+				edit(ctx, manager, deploymentStub(), fmt.Sprintf(`{spec: {template: {spec: {containers: [{name: app, env: [{name: %s, value: %s}]}]}}}}`, name, value))
 			}
 			setEnv(managers[0], "B")
 			setEnv(managers[1], "A")
@@ -73,7 +73,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 
 		By("changing several fields as several managers")
 		take("first", "zoe", "adam")
-		edit(ctx, "mallory", theService(), `{spec: {ports: [{port: 8080, targetPort: 1}]}}`)
+		edit(ctx, "mallory", serviceStub(), `{spec: {ports: [{port: 8080, targetPort: 1}]}}`)
 		scale(ctx, "scaler", 7)
 		env := func(name string) string {
 			return `.spec.template.spec.containers[name="app"].env[name="` + name + `"].value`
@@ -86,7 +86,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 			onDeployment(imageField, "zoe", byApply),
 			onService(port, "mallory", byUpdate),
 		))
-		Expect(the(ctx, application).Status.ConflictCount).To(BeEquivalentTo(5), "a field with two managers should count once")
+		Expect(mustGet(ctx, application).Status.ConflictCount).To(BeEquivalentTo(5), "a field with two managers should count once")
 
 		By("swapping the fields between the managers")
 		take("second", "adam", "zoe")
@@ -112,12 +112,12 @@ var _ = Describe("A field that another manager owns with another value", func() 
 			HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))),
 		))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 
 		By("scaling back, which lets the operator apply the Deployment")
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 
 	It("causes no apply, because the operator predicts the conflict", func(ctx SpecContext) {
@@ -126,7 +126,7 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 
 		By("triggering several reconciles")
-		mark := now()
+		mark := auditMark()
 		for _, value := range []string{"1", "2", "3", "4", "5"} {
 			touch(ctx, value)
 		}
@@ -143,9 +143,9 @@ var _ = Describe("A field that another manager owns with another value", func() 
 			return "[" + strings.Join(entries, ", ") + "]"
 		}
 		given(ctx, "{image: registry.example/web:1, env: "+variables("ours")+"}")
-		edit(ctx, "vault", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, env: "+variables("theirs")+"}]}}}}")
+		edit(ctx, "vault", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, env: "+variables("theirs")+"}]}}}}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(many)))
-		Expect(the(ctx, application).Status.Message).To(MatchRegexp(`and \d+ more, see status\.conflicts`))
-		Eventually(ctx, reasons).Should(ContainElement("Warning FieldConflict"))
+		Expect(mustGet(ctx, application).Status.Message).To(MatchRegexp(`and \d+ more, see status\.conflicts`))
+		Eventually(ctx, eventReasons).Should(ContainElement("Warning FieldConflict"))
 	})
 })

@@ -20,35 +20,35 @@ spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:1"}]}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
-		mark := now()
+		mark := auditMark()
 		expectNoWrites(mark)
-		Expect(the(ctx, application)).To(beSynced())
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElements(imageField, replicasField))
+		Expect(mustGet(ctx, application)).To(beSynced())
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElements(imageField, replicasField))
 
 		By("releasing the other manager's fields")
 		applyDeployment(ctx, "gitops", "")
 		Eventually(ctx, application).ShouldNot(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(BeEmpty())
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
 
 	It("is shared when the other manager set it first", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
 
 		given(ctx, "{image: registry.example/web:1, replicas: 3}")
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(replicasField))
-		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(replicasField))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(replicasField))
+		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(replicasField))
 	})
 
 	It("becomes a conflict when the spec changes the shared value", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
 		given(ctx, "{image: registry.example/web:1, replicas: 3}")
 
 		write(ctx, "{image: registry.example/web:1, replicas: 4}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl-edit", byUpdate)))
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	})
 
 	It("is shared when the two managers write the same quantity in different forms", func(ctx SpecContext) {
@@ -61,19 +61,19 @@ spec:
   selector: {matchLabels: {app: web, owner: application-operator}}
   template: {spec: {containers: [{name: app, image: "registry.example/web:1", resources: {limits: {cpu: "1", memory: 1Gi}}}]}}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
-		before, mark := the(ctx, deployment), now()
+		before, mark := mustGet(ctx, deployment), auditMark()
 
 		By("triggering several reconciles")
 		for _, value := range []string{"1", "2", "3"} {
 			touch(ctx, value)
 		}
 		expectNoWrites(mark)
-		Expect(the(ctx, application)).To(beSynced())
+		Expect(mustGet(ctx, application)).To(beSynced())
 
 		By("changing 1000m to 1 in the Application")
 		given(ctx, `{image: registry.example/web:1, resources: {limits: {cpu: 1, memory: 1Gi}, requests: {cpu: 100m}}}`)
 		Expect(appliesTo("deployments", mark)).To(BeZero())
-		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 	})
 
 	It("is shared when the API server adds defaults to the value", func(ctx SpecContext) {
@@ -88,7 +88,7 @@ spec:
 
 		By("changing an unrelated field")
 		given(ctx, "{image: registry.example/web:1, replicas: 2, env: "+env+"}")
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
 	})
@@ -98,18 +98,18 @@ var _ = Describe("A variable with an explicit empty value", func() {
 	DescribeTable("conflicts when another manager sets a value, and is owned again once the value is empty", func(ctx SpecContext, spec string) {
 		given(ctx, "{image: registry.example/web:1, "+spec+"}")
 		value := appField(`env[name="FLAG"].value`)
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(value))
-		mark := now()
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(value))
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
 
 		kubectl(ctx, "set", "env", "deployment/web", "FLAG=x")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(value, "kubectl-set", byUpdate)))
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("kubectl-set")))
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("kubectl-set")))
 
 		kubectl(ctx, "set", "env", "deployment/web", "FLAG=")
 		Eventually(ctx, application).Should(beSynced())
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(value))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(value))
 	},
 		Entry("in spec.env", "env: [{name: FLAG, value: ''}]"),
 		Entry("in spec.deployment", "deployment: {spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: ''}]}]}}}}"),
@@ -120,7 +120,7 @@ var _ = Describe("A variable with an explicit empty value", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "gitops", "\nspec: {template: {spec: {containers: [{name: app, "+variable+"}]}}}")
 		given(ctx, "{image: registry.example/web:2, "+variable+"}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:2")))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:2")))
 
 		By("applying a different value as the other manager")
 		applyDeployment(ctx, "gitops", "\nspec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: x}]}]}}}")
@@ -129,7 +129,7 @@ var _ = Describe("A variable with an explicit empty value", func() {
 
 	It("conflicts when another manager sets valueFrom", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, env: [{name: FLAG, value: ''}]}")
-		edit(ctx, "kubectl-edit", theDeployment(),
+		edit(ctx, "kubectl-edit", deploymentStub(),
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}]}}}}")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(appField(`env[name="FLAG"].valueFrom.fieldRef`), "kubectl-edit", byUpdate)))
 	})

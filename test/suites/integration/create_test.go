@@ -19,8 +19,8 @@ var _ = Describe("A new Application", func() {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 
 		By("checking the Deployment")
-		app := the(ctx, application)
-		deployment := the(ctx, deployment)
+		app := mustGet(ctx, application)
+		deployment := mustGet(ctx, deployment)
 		Expect(metav1.IsControlledBy(deployment, app)).To(BeTrue())
 		Expect(deployment.Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 		Expect(deployment.Spec.Selector.MatchLabels).To(Equal(map[string]string{"app": "web", "owner": "application-operator"}))
@@ -31,7 +31,7 @@ var _ = Describe("A new Application", func() {
 		)))
 
 		By("checking the Service")
-		service := the(ctx, service)
+		service := mustGet(ctx, service)
 		Expect(metav1.IsControlledBy(service, app)).To(BeTrue())
 		Expect(service.Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
 		Expect(service.Spec.Selector).To(Equal(map[string]string{"app": "web", "owner": "application-operator"}))
@@ -55,7 +55,7 @@ var _ = Describe("A new Application", func() {
 	It("makes the operator own only the child fields that the spec calls for", func(ctx SpecContext) {
 		By("applying an Application with only an image, a port and a Service")
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		metadata := []string{
 			".metadata.labels.app",
 			".metadata.labels.app.kubernetes.io/instance",
@@ -66,7 +66,7 @@ var _ = Describe("A new Application", func() {
 		}
 
 		By("checking that the Deployment's managedFields include no replicas, strategy or protocol")
-		Expect(ownedByOperator(the(ctx, deployment))).To(ConsistOf(append([]string{
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ConsistOf(append([]string{
 			".spec.selector",
 			".spec.template.metadata.labels.app",
 			".spec.template.metadata.labels.app.kubernetes.io/instance",
@@ -80,7 +80,7 @@ var _ = Describe("A new Application", func() {
 		}, metadata...)))
 
 		By("checking the Service's managedFields")
-		Expect(ownedByOperator(the(ctx, service))).To(ConsistOf(append([]string{
+		Expect(ownedByOperator(mustGet(ctx, service))).To(ConsistOf(append([]string{
 			`.spec.ports[port=8080,protocol="TCP"].name`,
 			`.spec.ports[port=8080,protocol="TCP"].port`,
 			`.spec.ports[port=8080,protocol="TCP"].targetPort`,
@@ -92,7 +92,7 @@ var _ = Describe("A new Application", func() {
 	It("becomes Ready when its Deployment has rolled out", func(ctx SpecContext) {
 		By("applying an Application")
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		Expect(the(ctx, application)).To(And(
+		Expect(mustGet(ctx, application)).To(And(
 			haveCondition(v1alpha1.ConditionReady, metav1.ConditionFalse, v1alpha1.ReasonProgressing),
 			HaveField("Status.Phase", v1alpha1.PhasePending),
 			HaveField("Status.Selector", "app=web,owner=application-operator"),
@@ -106,13 +106,13 @@ var _ = Describe("A new Application", func() {
 			HaveField("Status.Phase", v1alpha1.PhaseRunning),
 			HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(2)),
 		))
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 	})
 
 	It("gets no Service when spec.expose is absent", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/worker:1, port: 8080}")
 		Expect(appliesTo("services", begin)).To(BeZero())
-		eventuallyGone(ctx, theService())
-		Expect(the(ctx, application).Status.ServiceStatus).To(BeNil())
+		eventuallyGone(ctx, serviceStub())
+		Expect(mustGet(ctx, application).Status.ServiceStatus).To(BeNil())
 	})
 })

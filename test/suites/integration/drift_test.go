@@ -31,90 +31,90 @@ var _ = Describe("A manual change to a child", func() {
 			Eventually(read).Should(Equal(before))
 
 			By("removing the field while the operator runs")
-			mark := now()
+			mark := auditMark()
 			edit(ctx, "kubectl-edit", object, patch)
 			Eventually(func() int { return len(writesSince(mark)) }).ShouldNot(BeZero())
 			Eventually(read).Should(Equal(before))
 			eventuallySynced(ctx)
 		},
-		Entry("a label of the Deployment", theKind("Deployment"), "{metadata: {labels: {app: null}}}"),
-		Entry("a label of the Service", theKind("Service"), "{metadata: {labels: {app.kubernetes.io/name: null}}}"),
-		Entry("the label by which the operator's cache selects Deployments", theKind("Deployment"), "{metadata: {labels: {owner: null}}}"),
-		Entry("the label by which the operator's cache selects Services", theKind("Service"), "{metadata: {labels: {owner: null}}}"),
-		Entry("an env entry", theKind("Deployment"), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, $patch: delete}]}]}}}}`),
-		Entry("an env value", theKind("Deployment"), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: null}]}]}}}}`),
-		Entry("the container's port", theKind("Deployment"), `{spec: {template: {spec: {containers: [{name: app, ports: null}]}}}}`),
+		Entry("a label of the Deployment", childStub("Deployment"), "{metadata: {labels: {app: null}}}"),
+		Entry("a label of the Service", childStub("Service"), "{metadata: {labels: {app.kubernetes.io/name: null}}}"),
+		Entry("the label by which the operator's cache selects Deployments", childStub("Deployment"), "{metadata: {labels: {owner: null}}}"),
+		Entry("the label by which the operator's cache selects Services", childStub("Service"), "{metadata: {labels: {owner: null}}}"),
+		Entry("an env entry", childStub("Deployment"), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, $patch: delete}]}]}}}}`),
+		Entry("an env value", childStub("Deployment"), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: null}]}]}}}}`),
+		Entry("the container's port", childStub("Deployment"), `{spec: {template: {spec: {containers: [{name: app, ports: null}]}}}}`),
 	)
 
 	It("is reverted without losing another manager's port when it removes the label that the cache selects by", func(ctx SpecContext) {
-		edit(ctx, "kubectl-edit", theService(), "{spec: {ports: [{name: more, port: 9090}]}}")
+		edit(ctx, "kubectl-edit", serviceStub(), "{spec: {ports: [{name: more, port: 9090}]}}")
 		for range 20 {
-			edit(ctx, "kubectl-label", theService(), "{metadata: {labels: {owner: null}}}")
+			edit(ctx, "kubectl-label", serviceStub(), "{metadata: {labels: {owner: null}}}")
 			Eventually(ctx, service).Should(HaveField("Labels", HaveKey("owner")))
-			Expect(the(ctx, service).Spec.Ports).To(HaveLen(2))
-			Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+			Expect(mustGet(ctx, service).Spec.Ports).To(HaveLen(2))
+			Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 		}
 	})
 
 	It("is reverted when it deletes the whole child", func(ctx SpecContext) {
-		deploymentBefore, serviceBefore := the(ctx, deployment), the(ctx, service)
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		deploymentBefore, serviceBefore := mustGet(ctx, deployment), mustGet(ctx, service)
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(deploymentBefore.UID))))
-		Expect(env.Client.Delete(ctx, theService())).To(Succeed())
+		Expect(env.Client.Delete(ctx, serviceStub())).To(Succeed())
 		Eventually(ctx, service).Should(HaveField("UID", Not(Equal(serviceBefore.UID))))
 		eventuallySynced(ctx)
 
 		By("deleting both children while the operator is down")
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-			Expect(env.Client.Delete(ctx, theService())).To(Succeed())
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			Expect(env.Client.Delete(ctx, serviceStub())).To(Succeed())
 		})
-		Eventually(ctx, deployment).Should(beControlledBy(the(ctx, application)))
-		Eventually(ctx, service).Should(beControlledBy(the(ctx, application)))
+		Eventually(ctx, deployment).Should(beControlledBy(mustGet(ctx, application)))
+		Eventually(ctx, service).Should(beControlledBy(mustGet(ctx, application)))
 		eventuallySynced(ctx)
 	})
 
 	It("is not reverted while the Application is being deleted", func(ctx SpecContext) {
 		By("deleting the Application while another controller's finalizer delays the deletion")
-		Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: [example.com/backup]}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: [example.com/backup]}}")).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
-			Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
 		})
-		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 		waitForQuiet() // the operator hears of Applications and of children in no fixed order
-		mark := now()
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-		edit(ctx, "kubectl-edit", theService(), "{metadata: {labels: {app: null}}}")
+		mark := auditMark()
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+		edit(ctx, "kubectl-edit", serviceStub(), "{metadata: {labels: {app: null}}}")
 		expectNoWrites(mark)
 	})
 
 	It("is reported as a conflict when it gives the field to another manager", func(ctx SpecContext) {
 		const targetPort = `.spec.ports[port=8080,protocol="TCP"].targetPort`
-		edit(ctx, "kubectl-patch", theService(), "{spec: {ports: [{port: 8080, targetPort: 9999}]}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {ports: [{port: 8080, targetPort: 9999}]}}")
 		Eventually(ctx, application).Should(haveConflicts(onService(targetPort, "kubectl-patch", byUpdate)))
-		Expect(the(ctx, service).Spec.Ports[0].TargetPort).To(Equal(intstr.FromInt32(9999)))
+		Expect(mustGet(ctx, service).Spec.Ports[0].TargetPort).To(Equal(intstr.FromInt32(9999)))
 	})
 
 	It("is reported as ResourceExists when it removes the owner reference", func(ctx SpecContext) {
-		references := the(ctx, deployment).OwnerReferences
-		mark := now()
-		Expect(env.MergeYAML(ctx, "kubectl-edit", theDeployment(), "{metadata: {ownerReferences: null}}")).To(Succeed())
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		references := mustGet(ctx, deployment).OwnerReferences
+		mark := auditMark()
+		Expect(env.MergeYAML(ctx, "kubectl-edit", deploymentStub(), "{metadata: {ownerReferences: null}}")).To(Succeed())
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 
 		By("restoring the owner reference by hand")
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		child.OwnerReferences = references
 		Expect(env.Client.Update(ctx, child, client.FieldOwner("kubectl-edit"))).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(metav1.IsControlledBy(the(ctx, deployment), the(ctx, application))).To(BeTrue())
+		Expect(metav1.IsControlledBy(mustGet(ctx, deployment), mustGet(ctx, application))).To(BeTrue())
 	})
 })
 
 // theKind returns an object to be read by an entry of a table, which is made before there is a namespace.
-func theKind(kind string) client.Object {
+func childStub(kind string) client.Object {
 	if kind == "Service" {
-		return theService()
+		return serviceStub()
 	}
-	return theDeployment()
+	return deploymentStub()
 }

@@ -14,32 +14,32 @@ var _ = Describe("An edited Application", func() {
 	It("updates only the child that the edit affects", func(ctx SpecContext) {
 		By("applying an Application with a Service")
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		before := the(ctx, service)
-		mark := now()
+		before := mustGet(ctx, service)
+		mark := auditMark()
 
 		By("changing the image")
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 
 		By("checking that the apply carries the UID of the Deployment that it was planned on")
 		applies := writesSince(mark, cluster.OnResource("deployments"))
 		Expect(applies).To(HaveLen(1))
-		Expect(applies[0].RequestBody()).To(ContainSubstring(`"uid":"%s"`, the(ctx, deployment).UID))
+		Expect(applies[0].RequestBody()).To(ContainSubstring(`"uid":"%s"`, mustGet(ctx, deployment).UID))
 
 		By("checking that the Service was not written")
 		Expect(appliesTo("services", mark)).To(BeZero())
-		Expect(snapshot(the(ctx, service))).To(Equal(snapshot(before)))
+		Expect(snapshot(mustGet(ctx, service))).To(Equal(snapshot(before)))
 	})
 
 	It("changes the port number in the container and the Service, and keeps the cluster IP", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort}")
-		before := the(ctx, service)
+		before := mustGet(ctx, service)
 
 		By("changing the port")
 		given(ctx, "{image: registry.example/web:1, port: 9090, expose: NodePort}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Ports).To(ConsistOf(
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Ports).To(ConsistOf(
 			corev1.ContainerPort{Name: "app", ContainerPort: 9090, Protocol: corev1.ProtocolTCP}))
-		after := the(ctx, service)
+		after := mustGet(ctx, service)
 		Expect(after.Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 		Expect(after.Spec.ClusterIP).To(Equal(before.Spec.ClusterIP))
 		Expect(after.UID).To(Equal(before.UID))
@@ -48,7 +48,7 @@ var _ = Describe("An edited Application", func() {
 	It("switches the Service between all types without re-creating it", func(ctx SpecContext) {
 		expose := func(kind corev1.ServiceType) *corev1.Service {
 			given(ctx, fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s}", kind))
-			service := the(ctx, service)
+			service := mustGet(ctx, service)
 			Expect(service.Spec.Type).To(Equal(kind))
 			return service
 		}
@@ -59,7 +59,7 @@ var _ = Describe("An edited Application", func() {
 			corev1.ServiceTypeLoadBalancer, corev1.ServiceTypeNodePort, corev1.ServiceTypeClusterIP,
 		} {
 			By("setting spec.expose to " + string(kind))
-			mark := now()
+			mark := auditMark()
 			next := expose(kind)
 			Expect(writesSince(mark, cluster.OnResource("services"))).To(HaveLen(1))
 			Expect(next.UID).To(Equal(first.UID))
@@ -72,7 +72,7 @@ var _ = Describe("An edited Application", func() {
 
 		By("switching types after another manager has set the node port and the traffic policy")
 		expose(corev1.ServiceTypeNodePort)
-		edit(ctx, "network-team", theService(), "{spec: {externalTrafficPolicy: Local, ports: [{port: 8080, nodePort: 30123}]}}")
+		edit(ctx, "network-team", serviceStub(), "{spec: {externalTrafficPolicy: Local, ports: [{port: 8080, nodePort: 30123}]}}")
 		balanced := expose(corev1.ServiceTypeLoadBalancer)
 		Expect(balanced.Spec.ExternalTrafficPolicy).To(Equal(corev1.ServiceExternalTrafficPolicyLocal))
 		Expect(balanced.Spec.Ports[0].NodePort).To(BeEquivalentTo(30123))
@@ -87,13 +87,13 @@ var _ = Describe("An edited Application", func() {
 
 		By("changing the image")
 		given(ctx, "{image: registry.example/web:2}")
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
-		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(replicasField))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).NotTo(ContainElement(replicasField))
 	})
 
 	It("treats replicas: 0 as an owned value, not as an absent field", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 0}")
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(0)))
 		Expect(ownedByOperator(child)).To(ContainElement(replicasField))
 

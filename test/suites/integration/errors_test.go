@@ -15,23 +15,23 @@ import (
 
 var _ = Describe("A spec that the CRD accepts but that yields an invalid Deployment", func() {
 	DescribeTable("is reported with the API server's message until it is corrected:",
-		func(ctx SpecContext, invalid, words string) {
+		func(ctx SpecContext, invalid, text string) {
 			By("applying the invalid spec")
 			written := time.Now()
 			write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, "+invalid+"}")
-			Eventually(ctx, application).Should(beInvalid("Deployment", words))
+			Eventually(ctx, application).Should(beInvalid("Deployment", text))
 
 			By("counting the attempts: the first, one per reconcile that the operator's own writes trigger, and the retries")
 			waitForQuiet()
 			Expect(appliesTo("deployments", begin)).To(BeNumerically("<=", 6+int(time.Since(written)/maxBackoff)))
 
 			By("checking that the Service was created anyway")
-			Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+			Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 			By("correcting the spec")
 			given(ctx, exposedSpec)
-			Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
-			Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+			Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
+			Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 		},
 		Entry("an invalid variable name", `env: [{name: "A=B", value: c}]`, "environment variable name"),
 		Entry("an invalid probe header", `livenessProbe: {httpGet: {port: 8080, httpHeaders: [{name: "not valid", value: a}]}}`, "httpHeaders"),
@@ -41,33 +41,33 @@ var _ = Describe("A spec that the CRD accepts but that yields an invalid Deploym
 
 	It("leaves the existing Deployment unchanged", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
-		before := the(ctx, deployment)
+		before := mustGet(ctx, deployment)
 
 		write(ctx, `{image: registry.example/web:2, port: 8080, expose: ClusterIP, env: [{name: "A=B", value: c}]}`)
 		Eventually(ctx, application).Should(beInvalid("Deployment", "environment variable name"))
-		Expect(the(ctx, application).Status.Phase).To(Equal(v1alpha1.PhaseFailed))
-		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
+		Expect(mustGet(ctx, application).Status.Phase).To(Equal(v1alpha1.PhaseFailed))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 
 		By("waiting for two retries, and checking that the rejected applies are the only writes")
-		mark := now()
+		mark := auditMark()
 		Eventually(func() int { return appliesTo("deployments", mark) }).Should(BeNumerically(">=", 2))
 		Expect(writesSince(mark)).To(HaveEach(And(
 			HaveField("Code()", http.StatusUnprocessableEntity), HaveField("Verb", "patch"), HaveField("ObjectRef.Resource", "deployments"))))
 
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
-		Expect(the(ctx, deployment).UID).To(Equal(before.UID))
+		Expect(mustGet(ctx, deployment).UID).To(Equal(before.UID))
 	})
 
 	It("is retried after an operator restart without a new status write", func(ctx SpecContext) {
 		write(ctx, `{image: registry.example/web:1, env: [{name: "A=B", value: c}]}`)
 		Eventually(ctx, application).Should(beInvalid("Deployment", "environment variable name"))
-		status := snapshot(the(ctx, application))
+		status := snapshot(mustGet(ctx, application))
 
 		whileOperatorIsDown(ctx, func() {})
-		mark := now()
+		mark := auditMark()
 		Eventually(func() int { return appliesTo("deployments", mark) }).Should(BeNumerically(">=", 2))
 		Expect(codes(writesSince(mark))).To(HaveEach(http.StatusUnprocessableEntity))
-		Expect(snapshot(the(ctx, application))).To(Equal(status), "the status should not be rewritten")
+		Expect(snapshot(mustGet(ctx, application))).To(Equal(status), "the status should not be rewritten")
 	})
 })
 
@@ -77,14 +77,14 @@ var _ = Describe("A namespace that is being deleted", func() {
 
 		By("deleting the namespace, which stays in Terminating, and then the Deployment")
 		Expect(env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
-		mark := now()
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		mark := auditMark()
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating))
 
 		By("waiting for two retries, and checking that they are the only writes and a maximum back-off apart")
-		told := now()
-		Eventually(func() int { return appliesTo("deployments", told) }).Should(BeNumerically(">=", 2))
-		tries := writesSince(told)
+		reported := auditMark()
+		Eventually(func() int { return appliesTo("deployments", reported) }).Should(BeNumerically(">=", 2))
+		tries := writesSince(reported)
 		for i, try := range tries {
 			Expect(try.ObjectRef.Resource).To(Equal("deployments"), try.String())
 			if i > 0 {
@@ -98,8 +98,8 @@ var _ = Describe("A namespace that is being deleted", func() {
 })
 
 // beInvalid matches an Application of which the API server refuses a child in these words.
-func beInvalid(kind, words string) types.GomegaMatcher {
-	message := And(ContainSubstring("The API server rejects "+kind+" web"), ContainSubstring(words))
+func beInvalid(kind, text string) types.GomegaMatcher {
+	message := And(ContainSubstring("The API server rejects "+kind+" web"), ContainSubstring(text))
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, message),
 		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonInvalid),

@@ -16,14 +16,14 @@ var _ = Describe("Events", func() {
 		By("creating the Application and rolling it out")
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		rollOut(ctx)
-		Eventually(ctx, reasons).Should(ConsistOf("Normal RolledOut"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Normal RolledOut"))
 
 		By("causing a conflict")
-		mark := now()
+		mark := auditMark()
 		scale(ctx, "kubectl", 5)
-		Eventually(ctx, reasons).Should(ConsistOf("Normal RolledOut", "Warning FieldConflict"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Normal RolledOut", "Warning FieldConflict"))
 		Eventually(func() int { return eventWritesSince(mark) }).Should(Equal(2), "there should be one Event on the Application and one on the Deployment")
-		mark = now()
+		mark = auditMark()
 
 		By("triggering reconciles and restarting the operator, which must repeat no Event")
 		for _, value := range []string{"1", "2", "3"} {
@@ -36,8 +36,8 @@ var _ = Describe("Events", func() {
 		By("resolving the conflict")
 		scale(ctx, "kubectl", 2)
 		rollOut(ctx)
-		Eventually(ctx, reasons).Should(HaveLen(4))
-		Expect(reasons(ctx)).To(ConsistOf("Normal Synced", "Normal RolledOut", "Normal RolledOut", "Warning FieldConflict"))
+		Eventually(ctx, eventReasons).Should(HaveLen(4))
+		Expect(eventReasons(ctx)).To(ConsistOf("Normal Synced", "Normal RolledOut", "Normal RolledOut", "Warning FieldConflict"))
 
 		By("checking the output of kubectl describe")
 		Expect(kubectl(ctx, "describe", "applications.application.mycompany.io", web)).To(MatchRegexp(
@@ -55,51 +55,51 @@ var _ = Describe("Events", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		given(ctx, "{image: registry.example/web:1, args: [--fast]}")
 		waitForQuiet()
-		edit(ctx, "kubectl-rollout", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
-		Eventually(ctx, reasons).Should(ConsistOf("Warning Restored"))
-		Expect(notes(ctx, v1alpha1.ReasonRestored)).To(ConsistOf(And(
+		edit(ctx, "kubectl-rollout", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning Restored"))
+		Expect(eventNotes(ctx, v1alpha1.ReasonRestored)).To(ConsistOf(And(
 			ContainSubstring("change Application web"), ContainSubstring(`.spec.template.spec.containers[name="app"].args`))))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"--fast"}))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"--fast"}))
 		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(`Warning +Restored `), "the Event should also be on the Deployment")
 
 		By("pausing the Application before the next rollback")
 		write(ctx, "{image: registry.example/web:1, args: [--fast], paused: true}")
-		Eventually(ctx, reasons).Should(ConsistOf("Warning Restored", "Normal Paused"))
-		edit(ctx, "kubectl-rollout", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning Restored", "Normal Paused"))
+		edit(ctx, "kubectl-rollout", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, args: null}]}}}}")
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(BeEmpty())
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(BeEmpty())
 	})
 
 	It("report a field that left the spec but stays in the child because another manager shares it", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, command: [serve]}")
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3, template: {spec: {containers: [{name: app, command: [serve, --debug]}]}}}}")
-		Eventually(ctx, reasons).Should(ConsistOf("Warning FieldConflict"))
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3, template: {spec: {containers: [{name: app, command: [serve, --debug]}]}}}}")
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning FieldConflict"))
 		given(ctx, "{image: registry.example/web:1, replicas: 3, command: [serve, --debug]}")
-		Eventually(ctx, reasons).Should(ConsistOf("Warning FieldConflict", "Normal Synced"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning FieldConflict", "Normal Synced"))
 		given(ctx, "{image: registry.example/web:1}")
-		Eventually(ctx, reasons).Should(ContainElement("Warning FieldsRetained"))
-		Expect(notes(ctx, v1alpha1.ReasonFieldsRetained)).To(ConsistOf(And(
+		Eventually(ctx, eventReasons).Should(ContainElement("Warning FieldsRetained"))
+		Expect(eventNotes(ctx, v1alpha1.ReasonFieldsRetained)).To(ConsistOf(And(
 			ContainSubstring(`Deployment web keeps them, since other managers own them as well: %s of "kubectl-edit".`, appField("command")), Not(ContainSubstring("replicas")))))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Command).To(Equal([]string{"serve", "--debug"}))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Command).To(Equal([]string{"serve", "--debug"}))
 
 		By("changing an unrelated field")
 		given(ctx, "{image: registry.example/web:2}")
-		Expect(notes(ctx, v1alpha1.ReasonFieldsRetained)).To(HaveLen(1))
+		Expect(eventNotes(ctx, v1alpha1.ReasonFieldsRetained)).To(HaveLen(1))
 	})
 
 	It("report an existing object of a child's name, an invalid spec and a pause", func(ctx SpecContext) {
 		applyService(ctx, "somebody", foreignService)
 		write(ctx, exposedSpec)
-		Eventually(ctx, reasons).Should(ConsistOf("Warning ResourceExists"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning ResourceExists"))
 		write(ctx, `{image: registry.example/web:1, env: [{name: "A=B", value: c}]}`)
-		Eventually(ctx, reasons).Should(ConsistOf("Warning ResourceExists", "Warning Invalid"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning ResourceExists", "Warning Invalid"))
 		write(ctx, `{image: registry.example/web:1, paused: true}`)
-		Eventually(ctx, reasons).Should(ConsistOf("Warning ResourceExists", "Warning Invalid", "Normal Paused"))
+		Eventually(ctx, eventReasons).Should(ConsistOf("Warning ResourceExists", "Warning Invalid", "Normal Paused"))
 	})
 })
 
 // reasons lists the type and the reason of every Event about the Application. A repeated one fails the spec.
-func reasons(ctx context.Context) ([]string, error) {
+func eventReasons(ctx context.Context) ([]string, error) {
 	GinkgoHelper()
 	list := &eventsv1.EventList{}
 	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {

@@ -16,7 +16,7 @@ import (
 )
 
 // forget takes a manager out of the record of a child, and changes nothing else.
-func forget(ctx SpecContext, manager string, child client.Object) {
+func dropManager(ctx SpecContext, manager string, child client.Object) {
 	GinkgoHelper()
 	Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
 	var others []metav1.ManagedFieldsEntry
@@ -45,12 +45,12 @@ func byEditOfApp(fields string) func(SpecContext) {
 }
 
 func byEditOfService(patch string) func(SpecContext) {
-	return func(ctx SpecContext) { edit(ctx, "kubectl-edit", theService(), "{spec: "+patch+"}") }
+	return func(ctx SpecContext) { edit(ctx, "kubectl-edit", serviceStub(), "{spec: "+patch+"}") }
 }
 
 // byForgetting lets go of the claim, and of nothing else.
-func byForgetting(child func() client.Object) func(SpecContext) {
-	return func(ctx SpecContext) { forget(ctx, "kubectl-edit", child()) }
+func byDroppingManager(child func() client.Object) func(SpecContext) {
+	return func(ctx SpecContext) { dropManager(ctx, "kubectl-edit", child()) }
 }
 
 var _ = Describe("Another manager's field that cannot coexist with a desired field", func() {
@@ -62,21 +62,21 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 			}
 			given(ctx, spec("Abort", ""))
 			before := e.read(ctx)
-			mark := now()
+			mark := auditMark()
 			e.change(ctx)
 
 			By("checking that the conflict blocks the child under Abort")
 			Eventually(ctx, application).Should(haveConflicts(e.conflict))
 			named := And(ContainSubstring("%s is owned by %q (%s), and excludes the desired %s",
 				e.conflict.Field, e.conflict.Manager, e.conflict.Operation, e.against), ContainSubstring(e.advice))
-			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
+			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, named))
 
 			By("switching to Yield, which applies the other fields")
 			write(ctx, spec("Yield", ", imagePullPolicy: Always, args: [more]"))
 			Eventually(ctx, application).Should(haveYielded(e.conflict))
-			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"more"}))
+			Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"more"}))
 			waitForQuiet()
-			atRest := now()
+			atRest := auditMark()
 			touch(ctx, "again")
 			expectNoWrites(atRest)
 
@@ -100,7 +100,7 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 		Entry("a Service port with a changed number", exclusion{
 			spec:     "port: 8080, expose: NodePort",
 			change:   byEditOfService(`{ports: [{$patch: delete, port: 8080}, {port: 9090, name: app}]}`),
-			undo:     byForgetting(func() client.Object { return theService() }),
+			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=9090,protocol="TCP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
 			advice:   "set spec.servicePort to the number of the live port",
@@ -108,7 +108,7 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 		Entry("a Service port with a changed protocol, which the short fields cannot express", exclusion{
 			spec:     "port: 8080, expose: ClusterIP",
 			change:   byEditOfService(`{ports: [{port: 8080, protocol: UDP}]}`),
-			undo:     byForgetting(func() client.Object { return theService() }),
+			undo:     byDroppingManager(func() client.Object { return serviceStub() }),
 			conflict: onService(`.spec.ports[port=8080,protocol="UDP"].name`, "kubectl-edit", byUpdate),
 			against:  `.spec.ports[port=8080,protocol="TCP"]`,
 			advice:   "For each field, take the field",
@@ -137,30 +137,30 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 		Eventually(ctx, application).Should(haveConflicts(nameless))
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveYielded(nameless))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("giving the port a name")
 		applyService(ctx, "somebody", consent(web)+"\nspec: {ports: [{port: 80, name: http}]}")
 		eventuallySynced(ctx)
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "http"), HaveField("Name", "app")))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "http"), HaveField("Name", "app")))
 		expectNoFailures()
 	})
 
 	It("is a conflict when it is valid only for a LoadBalancer and the spec changes the type", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer}")
-		edit(ctx, "network-team", theService(), "{spec: {loadBalancerSourceRanges: [10.0.0.0/8]}}")
+		edit(ctx, "network-team", serviceStub(), "{spec: {loadBalancerSourceRanges: [10.0.0.0/8]}}")
 		ranges := onService(".spec.loadBalancerSourceRanges", "network-team", byUpdate)
 		catchUp()
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(haveConflicts(ranges))
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveYielded(ranges))
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("LoadBalancer"), "the type should be yielded, so that the Service stays valid")
+		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("LoadBalancer"), "the type should be yielded, so that the Service stays valid")
 
 		By("removing the other manager from managedFields")
-		forget(ctx, "network-team", theService())
+		dropManager(ctx, "network-team", serviceStub())
 		eventuallySynced(ctx)
-		Expect(the(ctx, service).Spec).To(And(HaveField("Type", BeEquivalentTo("ClusterIP")), HaveField("LoadBalancerSourceRanges", BeEmpty())))
+		Expect(mustGet(ctx, service).Spec).To(And(HaveField("Type", BeEquivalentTo("ClusterIP")), HaveField("LoadBalancerSourceRanges", BeEmpty())))
 		expectNoFailures()
 	})
 
@@ -194,9 +194,9 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 // read reads the child that the change is about.
 func (e *exclusion) read(ctx SpecContext) client.Object {
 	GinkgoHelper()
-	var child client.Object = theDeployment()
+	var child client.Object = deploymentStub()
 	if e.conflict.Kind == "Service" {
-		child = theService()
+		child = serviceStub()
 	}
 	Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
 	return child

@@ -10,57 +10,57 @@ import (
 )
 
 var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools can, under deletionPolicy Orphan", func() {
-	blank := func(ctx context.Context, policy, image string) {
+	applyNullFinalizers := func(ctx context.Context, policy, image string) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "--server-side", "--field-manager=helm", "--filename="+writeFile(
 			"apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata:\n  name: web\n  finalizers:\nspec:\n  image: "+image+"\n  deletionPolicy: "+policy))
 	}
 	// survives deletes the Application, and expects that its Deployment does not go with it.
-	survives := func(ctx context.Context) {
+	expectOrphanedOnDelete := func(ctx context.Context) {
 		GinkgoHelper()
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		Expect(the(ctx, deployment).OwnerReferences).To(BeEmpty())
+		Expect(mustGet(ctx, deployment).OwnerReferences).To(BeEmpty())
 	}
 
 	It("is reported as a conflict on a new Application until the manifest omits the field", func(ctx SpecContext) {
-		blank(ctx, "Orphan", "registry.example/web:1")
+		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
 		Eventually(ctx, application).Should(haveConflicts(v1alpha1.FieldConflict{
 			Kind: v1alpha1.Kind, Name: web, Field: ".metadata.finalizers", Manager: "helm", Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		}))
-		Eventually(ctx, reasons).Should(ContainElement("Warning " + v1alpha1.ReasonFieldConflict))
+		Eventually(ctx, eventReasons).Should(ContainElement("Warning " + v1alpha1.ReasonFieldConflict))
 		Expect(env.OperatorLog()).NotTo(MatchRegexp("Reconciler error.*"+namespace), "a conflict should not be logged as a reconcile error")
 
 		By("removing finalizers from the manifest, as the message advises")
 		Expect(env.ApplyYAML(ctx, "helm", namespace, manifest("{image: registry.example/web:1, deletionPolicy: Orphan}"))).To(Succeed())
 		eventuallySynced(ctx)
-		survives(ctx)
+		expectOrphanedOnDelete(ctx)
 	})
 
 	It("keeps the operator's existing finalizer", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, deletionPolicy: Orphan}")
-		blank(ctx, "Orphan", "registry.example/web:1")
+		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
 		eventuallySynced(ctx)
-		survives(ctx)
+		expectOrphanedOnDelete(ctx)
 	})
 
 	It("still gets the finalizer when the Application already has a Deployment", func(ctx SpecContext) {
-		blank(ctx, "Delete", "registry.example/web:1")
+		applyNullFinalizers(ctx, "Delete", "registry.example/web:1")
 		eventuallySynced(ctx)
-		blank(ctx, "Orphan", "registry.example/web:1")
+		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
 		eventuallySynced(ctx)
-		Expect(the(ctx, application)).To(haveFinalizer())
-		expectRest(ctx)
+		Expect(mustGet(ctx, application)).To(haveFinalizer())
+		expectQuietRestart(ctx)
 
 		By("applying the same manifest again")
-		blank(ctx, "Orphan", "registry.example/web:1")
-		Expect(the(ctx, application)).To(haveFinalizer())
+		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
+		Expect(mustGet(ctx, application)).To(haveFinalizer())
 
 		By("switching to Delete, which must remove the finalizer so that a deletion needs no operator")
-		blank(ctx, "Delete", "registry.example/web:1")
+		applyNullFinalizers(ctx, "Delete", "registry.example/web:1")
 		Eventually(ctx, application).Should(HaveField("Finalizers", BeEmpty()))
-		expectRest(ctx)
-		blank(ctx, "Orphan", "registry.example/web:1")
+		expectQuietRestart(ctx)
+		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
 		Eventually(ctx, application).Should(haveFinalizer())
-		survives(ctx)
+		expectOrphanedOnDelete(ctx)
 	})
 })

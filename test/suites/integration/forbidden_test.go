@@ -21,28 +21,28 @@ import (
 
 var _ = Describe("An operator that lacks a permission", func() {
 	// heals waits until the missing right is back and all is well, without a touch of the Application.
-	heals := func(ctx context.Context, grant func()) {
+	expectRecovery := func(ctx context.Context, grant func()) {
 		GinkgoHelper()
 		By("granting the permission")
 		grant()
 		eventuallySynced(ctx)
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 	}
 
 	It("reports Forbidden but creates the Service when it cannot create Deployments", func(ctx SpecContext) {
 		grant := revoke(ctx, "create", "apps", "deployments")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", `cannot create resource "deployments"`))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
-		Eventually(ctx, reasons).Should(ContainElement("Warning Forbidden"))
+		Eventually(ctx, eventReasons).Should(ContainElement("Warning Forbidden"))
 
 		By("checking that the retries back off while the permission is missing")
-		mark := now()
-		Consistently(func() int { return appliesTo("deployments", mark) }).WithTimeout(3 * quiet).Should(BeNumerically("<=", 5))
+		mark := auditMark()
+		Consistently(func() int { return appliesTo("deployments", mark) }).WithTimeout(3 * quietPeriod).Should(BeNumerically("<=", 5))
 		Expect(appliesTo("applications/status", mark)).To(BeZero(), "an unchanged status should not be written again")
 		Expect(eventWritesSince(mark)).To(BeZero(), "no Event should be repeated")
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 	})
 
 	It("reports Forbidden but updates the Deployment when it cannot patch Services", func(ctx SpecContext) {
@@ -50,18 +50,18 @@ var _ = Describe("An operator that lacks a permission", func() {
 		grant := revoke(ctx, "patch", "", "services")
 		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
 		Eventually(ctx, application).Should(beForbidden("Service", `cannot patch resource "services"`))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-		heals(ctx, grant)
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		expectRecovery(ctx, grant)
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 	})
 
 	It("reports unavailable pods without a cause when it cannot list pods", func(ctx SpecContext) {
 		defer revoke(ctx, "list", "", "pods")()
 		given(ctx, exposedSpec)
-		Expect(env.Client.Status().Patch(ctx, theDeployment(), client.RawPatch(client.Merge.Type(),
+		Expect(env.Client.Status().Patch(ctx, deploymentStub(), client.RawPatch(client.Merge.Type(),
 			[]byte(`{"status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "unavailableReplicas": 1}}`)))).To(Succeed())
 		Eventually(env.Denied).WithArguments(harness.OperatorUser, begin).ShouldNot(BeEmpty())
-		Expect(the(ctx, application)).To(And(beSynced(), notBeStalled(), HaveField("Status.Message", "Deployment web waits for its pods to become available")))
+		Expect(mustGet(ctx, application)).To(And(beSynced(), notBeStalled(), HaveField("Status.Message", "Deployment web waits for its pods to become available")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
@@ -71,8 +71,8 @@ var _ = Describe("An operator that lacks a permission", func() {
 		grant := revoke(ctx, "delete", "", "services")
 		write(ctx, "{image: registry.example/web:1, port: 8080}")
 		Eventually(ctx, application).Should(beForbidden("Service", `cannot delete resource "services"`))
-		heals(ctx, grant)
-		eventuallyGone(ctx, theService())
+		expectRecovery(ctx, grant)
+		eventuallyGone(ctx, serviceStub())
 	})
 
 	It("reports Forbidden when it cannot get an unrelated Deployment of the child's name", func(ctx SpecContext) {
@@ -80,9 +80,9 @@ var _ = Describe("An operator that lacks a permission", func() {
 		grant := revoke(ctx, "get", "apps", "deployments")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbiddenTo("Reading", "Deployment", `cannot get resource "deployments"`))
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionAvailable, "Unknown", v1alpha1.ReasonDeploymentUnknown))
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-		heals(ctx, grant)
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionAvailable, "Unknown", v1alpha1.ReasonDeploymentUnknown))
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+		expectRecovery(ctx, grant)
 	})
 
 	It("keeps the last known Deployment status when it cannot get a Deployment that left the cache", func(ctx SpecContext) {
@@ -100,7 +100,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 			HaveField("Status.Phase", v1alpha1.PhaseRunning),
 		))
 		write(ctx, "{image: registry.example/web:1, replicas: 2}")
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})
 
@@ -110,7 +110,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveLen(1)))
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveLen(1)))
 		Eventually(loggedErrors).Should(ContainElement(And(ContainSubstring("cannot patch resource"), ContainSubstring("applications/status"))))
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 	})
 
 	DescribeTable("exits at startup with the reason when it cannot",
@@ -118,14 +118,14 @@ var _ = Describe("An operator that lacks a permission", func() {
 			grant := revoke(ctx, verb, group, resource)
 			kubeconfig, err := env.KubeconfigFor(harness.OperatorUser)
 			Expect(err).NotTo(HaveOccurred())
-			expectOneLine(run(ctx, "--kubeconfig="+kubeconfig), And(
+			expectOneLineError(runOperator(ctx, "--kubeconfig="+kubeconfig), And(
 				ContainSubstring("the operator's user lacks rights"),
 				ContainSubstring(fmt.Sprintf("cannot %s resource %q", verb, resource)),
 				ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
 
 			By("granting the permission and starting the operator again, as a kubelet would")
 			grant()
-			session := run(ctx, "--kubeconfig="+kubeconfig)
+			session := runOperator(ctx, "--kubeconfig="+kubeconfig)
 			Eventually(session.Err).Should(gbytes.Say("Starting workers"))
 			Eventually(session.Interrupt()).Should(gexec.Exit(0))
 		},
@@ -148,17 +148,17 @@ var _ = Describe("An operator that lacks a permission", func() {
 
 		By("starting the API server, and editing the Application before the operator's watches resume")
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
-		mark := now()
+		mark := auditMark()
 		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 		Expect(appliesTo("deployments", mark)).To(Equal(1))
 		Eventually(env.OperatorLog).Should(ContainSubstring(`cannot watch resource \"services\"`))
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 
 		By("changing the Service, which the operator now watches again")
-		edit(ctx, "somebody", theService(), "{spec: {ports: [{port: 9090, targetPort: 9999}]}}")
+		edit(ctx, "somebody", serviceStub(), "{spec: {ports: [{port: 9090, targetPort: 9999}]}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict))
 	})
 
@@ -167,18 +167,18 @@ var _ = Describe("An operator that lacks a permission", func() {
 		grant := revoke(ctx, "update", v1alpha1.GroupName, "applications/finalizers")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", "cannot set blockOwnerDeletion"))
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 	})
 
 	It("reports Forbidden instead of orphaning a Deployment when it cannot delete Deployments", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, deletionPolicy: Orphan}")
 		grant := revoke(ctx, "delete", "apps", "deployments")
-		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
 			ContainSubstring("cannot set an ownerRef on a resource you can't delete")))
 		grant()
-		eventuallyGone(ctx, theApplication())
-		Expect(the(ctx, deployment).OwnerReferences).To(BeEmpty())
+		eventuallyGone(ctx, applicationStub())
+		Expect(mustGet(ctx, deployment).OwnerReferences).To(BeEmpty())
 	})
 
 	It("reports Forbidden when it cannot set the finalizer", func(ctx SpecContext) {
@@ -188,12 +188,12 @@ var _ = Describe("An operator that lacks a permission", func() {
 			ContainSubstring(`cannot patch resource "applications"`)))
 
 		By("checking that a conflict on a status field is listed exactly once")
-		hold(ctx, "somebody", `{"phase": "Running"}`)
+		patchStatus(ctx, "somebody", `{"phase": "Running"}`)
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ConsistOf(onStatus(".status.phase", "somebody"))))
 		waitForQuiet()
-		Expect(the(ctx, application).Status.Conflicts).To(HaveLen(1))
-		release(ctx, "somebody")
-		heals(ctx, grant)
+		Expect(mustGet(ctx, application).Status.Conflicts).To(HaveLen(1))
+		dropApplicationManager(ctx, "somebody")
+		expectRecovery(ctx, grant)
 	})
 
 	It("keeps reconciling and logs the error when it cannot create Events", func(ctx SpecContext) {
@@ -201,17 +201,17 @@ var _ = Describe("An operator that lacks a permission", func() {
 		given(ctx, exposedSpec)
 		rollOut(ctx)
 		Eventually(env.OperatorLog).Should(ContainSubstring(`cannot create resource \"events\"`))
-		heals(ctx, grant)
+		expectRecovery(ctx, grant)
 	})
 })
 
 // beForbidden matches an Application of which a child may not be written.
-func beForbidden(kind, words string) types.GomegaMatcher {
-	return beForbiddenTo("Writing", kind, words)
+func beForbidden(kind, text string) types.GomegaMatcher {
+	return beForbiddenTo("Writing", kind, text)
 }
 
-func beForbiddenTo(verb, kind, words string) types.GomegaMatcher {
-	message := And(ContainSubstring(verb+" "+kind+" web is forbidden"), ContainSubstring(words))
+func beForbiddenTo(verb, kind, text string) types.GomegaMatcher {
+	message := And(ContainSubstring(verb+" "+kind+" web is forbidden"), ContainSubstring(text))
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, message),
 		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonForbidden),

@@ -29,7 +29,7 @@ spec:
 		By("adding annotations to both children, and a port and session affinity to the Service, by Update")
 		kubectl(ctx, "annotate", "deployment/web", "service/web", "note=mine")
 		kubectl(ctx, "rollout", "restart", "deployment/web")
-		edit(ctx, "balancer", theService(), `{spec: {externalTrafficPolicy: null, sessionAffinity: ClientIP, ports: [{port: 9999, name: extra}]}}`)
+		edit(ctx, "balancer", serviceStub(), `{spec: {externalTrafficPolicy: null, sessionAffinity: ClientIP, ports: [{port: 9999, name: extra}]}}`)
 
 		By("changing the spec, restarting the operator, and removing fields from the spec")
 		given(ctx, spec("registry.example/web:2", ", env: [{name: OURS, value: c}, {name: MORE, value: d}]"))
@@ -37,7 +37,7 @@ spec:
 		given(ctx, spec("registry.example/web:3", ""))
 
 		By("checking that all added fields remain")
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Labels).To(HaveKeyWithValue("mesh", "on"))
 		Expect(child.Annotations).To(And(HaveKeyWithValue("mesh.example/version", "1"), HaveKeyWithValue("note", "mine")))
 		Expect(child.Spec.Template.Annotations).To(HaveKey("kubectl.kubernetes.io/restartedAt"))
@@ -46,20 +46,20 @@ spec:
 			And(HaveField("Name", "app"), HaveField("Image", "registry.example/web:3"), HaveField("Env", ConsistOf(HaveField("Name", "THEIRS")))),
 			HaveField("Name", "proxy"),
 		))
-		service := the(ctx, service)
+		service := mustGet(ctx, service)
 		Expect(service.Annotations).To(HaveKeyWithValue("note", "mine"))
 		Expect(service.Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
 		Expect(service.Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "extra")))
 
 		By("rolling the image back by hand, which is a conflict")
-		edit(ctx, "kubectl", theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
+		edit(ctx, "kubectl", deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl", byUpdate)))
 	})
 
 	It("survive when they replace the defaulted strategy with Recreate", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "ops", theDeployment(), "{spec: {strategy: {type: Recreate, rollingUpdate: null}}}")
+		edit(ctx, "ops", deploymentStub(), "{spec: {strategy: {type: Recreate, rollingUpdate: null}}}")
 		given(ctx, "{image: registry.example/web:2}")
-		Expect(the(ctx, deployment).Spec.Strategy.Type).To(BeEquivalentTo("Recreate"))
+		Expect(mustGet(ctx, deployment).Spec.Strategy.Type).To(BeEquivalentTo("Recreate"))
 	})
 })

@@ -25,109 +25,109 @@ var _ = Describe("An object that has a child's name but does not belong to the A
 	It("is left unchanged if it is a Deployment, and the Service is still created", func(ctx SpecContext) {
 		By("creating a Deployment by hand")
 		applyDeployment(ctx, "somebody", foreignDeployment)
-		before := snapshot(the(ctx, deployment))
+		before := snapshot(mustGet(ctx, deployment))
 
 		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment", And(
+		Eventually(ctx, application).Should(haveResourceExists("Deployment", And(
 			ContainSubstring("cannot be adopted"), ContainSubstring(`its selector is "made=by-hand"`), Not(ContainSubstring(v1alpha1.AnnotationAdopt)))))
-		Eventually(ctx, service).Should(beControlledBy(the(ctx, application)))
+		Eventually(ctx, service).Should(beControlledBy(mustGet(ctx, application)))
 
 		By("checking that the Deployment is unchanged")
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", before[1]))
 		Expect(appliesTo("deployments", begin)).To(BeZero())
-		Expect(the(ctx, application)).To(And(haveNoConflicts(), HaveField("Status.DeploymentStatus", BeNil())))
+		Expect(mustGet(ctx, application)).To(And(haveNoConflicts(), HaveField("Status.DeploymentStatus", BeNil())))
 
 		By("deleting the Deployment without editing the Application")
 		Expect(openWatches("deployments")).To(BeZero(), "the operator should open no per-object watch, because their number is unbounded")
-		mark := now()
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		mark := auditMark()
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 		Expect(appliesTo("services", mark)).To(BeZero())
 	})
 
 	It("is left unchanged if it is a Service, and the Deployment is still created", func(ctx SpecContext) {
 		By("creating a Service by hand")
 		applyService(ctx, "somebody", foreignService)
-		before := snapshot(the(ctx, service))
+		before := snapshot(mustGet(ctx, service))
 
 		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Service", ContainSubstring("%s=web", v1alpha1.AnnotationAdopt)))
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Eventually(ctx, application).Should(haveResourceExists("Service", ContainSubstring("%s=web", v1alpha1.AnnotationAdopt)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("checking that the Service is unchanged")
 		Consistently(ctx, service).Should(HaveField("ResourceVersion", before[1]))
 		Expect(appliesTo("services", begin)).To(BeZero())
 
 		By("deleting the Service without editing the Application")
-		Expect(env.Client.Delete(ctx, theService())).To(Succeed())
+		Expect(env.Client.Delete(ctx, serviceStub())).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("is replaced by the child after a restart if it was deleted while the operator was down", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 
-		whileOperatorIsDown(ctx, func() { Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed()) })
+		whileOperatorIsDown(ctx, func() { Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed()) })
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("is left unchanged even if it has the operator's label", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", "  labels: {owner: application-operator}"+foreignDeployment)
-		before := snapshot(the(ctx, deployment))
+		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", before[1]))
 	})
 
 	It("is reported with the name of its controller if it has one", func(ctx SpecContext) {
 		applyService(ctx, "somebody", "  ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: gateway, uid: 11111111-2222-3333-4444-555555555555, controller: true}]\n"+foreignService)
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Service", ContainSubstring("controlled by ConfigMap gateway")))
+		Eventually(ctx, application).Should(haveResourceExists("Service", ContainSubstring("controlled by ConfigMap gateway")))
 	})
 
 	It("is left to the garbage collector if it belongs to an earlier Application of the same name", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
 
 		By("deleting the Application while no garbage collector runs")
-		earlier := the(ctx, application)
+		earlier := mustGet(ctx, application)
 		Expect(env.Client.Delete(ctx, earlier)).To(Succeed())
-		left := snapshot(the(ctx, deployment))
+		left := snapshot(mustGet(ctx, deployment))
 
 		By("creating the Application again")
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating, ContainSubstring("earlier Application")))
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "waiting for the garbage collector should not stall the Application")
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "waiting for the garbage collector should not stall the Application")
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", left[1]))
 
 		By("deleting the Deployment in place of the garbage collector")
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("blocks the child until its deletion is complete", func(ctx SpecContext) {
 		By("creating a Deployment whose finalizer delays its deletion")
 		applyDeployment(ctx, "somebody", "  finalizers: [example.com/hold]"+foreignDeployment)
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating))
-		expectNoWrites(now())
+		expectNoWrites(auditMark())
 
 		By("removing the finalizer")
-		edit(ctx, "somebody", theDeployment(), `{metadata: {$deleteFromPrimitiveList/finalizers: [example.com/hold]}}`)
+		edit(ctx, "somebody", deploymentStub(), `{metadata: {$deleteFromPrimitiveList/finalizers: [example.com/hold]}}`)
 		eventuallySynced(ctx)
 	})
 })
 
 // beRefused matches an Application that waits for a person because an object of its child's name is not its own.
-func beRefused(kind string, message ...types.GomegaMatcher) types.GomegaMatcher {
+func haveResourceExists(kind string, message ...types.GomegaMatcher) types.GomegaMatcher {
 	message = append(message, ContainSubstring(kind+" web"))
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonResourceExists, message...),

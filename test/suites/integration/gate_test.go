@@ -22,12 +22,12 @@ import (
 
 // passage is what a gate does about a write of the operator. The write was made for an object that may have changed since:
 // what a passage writes itself is there before. It returns whether the write may go on.
-type passage func(write *admissionv1.AdmissionRequest) bool
+type interceptor func(write *admissionv1.AdmissionRequest) bool
 
 // gate stops each write of the operator in the spec's namespace just before it is stored. It makes races happen at will.
 type gate struct {
-	passage atomic.Pointer[passage]
-	probed  atomic.Bool
+	interceptor atomic.Pointer[interceptor]
+	probed      atomic.Bool
 }
 
 // addGate puts up a gate that lets everything pass. It goes with the spec.
@@ -63,18 +63,18 @@ webhooks:
 }
 
 // set changes what happens to the writes that come.
-func (g *gate) set(do passage) { g.passage.Store(&do) }
+func (g *gate) set(do interceptor) { g.interceptor.Store(&do) }
 
 // once lets do meet the first write that it is meant for, and everything else pass.
-func (g *gate) once(meant func(write *admissionv1.AdmissionRequest) bool, do func() bool) (met *atomic.Bool) {
-	met = &atomic.Bool{}
+func (g *gate) once(matches func(write *admissionv1.AdmissionRequest) bool, do func() bool) (triggered *atomic.Bool) {
+	triggered = &atomic.Bool{}
 	g.set(func(write *admissionv1.AdmissionRequest) bool {
-		if meant(write) && met.CompareAndSwap(false, true) {
+		if matches(write) && triggered.CompareAndSwap(false, true) {
 			return do()
 		}
 		return true
 	})
-	return met
+	return triggered
 }
 
 func (g *gate) serve(w http.ResponseWriter, r *http.Request) {
@@ -86,7 +86,7 @@ func (g *gate) serve(w http.ResponseWriter, r *http.Request) {
 	}
 	review.Response = &admissionv1.AdmissionResponse{UID: review.Request.UID, Allowed: true}
 	if review.Request.UserInfo.Username == harness.OperatorUser {
-		review.Response.Allowed = (*g.passage.Load())(review.Request)
+		review.Response.Allowed = (*g.interceptor.Load())(review.Request)
 		review.Response.Result = &metav1.Status{Code: http.StatusServiceUnavailable, Message: "the gate is closed"}
 	} else {
 		g.probed.Store(true)
@@ -106,16 +106,16 @@ func applyOf(resource, manager string) func(*admissionv1.AdmissionRequest) bool 
 
 // crashAt ends the operator just before the n-th write that is meant is stored, and starts it anew after what happens
 // meanwhile.
-func crashAt(ctx context.Context, g *gate, n int, meant func(*admissionv1.AdmissionRequest) bool, cause func(), meanwhile ...func()) {
+func crashAt(ctx context.Context, g *gate, n int, matches func(*admissionv1.AdmissionRequest) bool, cause func(), meanwhile ...func()) {
 	GinkgoHelper()
-	dead, came := make(chan struct{}), 0
+	dead, count := make(chan struct{}), 0
 	g.set(func(write *admissionv1.AdmissionRequest) bool {
-		if !meant(write) {
+		if !matches(write) {
 			return true
 		}
-		came++ // the operator writes an object's children one after the other
-		if came != n {
-			return came < n
+		count++ // the operator writes an object's children one after the other
+		if count != n {
+			return count < n
 		}
 		defer close(dead)
 		env.KillOperator()

@@ -65,10 +65,10 @@ func (c *counter) add(number int32, version string) {
 }
 
 // course returns the numbers so far, once everything up to now has been seen.
-func (c *counter) course(ctx context.Context) []int32 {
+func (c *counter) values(ctx context.Context) []int32 {
 	GinkgoHelper()
 	Eventually(ctx, func(g Gomega, ctx context.Context) {
-		version := the(ctx, deployment).ResourceVersion
+		version := mustGet(ctx, deployment).ResourceVersion
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		g.Expect(c.last).To(Equal(version))
@@ -79,7 +79,7 @@ func (c *counter) course(ctx context.Context) []int32 {
 }
 
 // eventuallyOwned waits until just these managers own the replicas of the Deployment.
-func eventuallyOwned(ctx context.Context, managers ...string) {
+func eventuallyReplicasOwnedBy(ctx context.Context, managers ...string) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) ([]string, error) {
 		child, err := deployment(ctx)
@@ -96,23 +96,23 @@ func eventuallyOwned(ctx context.Context, managers ...string) {
 var _ = Describe("spec.replicas", func() {
 	It("can be removed without changing the live count, after which any manager can scale", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
-		counted, mark := countReplicas(ctx), now()
+		counted, mark := countReplicas(ctx), auditMark()
 
 		By("removing spec.replicas")
 		given(ctx, unscaledSpec)
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
-		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
+		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal(
 			[]string{v1alpha1.FieldManagerHandover, v1alpha1.FieldManager}))
 
 		By("scaling with kubectl and as an autoscaler")
-		rest := now()
+		rest := auditMark()
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5")
 		scale(ctx, "kube-controller-manager", 4)
 		expectNoWrites(rest)
-		Expect(the(ctx, application)).To(beSynced())
-		eventuallyOwned(ctx, "kube-controller-manager")
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 5, 4}))
+		Expect(mustGet(ctx, application)).To(beSynced())
+		eventuallyReplicasOwnedBy(ctx, "kube-controller-manager")
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 5, 4}))
 		expectNoFailures()
 	})
 
@@ -120,32 +120,32 @@ var _ = Describe("spec.replicas", func() {
 		given(ctx, scaledSpec)
 		applyDeployment(ctx, "gitops", "spec: {replicas: 3}")
 		catchUp()
-		counted, mark := countReplicas(ctx), now()
+		counted, mark := countReplicas(ctx), auditMark()
 		given(ctx, unscaledSpec)
-		eventuallyOwned(ctx, "gitops")
-		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+		eventuallyReplicasOwnedBy(ctx, "gitops")
+		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal([]string{v1alpha1.FieldManager}))
 	})
 
 	It("can be set again without an intermediate count if no other manager has scaled", func(ctx SpecContext) {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
-		counted, mark := countReplicas(ctx), now()
+		counted, mark := countReplicas(ctx), auditMark()
 
 		By("setting spec.replicas to the live count, which takes one apply by each of the two managers")
 		given(ctx, scaledSpec)
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 		Expect(managersOfApplies(writesSince(mark, cluster.OnResource("deployments")))).To(Equal(
 			[]string{v1alpha1.FieldManager, v1alpha1.FieldManagerHandover}))
 
 		By("removing spec.replicas, then setting it to a different count")
 		given(ctx, unscaledSpec)
 		given(ctx, "{image: registry.example/web:1, replicas: 6}")
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 6}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 6}))
 		waitForQuiet()
-		Expect(the(ctx, deployment).ManagedFields).NotTo(ContainElement(HaveField("Manager", v1alpha1.FieldManagerHandover)))
+		Expect(mustGet(ctx, deployment).ManagedFields).NotTo(ContainElement(HaveField("Manager", v1alpha1.FieldManagerHandover)))
 		expectNoFailures()
 	})
 
@@ -153,20 +153,20 @@ var _ = Describe("spec.replicas", func() {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		given(ctx, "{image: registry.example/web:2, port: 8080}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 		given(ctx, "{image: registry.example/web:3, replicas: 2}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Ports).To(BeEmpty())
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 2}))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Ports).To(BeEmpty())
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 2}))
 	})
 
 	It("keeps a count of 0 when the field is removed and set again", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 0}")
 		counted := countReplicas(ctx)
 		given(ctx, unscaledSpec)
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
 		given(ctx, "{image: registry.example/web:1, replicas: 0}")
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(counted.course(ctx)).To(Equal([]int32{0}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(counted.values(ctx)).To(Equal([]int32{0}))
 	})
 
 	It("is optional: without it, a deleted Deployment is re-created with its last count", func(ctx SpecContext) {
@@ -175,10 +175,10 @@ var _ = Describe("spec.replicas", func() {
 			scale(ctx, "kube-controller-manager", count)
 			waitForQuiet()
 			counted := countReplicas(ctx)
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-			eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
 			eventuallySynced(ctx)
-			Expect(counted.course(ctx)).To(Equal([]int32{count}))
+			Expect(counted.values(ctx)).To(Equal([]int32{count}))
 		}
 
 		By("deleting the Deployment while the operator is down")
@@ -186,12 +186,12 @@ var _ = Describe("spec.replicas", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.Replicas", BeEquivalentTo(5)))
 		counted := countReplicas(ctx)
-		whileOperatorIsDown(ctx, func() { Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed()) })
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
+		whileOperatorIsDown(ctx, func() { Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed()) })
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
 		kubectl(ctx, "scale", "deployment/web", "--replicas=6")
-		eventuallyOwned(ctx, "kubectl")
+		eventuallyReplicasOwnedBy(ctx, "kubectl")
 		eventuallySynced(ctx)
-		Expect(counted.course(ctx)).To(Equal([]int32{5, 6}))
+		Expect(counted.values(ctx)).To(Equal([]int32{5, 6}))
 		expectNoFailures()
 	})
 
@@ -204,13 +204,13 @@ var _ = Describe("spec.replicas", func() {
 		write(ctx, scaledSpec)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
 		waitForQuiet()
-		Expect(counted.course(ctx)).To(Equal([]int32{4}))
+		Expect(counted.values(ctx)).To(Equal([]int32{4}))
 
 		By("scaling again while the conflict persists")
 		scale(ctx, "kube-controller-manager", 5)
-		Expect(the(ctx, application)).To(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
+		Expect(mustGet(ctx, application)).To(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
 		given(ctx, unscaledSpec)
-		Expect(counted.course(ctx)).To(Equal([]int32{4, 5}))
+		Expect(counted.values(ctx)).To(Equal([]int32{4, 5}))
 		expectNoFailures()
 	})
 
@@ -219,7 +219,7 @@ var _ = Describe("spec.replicas", func() {
 		given(ctx, scaledSpec)
 		counted := countReplicas(ctx)
 		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
-		eventuallyOwned(ctx)
+		eventuallyReplicasOwnedBy(ctx)
 		Eventually(ctx, application).Should(And(
 			haveConflicts(byScaling),
 			haveCondition("Synced", "False", v1alpha1.ReasonFieldConflict, ContainSubstring("no recorded owner")),
@@ -229,24 +229,24 @@ var _ = Describe("spec.replicas", func() {
 		write(ctx, "{image: registry.example/web:2, replicas: 3}")
 		whileOperatorIsDown(ctx, func() {})
 		waitForQuiet()
-		Expect(the(ctx, application)).To(haveConflicts(byScaling))
+		Expect(mustGet(ctx, application)).To(haveConflicts(byScaling))
 
 		By("switching to Yield")
 		write(ctx, "{image: registry.example/web:2, replicas: 3, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", v1alpha1.ReasonFieldsYielded, ContainSubstring("no recorded owner")))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 
 		By("scaling back to the desired count")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=3")
 		eventuallySynced(ctx)
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
 
 		By("scaling to zero again, then setting spec.replicas to 0")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=0")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ConsistOf(byScaling)))
 		given(ctx, "{image: registry.example/web:2, replicas: 0}")
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 0, 3, 0}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 0, 3, 0}))
 		expectNoFailures()
 	})
 
@@ -254,13 +254,13 @@ var _ = Describe("spec.replicas", func() {
 		By("scaling while the field has no owner, so that the API server records no manager for the scale")
 		given(ctx, unscaledSpec)
 		scale(ctx, "kube-controller-manager", 4)
-		eventuallyOwned(ctx)
+		eventuallyReplicasOwnedBy(ctx)
 		given(ctx, scaledSpec)
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 
 		scale(ctx, "kube-controller-manager", 4)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 
 	It("can be changed through the Application's scale subresource without a conflict", func(ctx SpecContext) {
@@ -268,15 +268,15 @@ var _ = Describe("spec.replicas", func() {
 		counted := countReplicas(ctx)
 		kubectl(ctx, "scale", "appl/web", "--replicas=5")
 		eventuallySynced(ctx)
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
 
 		By("scaling an Application whose spec has no replicas")
-		Expect(env.MergeYAML(ctx, "kubectl-edit", theApplication(), "{spec: {replicas: null}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "kubectl-edit", applicationStub(), "{spec: {replicas: null}}")).To(Succeed())
 		eventuallySynced(ctx)
 		kubectl(ctx, "scale", "appl/web", "--replicas=2")
 		eventuallySynced(ctx)
-		eventuallyOwned(ctx, v1alpha1.FieldManager)
-		Expect(counted.course(ctx)).To(Equal([]int32{3, 5, 2}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+		Expect(counted.values(ctx)).To(Equal([]int32{3, 5, 2}))
 	})
 })
 

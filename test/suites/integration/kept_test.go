@@ -14,8 +14,8 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 			given(ctx, partialService("ClusterIP", "{sessionAffinity: ClientIP}"))
 			keeps := haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("left over from an earlier spec, or set by a webhook or policy: "+kept))
 			Eventually(ctx, application).Should(keeps)
-			expectRest(ctx)
-			Expect(the(ctx, application)).To(keeps)
+			expectQuietRestart(ctx)
+			Expect(mustGet(ctx, application)).To(keeps)
 
 			By("following the remedy")
 			end(ctx)
@@ -33,7 +33,7 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("remove each nodePort with kubectl edit")))
 		kubectl(ctx, "patch", "service/web", "--patch={\"spec\": {\"ports\": [{\"port\": 8080, \"nodePort\": null}]}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("keeps"))))
-		Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", BeZero())))
+		Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", BeZero())))
 	})
 
 	It("stays in place for a node port number until the spec sets another number", func(ctx SpecContext) {
@@ -43,7 +43,7 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 			want int32
 		}{{", nodePort: 30031", 30031}, {"", 30031}, {", nodePort: 30032", 30032}} {
 			given(ctx, numbered(c.set))
-			Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", c.want)))
+			Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", c.want)))
 		}
 	})
 

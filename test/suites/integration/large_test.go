@@ -15,6 +15,6 @@ var _ = Describe("An Application that just fits into etcd", func() {
 			size -= step
 			return env.ApplyYAML(ctx, author, namespace, manifest(`{image: "registry.example/web:1", paused: true, args: [`+strings.Repeat("x", size)+"]}"))
 		}).WithContext(ctx).Should(Succeed())
-		Eventually(reasons).WithContext(ctx).Should(ContainElement("Warning Invalid"))
+		Eventually(eventReasons).WithContext(ctx).Should(ContainElement("Warning Invalid"))
 	})
 })

@@ -57,7 +57,7 @@ func readGauge(ctx context.Context, url string) (conflictGauge, error) {
 }
 
 // notes returns the notes of the Events of a reason, the first one first.
-func notes(ctx context.Context, reason string) ([]string, error) {
+func eventNotes(ctx context.Context, reason string) ([]string, error) {
 	list := &eventsv1.EventList{}
 	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
 		return nil, err
@@ -82,16 +82,16 @@ var _ = Describe("A conflict", func() {
 
 			By("causing a conflict on one field")
 			scale(ctx, "kubectl", 5)
-			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(ConsistOf(ContainSubstring(replicasField)))
+			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(ConsistOf(ContainSubstring(replicasField)))
 
 			By("causing a conflict on a second field")
 			editApp(ctx, "ops", "env: [{name: A, value: theirs}]")
-			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(ConsistOf(
+			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(ConsistOf(
 				Not(ContainSubstring("env")), And(ContainSubstring(replicasField), ContainSubstring(`env[name="A"].value`))))
 
 			By("triggering reconciles, changing unrelated fields, and restarting the operator")
 			waitForQuiet()
-			mark, message := now(), the(ctx, application).Status.Message
+			mark, message := auditMark(), mustGet(ctx, application).Status.Message
 			for _, value := range []string{"1", "2", "3"} {
 				touch(ctx, value)
 				kubectl(ctx, "annotate", "--overwrite", "deployment/web", "note="+value)
@@ -99,16 +99,16 @@ var _ = Describe("A conflict", func() {
 			scale(ctx, "kubectl", 6)
 			whileOperatorIsDown(ctx, func() {})
 			Consistently(func() int { return eventWritesSince(mark) }).Should(BeZero())
-			Expect(the(ctx, application).Status.Message).To(Equal(message), "the message should not change")
+			Expect(mustGet(ctx, application).Status.Message).To(Equal(message), "the message should not change")
 			expectNoWrites(mark)
 
 			By("resolving the two conflicts one after the other")
 			editApp(ctx, "ops", "env: [{name: A, value: ours}]")
-			Eventually(func() ([]string, error) { return notes(ctx, reason) }).Should(HaveLen(3))
+			Eventually(func() ([]string, error) { return eventNotes(ctx, reason) }).Should(HaveLen(3))
 			scale(ctx, "kubectl", 2)
 			eventuallySynced(ctx)
-			Eventually(ctx, reasons).Should(ConsistOf("Warning "+reason, "Warning "+reason, "Warning "+reason, "Normal Synced"))
-			Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
+			Eventually(ctx, eventReasons).Should(ConsistOf("Warning "+reason, "Warning "+reason, "Warning "+reason, "Normal Synced"))
+			Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 		})
 	}
 
@@ -123,7 +123,7 @@ var _ = Describe("A conflict", func() {
 			onDeployment(imageField, `ops "night" team`, byApply),
 		)
 		Eventually(ctx, application).Should(want)
-		message := the(ctx, application).Status.Message
+		message := mustGet(ctx, application).Status.Message
 		Expect(message).To(ContainSubstring(`.spec.replicas is owned by "kubectl" (Update, subresource scale); %s is owned by "a, b: c" (Apply) and %q (Apply)`,
 			imageField, `ops "night" team`))
 
@@ -131,8 +131,8 @@ var _ = Describe("A conflict", func() {
 		applyDeployment(ctx, `ops "night" team`, otherImage, client.ForceOwnership)
 		whileOperatorIsDown(ctx, func() { scale(ctx, "kubectl", 7) })
 		waitForQuiet()
-		Expect(the(ctx, application)).To(want)
-		Expect(the(ctx, application).Status.Message).To(Equal(message))
+		Expect(mustGet(ctx, application)).To(want)
+		Expect(mustGet(ctx, application).Status.Message).To(Equal(message))
 	})
 
 	It("is counted in a metric by kind and manager, whose series disappears when the conflict ends", func(ctx SpecContext) {
@@ -144,8 +144,8 @@ var _ = Describe("A conflict", func() {
 		By("causing conflicts as two well-known managers and two unknown ones")
 		scale(ctx, "kubectl", 5)
 		applyDeployment(ctx, "zoe", otherImage, client.ForceOwnership)
-		edit(ctx, "adam", theService(), "{spec: {ports: [{port: 8080, targetPort: 1}]}}")
-		hold(ctx, "kubectl-edit", `{"phase": "Failed"}`)
+		edit(ctx, "adam", serviceStub(), "{spec: {ports: [{port: 8080, targetPort: 1}]}}")
+		patchStatus(ctx, "kubectl-edit", `{"phase": "Failed"}`)
 		Eventually(ctx, gauge).Should(Equal(conflictGauge{
 			"Deployment kubectl": 1, "Deployment other": 1, "Service other": 1, "Application kubectl-edit": 1}))
 
@@ -156,7 +156,7 @@ var _ = Describe("A conflict", func() {
 		By("resolving one conflict, then deleting the Application")
 		scale(ctx, "kubectl", 2)
 		Eventually(ctx, gauge).Should(Not(HaveKey("Deployment kubectl")))
-		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 		Eventually(ctx, gauge).Should(BeEmpty())
 	})
 
@@ -165,8 +165,8 @@ var _ = Describe("A conflict", func() {
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		By("checking that no retry is sent for longer than the maximum back-off")
-		mark := now()
-		Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(maxBackoff + quiet).Should(BeEmpty())
+		mark := auditMark()
+		Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(maxBackoff + quietPeriod).Should(BeEmpty())
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 	})
@@ -178,38 +178,38 @@ var _ = Describe("A conflict", func() {
 		write(ctx, "{image: registry.example/web:2, replicas: 2, port: 9090, expose: ClusterIP}")
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(9090)))))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, application).Status.Message).To(ContainSubstring("was not updated"))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("was not updated"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(mark, cluster.InNamespace(namespace)) }).Should(BeEmpty())
 		kubectl(ctx, "scale", "deployment/web", "--replicas=2")
 		eventuallySynced(ctx)
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(HaveLen(1), "the blocked update should be applied exactly once")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })
 
 var _ = Describe("A child whose creation is delayed by admission until its Application has been replaced", func() {
 	It("is not modified for the new Application, which waits for the child's deletion", func(ctx SpecContext) {
-		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
-			Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
+			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 			write(ctx, "{image: registry.example/web:2}")
 			return true
 		})
 		write(ctx, "{image: registry.example/web:1}")
-		Eventually(met.Load).Should(BeTrue())
+		Eventually(triggered.Load).Should(BeTrue())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating, ContainSubstring("earlier Application")))
-		late := the(ctx, deployment)
-		Expect(late).NotTo(beControlledBy(the(ctx, application)))
+		late := mustGet(ctx, deployment)
+		Expect(late).NotTo(beControlledBy(mustGet(ctx, application)))
 		Expect(late.Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 		waitForQuiet()
-		Expect(the(ctx, deployment).ResourceVersion).To(Equal(late.ResourceVersion))
+		Expect(mustGet(ctx, deployment).ResourceVersion).To(Equal(late.ResourceVersion))
 
 		By("deleting the child in place of the garbage collector")
 		Expect(env.Client.Delete(ctx, late)).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })

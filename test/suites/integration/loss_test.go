@@ -15,15 +15,15 @@ import (
 var _ = Describe("A spec edit that could interrupt traffic", func() {
 	DescribeTable("is blocked, until the remedy is followed, when another manager's working Service port", func(ctx SpecContext, target, edited, remedy string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		edit(ctx, "ops", theService(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")
-		before := the(ctx, deployment).Spec.Template
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")
+		before := mustGet(ctx, deployment).Spec.Template
 		catchUp()
 		write(ctx, "{image: registry.example/web:1, expose: ClusterIP, "+edited+"}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldConflict,
 			ContainSubstring(`port 80 of Service web, which belongs to "ops", targets `+target), ContainSubstring("set its targetPort to "+remedy)))
-		Expect(the(ctx, deployment).Spec.Template).To(Equal(before))
+		Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
 
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 80, targetPort: "+remedy+"}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 80, targetPort: "+remedy+"}]}}")
 		eventuallySynced(ctx)
 	},
 		Entry("targets the old port name", "app", "port: 8080, portName: http", "8080"),
@@ -32,7 +32,7 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 
 	It("is not blocked by another manager's Service port that already reaches no pod", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		edit(ctx, "ops", theService(), "{spec: {ports: [{name: legacy, port: 80, targetPort: other}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{name: legacy, port: 80, targetPort: other}]}}")
 		catchUp()
 		given(ctx, "{image: registry.example/web:1, port: 8080, portName: http, expose: ClusterIP}")
 	})
@@ -44,9 +44,9 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		rollOut(ctx)
 		given(ctx, "{image: registry.example/web:1, port: 8080, portName: http, expose: ClusterIP}")
-		Expect(the(ctx, service)).To(target("8080"))
+		Expect(mustGet(ctx, service)).To(target("8080"))
 		waitForQuiet()
-		atRest := now()
+		atRest := auditMark()
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(atRest)
 		rollOut(ctx)
@@ -61,7 +61,7 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 		write(ctx, "{"+second+", "+invalid+"}")
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid),
 			haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable)))
-		Expect(the(ctx, service).Spec.Ports[0].TargetPort.StrVal).To(Equal("app"))
+		Expect(mustGet(ctx, service).Spec.Ports[0].TargetPort.StrVal).To(Equal("app"))
 		rollOut(ctx)
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", HaveExactElements(HaveField("TargetPort.StrVal", "http"))))
 	},
@@ -71,13 +71,13 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 
 	DescribeTable("changes neither child when the spec has", func(ctx SpecContext, second, field string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {externalTrafficPolicy: Cluster, allocateLoadBalancerNodePorts: true}}}")
-		pods, ports := the(ctx, deployment), the(ctx, service)
+		pods, ports := mustGet(ctx, deployment), mustGet(ctx, service)
 		write(ctx, "{image: registry.example/web:2, port: 8080, "+second+"}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring(field)))
 		touch(ctx, "again")
 		catchUp()
-		Expect(the(ctx, deployment)).To(Equal(pods))
-		Expect(the(ctx, service)).To(Equal(ports))
+		Expect(mustGet(ctx, deployment)).To(Equal(pods))
+		Expect(mustGet(ctx, service)).To(Equal(ports))
 		given(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
 	},
 		Entry("a Service field that is valid only for the previous type", "expose: ClusterIP, service: {spec: {externalTrafficPolicy: Cluster}}", "spec.service.spec.externalTrafficPolicy"),
@@ -95,11 +95,11 @@ var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rej
 
 	namespace = account[2]
 	given(ctx, "{image: registry.example/web:1}")
-	before := the(ctx, deployment)
+	before := mustGet(ctx, deployment)
 	write(ctx, spec)
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonInvalid,
 		ContainSubstring("spec.deployment.spec.template.spec.%s: it is the operator's own ServiceAccount", field)))
-	Expect(the(ctx, deployment)).To(Equal(before))
+	Expect(mustGet(ctx, deployment)).To(Equal(before))
 },
 	Entry("when set in serviceAccountName", "serviceAccountName"),
 	Entry("when set in the deprecated field serviceAccount", "serviceAccount"),
@@ -112,7 +112,7 @@ var _ = It("An oversized Application and its Deployment are read from the API se
 	given(ctx, spec("registry.example/web:1"))
 	rollOut(ctx)
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-	edited := now()
+	edited := auditMark()
 	given(ctx, spec("registry.example/web:2"))
 	for _, resource := range []string{"applications", "deployments"} {
 		Expect(env.Audit().Since(edited, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("get"), cluster.OnResource(resource))).NotTo(BeEmpty())

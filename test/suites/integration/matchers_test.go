@@ -123,7 +123,7 @@ func ownedByOperator(child client.Object) []string {
 }
 
 // lieWithin matches a path that is the given one or below it.
-func lieWithin(path string) types.GomegaMatcher {
+func beWithin(path string) types.GomegaMatcher {
 	return Or(Equal(path), HavePrefix(path+"."), HavePrefix(path+"["))
 }
 

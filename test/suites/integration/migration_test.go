@@ -27,7 +27,7 @@ type olderOperator struct {
 }
 
 // makes creates both children as an older operator did, and changes each once.
-func (o *olderOperator) makes(ctx context.Context) {
+func (o *olderOperator) createChildren(ctx context.Context) {
 	GinkgoHelper()
 	reference := ""
 	if o.owner != nil {
@@ -49,7 +49,7 @@ spec:
   selector: {app: web, owner: application-operator}
   ports: [{name: app, port: 8080, targetPort: 8080}, {name: old, port: 9090}]`))).To(Succeed())
 
-	child, service := the(ctx, deployment), the(ctx, service)
+	child, service := mustGet(ctx, deployment), mustGet(ctx, service)
 	child.Spec.Template.Spec.Containers[0].Env = append(child.Spec.Template.Spec.Containers[0].Env, corev1.EnvVar{Name: "OLDER", Value: "c"})
 	Expect(env.Client.Update(ctx, child, client.FieldOwner(o.manager))).To(Succeed())
 	service.Spec.SessionAffinity = corev1.ServiceAffinityClientIP
@@ -57,19 +57,19 @@ spec:
 }
 
 // isReplaced does something between the older operator and the next start of ours, with the given flags.
-func (o *olderOperator) isReplaced(ctx context.Context, spec string, meanwhile func(), flags ...string) {
+func (o *olderOperator) upgrade(ctx context.Context, spec string, meanwhile func(), flags ...string) {
 	GinkgoHelper()
 	DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 	Expect(env.StopOperator()).To(Succeed())
 	write(ctx, spec)
-	o.owner = the(ctx, application)
-	o.makes(ctx)
+	o.owner = mustGet(ctx, application)
+	o.createChildren(ctx)
 	meanwhile()
 	Expect(env.StartOperator(ctx, append(flags, operatorFlags...)...)).To(Succeed())
 }
 
 // recordPatches returns the patches of who owns what of a resource.
-func recordPatches(resource string, mark cluster.Mark) cluster.Events {
+func managedFieldsPatches(resource string, mark cluster.Mark) cluster.Events {
 	GinkgoHelper()
 	return writesSince(mark, cluster.OnResource(resource), func(e cluster.Event) bool { return strings.HasPrefix(e.RequestBody(), "[") })
 }
@@ -83,11 +83,11 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 	It("are migrated to Apply without conflicts, and lose the fields that the spec does not have", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		var before *corev1.Service
-		old.isReplaced(ctx, sameSpec, func() { before = the(ctx, service) })
+		old.upgrade(ctx, sameSpec, func() { before = mustGet(ctx, service) })
 		eventuallySynced(ctx)
 
 		By("checking that the fields outside the spec are gone")
-		child, service := the(ctx, deployment), the(ctx, service)
+		child, service := mustGet(ctx, deployment), mustGet(ctx, service)
 		container := child.Spec.Template.Spec.Containers[0]
 		Expect(container.Env).To(ConsistOf(HaveField("Name", "KEEP")))
 		Expect(container.Ports).To(ConsistOf(corev1.ContainerPort{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}))
@@ -107,7 +107,7 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 
 		By("checking that each child got one managedFields patch with an optimistic lock, and one apply")
 		for _, resource := range []string{"deployments", "services"} {
-			patches := recordPatches(resource, begin)
+			patches := managedFieldsPatches(resource, begin)
 			Expect(patches).To(HaveLen(1))
 			Expect(patches[0].RequestBody()).To(ContainSubstring(`"/metadata/resourceVersion"`))
 			Expect(appliesTo(resource, begin)).To(Equal(2))
@@ -115,8 +115,8 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 
 		By("changing the spec and restarting the operator, as for any other child")
 		given(ctx, nextSpec)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(BeEmpty())
-		mark := now()
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(BeEmpty())
+		mark := auditMark()
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
 		expectNoFailures()
@@ -124,37 +124,37 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 
 	It("keep the pull policy that was defaulted from the original image tag, so that no pod restarts", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager, image: "registry.example/web"}
-		old.isReplaced(ctx, sameSpec, func() {
-			child := the(ctx, deployment)
+		old.upgrade(ctx, sameSpec, func() {
+			child := mustGet(ctx, deployment)
 			child.Spec.Template.Spec.Containers[0].Image = "registry.example/web:1"
 			Expect(env.Client.Update(ctx, child, client.FieldOwner(old.manager))).To(Succeed())
 		})
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(Equal(corev1.PullAlways))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(Equal(corev1.PullAlways))
 	})
 
 	It("keep their replica count when the Application has no spec.replicas", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		var counted *counter
-		old.isReplaced(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort}", func() { counted = countReplicas(ctx) })
+		old.upgrade(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort}", func() { counted = countReplicas(ctx) })
 		eventuallySynced(ctx)
-		eventuallyOwned(ctx, v1alpha1.FieldManagerHandover)
-		Expect(counted.course(ctx)).To(Equal([]int32{3}))
+		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManagerHandover)
+		Expect(counted.values(ctx)).To(Equal([]int32{3}))
 	})
 
 	It("are migrated from a manager of another name only if --legacy-field-managers lists it", func(ctx SpecContext) {
 		old := &olderOperator{manager: "Go-http-client"}
-		old.isReplaced(ctx, nextSpec, func() {})
+		old.upgrade(ctx, nextSpec, func() {})
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", ContainElement(onDeployment(imageField, "Go-http-client", byUpdate))))
-		Expect(recordPatches("deployments", begin)).To(BeEmpty())
+		Expect(managedFieldsPatches("deployments", begin)).To(BeEmpty())
 
 		By("adding the manager to --legacy-field-managers")
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--legacy-field-managers=other, Go-http-client")...)).To(Succeed())
 		eventuallySynced(ctx)
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "registry.example/web:2"), HaveField("Env", BeEmpty())))
 		Expect(child.ManagedFields).NotTo(ContainElement(HaveField("Manager", "Go-http-client")))
-		Expect(recordPatches("deployments", begin)).To(HaveLen(1))
+		Expect(managedFieldsPatches("deployments", begin)).To(HaveLen(1))
 	})
 
 	It("lose the Update claims of --one-time-field-managers only once the spec has the same value", func(ctx SpecContext) {
@@ -163,25 +163,25 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--one-time-field-managers=kubectl,kubectl-set,gitops")...)).To(Succeed())
 		kubectl(ctx, "set", "image", "deployment/web", "app=a:2")
 		kubectl(ctx, "set", "env", "deployment/web", "FIX=1")
-		edit(ctx, "kubectl-set", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {port: 80}}}]}}}}")
+		edit(ctx, "kubectl-set", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {port: 80}}}]}}}}")
 		scale(ctx, "kubectl", 4)
 		applyDeployment(ctx, "gitops", "spec: {template: {spec: {containers: [{name: app, args: [one]}]}}}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(2)))
-		Expect(recordPatches("deployments", begin)).To(BeEmpty())
+		Expect(managedFieldsPatches("deployments", begin)).To(BeEmpty())
 
 		given(ctx, `{image: a:2, replicas: 4, args: [one], env: [{name: FIX, value: "1"}], livenessProbe: {httpGet: {port: 80}}}`)
-		Expect(the(ctx, deployment).ManagedFields).To(ConsistOf(HaveField("Manager", v1alpha1.FieldManager), HaveField("Manager", "gitops")))
-		Eventually(ctx, reasons).Should(ContainElement(ContainSubstring(v1alpha1.ReasonClaimDropped)))
+		Expect(mustGet(ctx, deployment).ManagedFields).To(ConsistOf(HaveField("Manager", v1alpha1.FieldManager), HaveField("Manager", "gitops")))
+		Eventually(ctx, eventReasons).Should(ContainElement(ContainSubstring(v1alpha1.ReasonClaimDropped)))
 
 		given(ctx, "{image: a:3, replicas: 5, args: [one]}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
 	It("are migrated again after a downgrade if --legacy-field-managers lists the operator's own name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 		whileOperatorIsDown(ctx, func() {
-			edit(ctx, v1alpha1.FieldManager, theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
+			edit(ctx, v1alpha1.FieldManager, deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
 			write(ctx, "{image: registry.example/web:3}")
 		})
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, v1alpha1.FieldManager, byUpdate)))
@@ -189,13 +189,13 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		By("adding the operator's name to --legacy-field-managers")
 		Expect(env.RestartOperator(ctx, append(operatorFlags, "--legacy-field-managers="+v1alpha1.FieldManager)...)).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:3"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:3"))
 	})
 
 	It("keep other managers' fields and the managedFields entries of subresources", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
-		old.isReplaced(ctx, sameSpec, func() {
-			edit(ctx, "kubectl-edit", theDeployment(), `{metadata: {annotations: {note: mine}}, spec: {template: {spec: {containers: [{name: app, env: [{name: MINE, value: mine}]}]}}}}`)
+		old.upgrade(ctx, sameSpec, func() {
+			edit(ctx, "kubectl-edit", deploymentStub(), `{metadata: {annotations: {note: mine}}, spec: {template: {spec: {containers: [{name: app, env: [{name: MINE, value: mine}]}]}}}}`)
 			scale(ctx, v1alpha1.FieldManager, 4)
 			rollOut(ctx)
 		})
@@ -203,7 +203,7 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		scale(ctx, v1alpha1.FieldManager, 3)
 		eventuallySynced(ctx)
 
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Annotations).To(HaveKeyWithValue("note", "mine"))
 		Expect(child.Spec.Template.Spec.Containers[0].Env).To(ConsistOf(
 			HaveField("Name", "KEEP"), corev1.EnvVar{Name: "MINE", Value: "mine"}))
@@ -212,27 +212,27 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 	})
 
 	It("are not migrated when the Application does not control them", func(ctx SpecContext) {
-		(&olderOperator{manager: v1alpha1.FieldManager}).makes(ctx)
-		before := append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
+		(&olderOperator{manager: v1alpha1.FieldManager}).createChildren(ctx)
+		before := append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)
 		write(ctx, sameSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		waitForQuiet()
-		Expect(append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)).To(Equal(before))
+		Expect(append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)).To(Equal(before))
 	})
 
 	It("are not migrated while the Application is paused", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
-		old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
+		old.upgrade(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 		waitForQuiet()
-		Expect(recordPatches("deployments", begin)).To(BeEmpty())
-		Expect(owned(the(ctx, deployment), v1alpha1.FieldManager, byUpdate, "")).NotTo(BeEmpty())
+		Expect(managedFieldsPatches("deployments", begin)).To(BeEmpty())
+		Expect(owned(mustGet(ctx, deployment), v1alpha1.FieldManager, byUpdate, "")).NotTo(BeEmpty())
 	})
 
 	DescribeTable("are migrated even if the operator is killed",
 		func(ctx SpecContext, resource string, writesBefore int) {
 			old := &olderOperator{manager: v1alpha1.FieldManager}
-			old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
+			old.upgrade(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 			counted := countReplicas(ctx)
 
@@ -240,15 +240,15 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 				write(ctx, "{image: registry.example/web:2, port: 8080, expose: ClusterIP}")
 			})
 			eventuallySynced(ctx)
-			child := the(ctx, deployment)
+			child := mustGet(ctx, deployment)
 			Expect(child.Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "registry.example/web:2"), HaveField("Env", BeEmpty())))
-			Expect(the(ctx, service).Spec.Ports).To(HaveLen(1))
-			for _, object := range []client.Object{child, the(ctx, service)} {
+			Expect(mustGet(ctx, service).Spec.Ports).To(HaveLen(1))
+			for _, object := range []client.Object{child, mustGet(ctx, service)} {
 				Expect(owned(object, v1alpha1.FieldManager, byUpdate, "")).To(BeEmpty())
 			}
-			Expect(counted.course(ctx)).To(Equal([]int32{3}))
+			Expect(counted.values(ctx)).To(Equal([]int32{3}))
 			waitForQuiet()
-			mark := now()
+			mark := auditMark()
 			touch(ctx, "again")
 			expectNoWrites(mark)
 		},
@@ -260,31 +260,31 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 
 	It("are migrated when they appear after the Application was already synced", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-			(&olderOperator{manager: v1alpha1.FieldManager, owner: app}).makes(ctx)
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			(&olderOperator{manager: v1alpha1.FieldManager, owner: app}).createChildren(ctx)
 		})
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Env", BeEmpty()))))
 		given(ctx, "{image: registry.example/web:2}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 		expectNoFailures()
 	})
 
 	It("are migrated without losing the claim of a manager that writes at the same time", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
-		old.isReplaced(ctx, "{image: registry.example/web:1, paused: true}", func() {})
+		old.upgrade(ctx, "{image: registry.example/web:1, paused: true}", func() {})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
-		met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
-			edit(ctx, "kubectl-edit", theDeployment(), "{metadata: {annotations: {note: mine}}}")
+		triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
+			edit(ctx, "kubectl-edit", deploymentStub(), "{metadata: {annotations: {note: mine}}}")
 			return true
 		})
-		mark := now()
+		mark := auditMark()
 		given(ctx, sameSpec)
-		Expect(met.Load()).To(BeTrue())
-		sent := codes(recordPatches("deployments", mark))
+		Expect(triggered.Load()).To(BeTrue())
+		sent := codes(managedFieldsPatches("deployments", mark))
 		Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}), "the optimistic lock should reject the stale patch, and the retry should succeed: %v", sent)
 		Expect(len(sent)).To(BeNumerically("<=", 3), "a stale cache should cause at most one extra attempt: %v", sent)
-		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
+		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
 	})
 })

@@ -50,23 +50,23 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
 	Expect(env.MergeYAML(ctx, "user", target(), "{metadata: {annotations: {"+v1alpha1.AnnotationAdopt+": web}}}")).To(Succeed())
 	eventuallySynced(ctx)
-	Expect(the(ctx, live)).To(beControlledBy(the(ctx, application)))
+	Expect(mustGet(ctx, live)).To(beControlledBy(mustGet(ctx, application)))
 
 	By("deleting the child, and checking that it is re-created and then needs no writes, even after a restart")
 	Expect(env.Client.Delete(ctx, target())).To(Succeed())
-	Eventually(ctx, live).Should(beControlledBy(the(ctx, application)))
+	Eventually(ctx, live).Should(beControlledBy(mustGet(ctx, application)))
 	waitForQuiet()
-	atRest := now()
+	atRest := auditMark()
 	touch(ctx, "again")
 	whileOperatorIsDown(ctx, func() {})
 	expectNoWrites(atRest)
 
 	By("causing a conflict, then yielding")
 	Expect(env.MergeYAML(ctx, "ops", target(), k.edit)).To(Succeed())
-	contested := conflict(kind.Kind, kind.GroupVersion().String(), k.field, "ops", byUpdate, nil)
-	Eventually(ctx, application).Should(haveConflicts(contested))
+	conflicting := conflict(kind.Kind, kind.GroupVersion().String(), k.field, "ops", byUpdate, nil)
+	Eventually(ctx, application).Should(haveConflicts(conflicting))
 	write(ctx, spec("conflictPolicy: Yield, "+k.first))
-	Eventually(ctx, application).Should(haveYielded(contested))
+	Eventually(ctx, application).Should(haveYielded(conflicting))
 	given(ctx, spec(k.second))
 
 	By("removing the child from the spec during a pause, then resuming while the operator is down")
@@ -78,9 +78,9 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 
 	By("deleting the Application under deletionPolicy Orphan")
 	given(ctx, spec("deletionPolicy: Orphan, "+k.first))
-	Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
-	eventuallyGone(ctx, theApplication())
-	Expect(the(ctx, live).GetOwnerReferences()).To(BeEmpty())
+	Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
+	eventuallyGone(ctx, applicationStub())
+	Expect(mustGet(ctx, live).GetOwnerReferences()).To(BeEmpty())
 }
 
 var _ = DescribeTable("An optional child supports adoption, re-creation, conflicts, pruning and orphaning:", expectFullChild,
@@ -109,9 +109,9 @@ var _ = Describe("spec.route", func() {
 			})
 		})
 	}
-	answer := func(ctx context.Context, accepted, reason string) {
+	setRouteStatus := func(ctx context.Context, accepted, reason string) {
 		GinkgoHelper()
-		condition := fmt.Sprintf(`{"type": "%%s", "status": "%%s", "reason": "%%s", "message": "", "observedGeneration": %d, "lastTransitionTime": "2026-01-01T00:00:00Z"}`, the(ctx, route).Generation)
+		condition := fmt.Sprintf(`{"type": "%%s", "status": "%%s", "reason": "%%s", "message": "", "observedGeneration": %d, "lastTransitionTime": "2026-01-01T00:00:00Z"}`, mustGet(ctx, route).Generation)
 		kubectl(ctx, "patch", "httproute/web", "--subresource=status", "--type=merge", fmt.Sprintf(
 			`--patch={"status": {"parents": [{"controllerName": "example.com/gateway", "parentRef": {"name": "public", "namespace": %q}, "conditions": [%s, %s]}]}}`,
 			namespace, fmt.Sprintf(condition, "Accepted", accepted, reason), fmt.Sprintf(condition, "ResolvedRefs", "True", "ResolvedRefs")))
@@ -121,19 +121,19 @@ var _ = Describe("spec.route", func() {
 		mayBeDenied = true
 		write(ctx, routed)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing, ContainSubstring("remove spec.route")))
-		Expect(the(ctx, deployment)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("the component routes")))
 		grantRoutes(ctx)
 		Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.Address", "shop.example"),
 			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRoutePending, ContainSubstring("Gateway public"))))
-		rule := the(ctx, route).Spec.Rules[0]
+		rule := mustGet(ctx, route).Spec.Rules[0]
 		Expect(rule.Matches[0].Path.Value).To(HaveValue(Equal("/cart")))
 		Expect(rule.BackendRefs).To(HaveExactElements(And(HaveField("Name", BeEquivalentTo("front")), HaveField("Port", HaveValue(BeEquivalentTo(80))))))
 
-		answer(ctx, "False", "NotAllowedByListeners")
+		setRouteStatus(ctx, "False", "NotAllowedByListeners")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected, ContainSubstring("NotAllowedByListeners")))
-		answer(ctx, "True", "Accepted")
+		setRouteStatus(ctx, "True", "Accepted")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
 
 		By("removing the CRD, then removing the route from the spec")
@@ -151,11 +151,11 @@ var _ = Describe("spec.route", func() {
 		}
 		expectPort := func(port int) {
 			GinkgoHelper()
-			Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("Port", BeEquivalentTo(port))))
-			Expect(the(ctx, route).Spec.Rules[0].BackendRefs[0].Port).To(HaveValue(BeEquivalentTo(port)))
+			Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("Port", BeEquivalentTo(port))))
+			Expect(mustGet(ctx, route).Spec.Rules[0].BackendRefs[0].Port).To(HaveValue(BeEquivalentTo(port)))
 		}
 		given(ctx, spec(80, "a.example", "ClusterIP"))
-		edit(ctx, "ops", theService(), "{spec: {type: NodePort}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {type: NodePort}}")
 		write(ctx, spec(81, "a.example", "ClusterIP"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("HTTPRoute web is not applied")))
 		expectPort(80)
@@ -188,8 +188,8 @@ var _ = Describe("spec.autoscaling", func() {
 
 	It("starts the Deployment at minReplicas, and reports when the autoscaler cannot scale", func(ctx SpecContext) {
 		given(ctx, autoscaled)
-		Expect(the(ctx, deployment)).To(replicas(2))
-		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(replicasField))
+		Expect(mustGet(ctx, deployment)).To(replicas(2))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).NotTo(ContainElement(replicasField))
 		rollOut(ctx)
 		kubectl(ctx, "patch", "hpa/web", "--subresource=status", "--type=merge",
 			`--patch={"status": {"desiredReplicas": 0, "conditions": [{"type": "ScalingActive", "status": "False", "reason": "FailedGetResourceMetric"}]}}`)
@@ -197,7 +197,7 @@ var _ = Describe("spec.autoscaling", func() {
 	})
 
 	It("creates no autoscaler for a Deployment that does not belong to the Application", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", fittingSpec)
+		applyDeployment(ctx, "somebody", adoptableSpec)
 		write(ctx, autoscaled)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists))
 		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
@@ -209,18 +209,18 @@ var _ = Describe("spec.autoscaling", func() {
 		grant := revoke(ctx, verb, group, resource)
 		write(ctx, "{image: registry.example/web:1, replicas: 3}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden))
-		Expect(*the(ctx, deployment).Spec.Replicas).To(BeNumerically(">=", 3))
+		Expect(*mustGet(ctx, deployment).Spec.Replicas).To(BeNumerically(">=", 3))
 		whileOperatorIsDown(ctx, func() {
-			scale(ctx, autoscalerManager, the(ctx, autoscaler).Spec.MaxReplicas)
+			scale(ctx, autoscalerManager, mustGet(ctx, autoscaler).Spec.MaxReplicas)
 			grant()
 		})
 		eventuallySynced(ctx)
 		eventuallyGone(ctx, stub(&autoscalingv2.HorizontalPodAutoscaler{}))
-		Expect(the(ctx, deployment)).To(replicas(3))
+		Expect(mustGet(ctx, deployment)).To(replicas(3))
 
 		given(ctx, "{image: registry.example/web:2, replicas: 4}")
 		given(ctx, autoscaled)
-		Expect(the(ctx, deployment)).To(replicas(4))
+		Expect(mustGet(ctx, deployment)).To(replicas(4))
 	},
 		Entry("before it drops the autoscaler's claim", "patch", "apps", "deployments"),
 		Entry("before it pins the autoscaler", "patch", "autoscaling", "horizontalpodautoscalers"),
@@ -233,12 +233,12 @@ var _ = Describe("spec.autoscaling", func() {
 		whileOperatorIsDown(ctx, func() { write(ctx, "{image: registry.example/web:2, deletionPolicy: Orphan}") })
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("Service web is not deleted")))
 		Expect(podSpec(ctx).Containers[0].Image).To(Equal("registry.example/web:2"))
-		Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("waits for the operator to release HorizontalPodAutoscaler web")))
 		grantGet()
 		grantList()
-		eventuallyGone(ctx, theApplication())
-		Expect(the(ctx, autoscaler).OwnerReferences).To(BeEmpty())
+		eventuallyGone(ctx, applicationStub())
+		Expect(mustGet(ctx, autoscaler).OwnerReferences).To(BeEmpty())
 	})
 })
 
@@ -276,14 +276,14 @@ var _ = Describe("spec.serviceName", func() {
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of first"))
 		write(ctx, named("front"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("controlled by Application first")))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, "{image: a}"))).To(Succeed())
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of web"))
 	})
 
 	It("does not cause the pruning of a user's Service that has the Application as its owner", func(ctx SpecContext) {
 		given(ctx, exposedSpec)
-		tied := the(ctx, service)
+		tied := mustGet(ctx, service)
 		tied.Name, tied.ResourceVersion, tied.UID, tied.ManagedFields, tied.Spec.ClusterIP, tied.Spec.ClusterIPs = "copy", "", "", nil, "", nil
 		Expect(env.Client.Create(ctx, tied, client.FieldOwner("user"))).To(Succeed())
 		catchUp()

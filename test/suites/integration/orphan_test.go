@@ -31,7 +31,7 @@ func haveFinalizer() types.GomegaMatcher {
 
 // remember keeps what an orphan must not lose: everything but its owner, the operator's record, and the labels by which tools
 // would take it for somebody's.
-func remember(object client.Object) client.Object {
+func orphanState(object client.Object) client.Object {
 	kept := object.DeepCopyObject().(client.Object)
 	maps.DeleteFunc(kept.GetLabels(), func(name, _ string) bool { return strings.HasPrefix(name, "app.kubernetes.io/") })
 	kept.SetOwnerReferences(nil)
@@ -43,10 +43,10 @@ func remember(object client.Object) client.Object {
 // expectOrphans claims that both children are nobody's, and as they were.
 func expectOrphans(ctx context.Context, before ...client.Object) {
 	GinkgoHelper()
-	for i, child := range []client.Object{the(ctx, deployment), the(ctx, service)} {
+	for i, child := range []client.Object{mustGet(ctx, deployment), mustGet(ctx, service)} {
 		Expect(child.GetOwnerReferences()).To(BeEmpty())
 		Expect(child.GetDeletionTimestamp()).To(BeNil())
-		Expect(remember(child)).To(Equal(before[i]))
+		Expect(orphanState(child)).To(Equal(before[i]))
 		Expect(child.GetLabels()).To(Equal(v1alpha1.SelectorLabels(web)), "an orphan should keep no label that a deployment tool tracks")
 		for _, entry := range child.GetManagedFields() {
 			if entry.Manager == v1alpha1.FieldManager || entry.Manager == v1alpha1.FieldManagerHandover {
@@ -59,12 +59,12 @@ func expectOrphans(ctx context.Context, before ...client.Object) {
 
 var _ = Describe("deletionPolicy Orphan", func() {
 	children := func(ctx context.Context) []client.Object {
-		return []client.Object{remember(the(ctx, deployment)), remember(the(ctx, service))}
+		return []client.Object{orphanState(mustGet(ctx, deployment)), orphanState(mustGet(ctx, service))}
 	}
 
 	It("applies a finalizer under a separate field manager before any child is created", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		Expect(app).To(haveFinalizer())
 		Expect(owned(app, v1alpha1.FieldManagerFinalizer, byApply, "")).To(ConsistOf(fmt.Sprintf(".metadata.finalizers[=%q]", v1alpha1.Finalizer)))
 
@@ -77,7 +77,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		expectNoFailures()
 
 		By("checking that a reconcile and a restart cause no write")
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
@@ -85,30 +85,30 @@ var _ = Describe("deletionPolicy Orphan", func() {
 
 	It("orphans both children, with all their fields, when the Application is deleted", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		edit(ctx, "kubectl-edit", theDeployment(), "{metadata: {annotations: {note: mine}}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{metadata: {annotations: {note: mine}}}")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		waitForQuiet()
-		before, mark := children(ctx), now()
+		before, mark := children(ctx), auditMark()
 
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		eventuallyGone(ctx, theApplication())
+		eventuallyGone(ctx, applicationStub())
 		expectOrphans(ctx, before...)
-		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
+		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
 
 		By("checking that each child got one managedFields patch before the finalizer was removed")
-		Expect(recordPatches("deployments", mark)).To(HaveLen(1))
-		Expect(recordPatches("services", mark)).To(HaveLen(1))
+		Expect(managedFieldsPatches("deployments", mark)).To(HaveLen(1))
+		Expect(managedFieldsPatches("services", mark)).To(HaveLen(1))
 		writes := writesSince(mark)
 		Expect(writes[2].FieldManager()).To(Equal(v1alpha1.FieldManagerFinalizer))
 		Expect(codes(writes[:3])).To(HaveEach(200))
-		Expect(the(ctx, deployment).Generation).To(Equal(before[0].GetGeneration()), "orphaning should cause no rollout")
+		Expect(mustGet(ctx, deployment).Generation).To(Equal(before[0].GetGeneration()), "orphaning should cause no rollout")
 
 		By("checking that another manager can change the orphans without force")
 		applyService(ctx, "gitops", "spec: {type: ClusterIP}")
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("ClusterIP"))
+		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("ClusterIP"))
 		applyDeployment(ctx, "gitops", otherImage)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
 	})
 
 	It("orphans the children of an Application that was deleted while the operator was down", func(ctx SpecContext) {
@@ -117,9 +117,9 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		before := children(ctx)
 		whileOperatorIsDown(ctx, func() {
 			kubectl(ctx, "delete", "appl/web", "--wait=false")
-			Expect(the(ctx, application).DeletionTimestamp).NotTo(BeNil())
+			Expect(mustGet(ctx, application).DeletionTimestamp).NotTo(BeNil())
 		})
-		eventuallyGone(ctx, theApplication())
+		eventuallyGone(ctx, applicationStub())
 		expectOrphans(ctx, before...)
 	})
 
@@ -127,26 +127,26 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		given(ctx, orphanSpec)
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, deletionPolicy: Orphan, conflictPolicy: Yield}")
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:theirs'")
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: LoadBalancer}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: LoadBalancer}}")
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(2)))
 		waitForQuiet()
 		before := children(ctx)
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		expectOrphans(ctx, before...)
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)), "the count that only the hand-over manager owned should be kept")
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)), "the count that only the hand-over manager owned should be kept")
 	})
 
 	It("adds and removes the finalizer, without writing a child, when the policy is switched", func(ctx SpecContext) {
 		given(ctx, deleteSpec)
-		Expect(the(ctx, application).Finalizers).To(BeEmpty())
+		Expect(mustGet(ctx, application).Finalizers).To(BeEmpty())
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		for range 2 {
 			given(ctx, orphanSpec)
 			Eventually(ctx, application).Should(haveFinalizer())
 			given(ctx, deleteSpec)
 			Eventually(ctx, application).Should(HaveField("Finalizers", BeEmpty()))
-			Expect(the(ctx, application).ManagedFields).NotTo(ContainElement(HaveField("Manager", v1alpha1.FieldManagerFinalizer)))
+			Expect(mustGet(ctx, application).ManagedFields).NotTo(ContainElement(HaveField("Manager", v1alpha1.FieldManagerFinalizer)))
 		}
 		Expect(writesSince(mark, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")))).To(BeEmpty())
 		expectNoFailures()
@@ -154,7 +154,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 
 	It("neither removes nor blocks other controllers' finalizers", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		Expect(env.MergeYAML(ctx, "backup", theApplication(), fmt.Sprintf("{metadata: {finalizers: [%s, example.com/backup]}}", v1alpha1.Finalizer))).To(Succeed())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(), fmt.Sprintf("{metadata: {finalizers: [%s, example.com/backup]}}", v1alpha1.Finalizer))).To(Succeed())
 		given(ctx, deleteSpec)
 		Eventually(ctx, application).Should(HaveField("Finalizers", ConsistOf("example.com/backup")))
 		given(ctx, orphanSpec)
@@ -166,23 +166,23 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		kubectl(ctx, "delete", "appl/web", "--wait=false")
 		Eventually(ctx, application).Should(HaveField("Finalizers", ConsistOf("example.com/backup")))
 		expectOrphans(ctx, before...)
-		Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
-		eventuallyGone(ctx, theApplication())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
+		eventuallyGone(ctx, applicationStub())
 	})
 
 	It("does not modify an object of a child's name that does not belong to the Application", func(ctx SpecContext) {
 		applyDeployment(ctx, "somebody", foreignDeployment)
-		before := snapshot(the(ctx, deployment))
+		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, orphanSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
-		Expect(the(ctx, service).OwnerReferences).To(BeEmpty())
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
+		Expect(mustGet(ctx, service).OwnerReferences).To(BeEmpty())
 	})
 
 	It("orphans the children of a paused Application", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		Expect(env.MergeYAML(ctx, author, theApplication(), "{spec: {paused: true}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, author, applicationStub(), "{spec: {paused: true}}")).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))
 		before := children(ctx)
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
@@ -193,55 +193,55 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, deletionPolicy: Orphan, paused: true}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		Eventually(ctx, reasons).Should(ContainElement("Normal Paused"))
+		Eventually(ctx, eventReasons).Should(ContainElement("Normal Paused"))
 		catchUp()
-		Expect(reasons(ctx)).To(ConsistOf("Normal Paused"))
+		Expect(eventReasons(ctx)).To(ConsistOf("Normal Paused"))
 	})
 
 	It("does not delay the deletion of a namespace", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		whileOperatorIsDown(ctx, func() {
 			Expect(env.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})).To(Succeed())
 			kubectl(ctx, "delete", "appl/web", "--wait=false")
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-			Expect(env.Client.Delete(ctx, theService())).To(Succeed())
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			Expect(env.Client.Delete(ctx, serviceStub())).To(Succeed())
 		})
-		eventuallyGone(ctx, theApplication())
+		eventuallyGone(ctx, applicationStub())
 		waitForQuiet()
 		Expect(eventWritesSince(mark)).To(BeNumerically("<=", 1), "the API server rejects the Event, which is not retried")
 	})
 
 	It("can be changed to Delete while the Application is being deleted", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		owner := the(ctx, deployment).OwnerReferences
+		owner := mustGet(ctx, deployment).OwnerReferences
 		whileOperatorIsDown(ctx, func() {
 			kubectl(ctx, "delete", "appl/web", "--wait=false")
-			Expect(env.MergeYAML(ctx, "kubectl-edit", theApplication(), "{spec: {deletionPolicy: Delete}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "kubectl-edit", applicationStub(), "{spec: {deletionPolicy: Delete}}")).To(Succeed())
 		})
-		eventuallyGone(ctx, theApplication())
-		Expect(the(ctx, deployment).OwnerReferences).To(Equal(owner), "the owner reference should remain for the garbage collector")
+		eventuallyGone(ctx, applicationStub())
+		Expect(mustGet(ctx, deployment).OwnerReferences).To(Equal(owner), "the owner reference should remain for the garbage collector")
 	})
 
 	It("can be set during a deletion, as long as another finalizer keeps the Application", func(ctx SpecContext) {
 		given(ctx, deleteSpec)
 		waitForQuiet()
 		before := children(ctx)
-		Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: [example.com/backup]}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: [example.com/backup]}}")).To(Succeed())
 		kubectl(ctx, "delete", "appl/web", "--wait=false")
-		Expect(env.MergeYAML(ctx, "kubectl-edit", theApplication(), "{spec: {deletionPolicy: Orphan}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "kubectl-edit", applicationStub(), "{spec: {deletionPolicy: Orphan}}")).To(Succeed())
 		Eventually(ctx, service).Should(HaveField("OwnerReferences", BeEmpty()))
 		expectOrphans(ctx, before...)
 
 		By("checking that the children are released only once")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		waitForQuiet()
 		Expect(writesSince(mark, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")))).To(BeEmpty())
-		Expect(env.MergeYAML(ctx, "backup", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
-		eventuallyGone(ctx, theApplication())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
+		eventuallyGone(ctx, applicationStub())
 		expectOrphans(ctx, before...)
 	})
 
@@ -255,7 +255,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			return true
 		})
 		write(ctx, deleteSpec)
-		eventuallyGone(ctx, theApplication())
+		eventuallyGone(ctx, applicationStub())
 		expectOrphans(ctx, before...)
 	})
 
@@ -270,14 +270,14 @@ var _ = Describe("deletionPolicy Orphan", func() {
 	})
 
 	DescribeTable("orphans both children even if the operator is killed",
-		func(ctx SpecContext, meant func(*admissionv1.AdmissionRequest) bool) {
+		func(ctx SpecContext, matches func(*admissionv1.AdmissionRequest) bool) {
 			given(ctx, orphanSpec)
 			waitForQuiet()
 			before := children(ctx)
-			crashAt(ctx, addGate(ctx), 1, meant, func() { kubectl(ctx, "delete", "appl/web", "--wait=false") }, func() {
-				Expect(the(ctx, application)).To(haveFinalizer(), "the finalizer should remain until all children are orphaned")
+			crashAt(ctx, addGate(ctx), 1, matches, func() { kubectl(ctx, "delete", "appl/web", "--wait=false") }, func() {
+				Expect(mustGet(ctx, application)).To(haveFinalizer(), "the finalizer should remain until all children are orphaned")
 			})
-			eventuallyGone(ctx, theApplication())
+			eventuallyGone(ctx, applicationStub())
 			expectOrphans(ctx, before...)
 		},
 		Entry("before the Deployment is orphaned", applyOf("deployments", v1alpha1.FieldManager)),
@@ -289,17 +289,17 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		given(ctx, orphanSpec)
 		waitForQuiet()
 		addGate(ctx).once(applyOf("services", v1alpha1.FieldManager), func() bool {
-			edit(ctx, "kubectl-edit", theService(), "{spec: {sessionAffinity: ClientIP}}")
+			edit(ctx, "kubectl-edit", serviceStub(), "{spec: {sessionAffinity: ClientIP}}")
 			return true
 		})
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		Expect(the(ctx, service).OwnerReferences).To(BeEmpty())
-		Expect(the(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
+		Expect(mustGet(ctx, service).OwnerReferences).To(BeEmpty())
+		Expect(mustGet(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
 	})
 
 	It("releases children that the garbage collector orphaned first, but not those of an earlier Application", func(ctx SpecContext) {
 		collect := func() { // in place of the garbage collector, after kubectl delete --cascade=orphan
-			for _, child := range []client.Object{theDeployment(), theService()} {
+			for _, child := range []client.Object{deploymentStub(), serviceStub()} {
 				Expect(env.MergeYAML(ctx, "kube-controller-manager", child, "{metadata: {ownerReferences: null}}")).To(Succeed())
 			}
 		}
@@ -307,20 +307,20 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		waitForQuiet()
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		collect()
-		kept := the(ctx, deployment).ManagedFields
+		kept := mustGet(ctx, deployment).ManagedFields
 		// Only times tell the next Application from the earlier one, and they are in whole seconds.
 		Eventually(time.Now).Should(BeTemporally(">=", kept[0].Time.Add(time.Second)))
 		write(ctx, orphanSpec)
-		Eventually(ctx, application).Should(beRefused("Deployment"))
+		Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
-		Expect(the(ctx, deployment).ManagedFields).To(Equal(kept))
+		Expect(mustGet(ctx, deployment).ManagedFields).To(Equal(kept))
 
 		By("adopting the children")
 		write(ctx, orphanSpec)
 		consentTo(ctx, web, "deployment/web")
 		consentTo(ctx, web, "service/web")
 		eventuallySynced(ctx)
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {replicas: 3}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {replicas: 3}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, Not(BeEmpty())))
 		waitForQuiet()
 		before := children(ctx)
@@ -328,7 +328,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			kubectl(ctx, "delete", "appl/web", "--wait=false")
 			collect()
 		})
-		eventuallyGone(ctx, theApplication())
+		eventuallyGone(ctx, applicationStub())
 		expectOrphans(ctx, before...)
 	})
 
@@ -346,23 +346,23 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		func(ctx SpecContext, spec string) {
 			given(ctx, orphanSpec)
 			waitForQuiet()
-			before := the(ctx, deployment)
+			before := mustGet(ctx, deployment)
 			kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 			write(ctx, spec)
-			Eventually(ctx, application).Should(beRefused("Deployment"))
+			Eventually(ctx, application).Should(haveResourceExists("Deployment"))
 			consentTo(ctx, web, "deployment/web")
 			consentTo(ctx, web, "service/web")
 			eventuallySynced(ctx)
-			after := the(ctx, deployment)
-			Expect(after).To(beControlledBy(the(ctx, application)))
+			after := mustGet(ctx, deployment)
+			Expect(after).To(beControlledBy(mustGet(ctx, application)))
 			Expect(after.UID).To(Equal(before.UID))
 			Expect(after.Spec.Template).To(Equal(before.Spec.Template))
-			Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+			Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 			Expect(codes(writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services"))))).To(HaveEach(Or(Equal(200), Equal(201))))
 
 			By("changing every field of the spec")
 			given(ctx, "{image: registry.example/web:2, replicas: 4, port: 9090, expose: ClusterIP}")
-			Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
+			Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(9090))))
 		},
 		Entry("with the same spec", orphanSpec),
 		Entry("with fewer fields in the spec", "{image: registry.example/web:1, port: 8080, expose: NodePort}"),

@@ -16,7 +16,7 @@ var _ = Describe("A conflict report", func() {
 	const otherImage = `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`
 
 	// resolves follows the advice of the message: the spec takes the live value.
-	resolves := func(ctx SpecContext) {
+	followAdvice := func(ctx SpecContext) {
 		GinkgoHelper()
 		By("setting the spec to the live value, as the message advises")
 		given(ctx, "{image: registry.example/web:theirs}")
@@ -29,9 +29,9 @@ var _ = Describe("A conflict report", func() {
 	DescribeTable("names a manager correctly when its name",
 		func(ctx SpecContext, manager string) {
 			given(ctx, "{image: registry.example/web:1}")
-			edit(ctx, manager, theDeployment(), otherImage)
+			edit(ctx, manager, deploymentStub(), otherImage)
 			Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, manager, byUpdate)))
-			Expect(the(ctx, application).Status.Message).To(ContainSubstring("%q (Update)", manager))
+			Expect(mustGet(ctx, application).Status.Message).To(ContainSubstring("%q (Update)", manager))
 		},
 		Entry("contains quotes", `ops "night" team`),
 		Entry("contains a comma and a colon", "a, b: c"),
@@ -46,7 +46,7 @@ var _ = Describe("A conflict report", func() {
 	It("names a field correctly when its key contains dots, quotes or brackets", func(ctx SpecContext) {
 		given(ctx, `{image: registry.example/web:1, env: [{name: A.B, value: ours}, {name: 'C["x"], D', value: ours}],
 			deployment: {metadata: {labels: {app.kubernetes.io/name: ours}}}}`)
-		edit(ctx, "ops", theDeployment(), `
+		edit(ctx, "ops", deploymentStub(), `
 metadata: {labels: {app.kubernetes.io/name: theirs}}
 spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: theirs}, {name: 'C["x"], D', value: theirs}]}]}}}`)
 		Eventually(ctx, application).Should(haveConflicts(
@@ -58,11 +58,11 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 
 	It("is not needed for a child that was re-created by POST under the operator's manager name, which is migrated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
-			copied := theDeployment()
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			copied := deploymentStub()
 			copied.Labels, copied.OwnerReferences, copied.Spec = child.Labels, child.OwnerReferences, child.Spec
 			copied.Spec.Template.Spec.Containers[0].Image = "registry.example/web:theirs"
 			Expect(env.Client.Create(ctx, copied, client.FieldOwner(v1alpha1.FieldManager))).To(Succeed())
@@ -73,10 +73,10 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 
 	It("has the reason OwnershipLost after a client cleared managedFields", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:theirs}")
-		Expect(env.MergeYAML(ctx, "wiper", theDeployment(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "wiper", deploymentStub(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
 
 		By("waiting for the operator to claim its fields again, shared with before-first-apply")
-		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
+		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
 		eventuallySynced(ctx)
 
 		By("changing the spec")
@@ -88,17 +88,17 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		))
 
 		By("writing the desired value to the live object, as the message advises")
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {template: {spec: {containers: [{name: app, image: registry.example/web:2}]}}}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, image: registry.example/web:2}]}}}}")
 		eventuallySynced(ctx)
 	})
 
 	It("names ancient-changes when the API server has merged many managers into that entry", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "manager-0", theDeployment(), otherImage)
+		edit(ctx, "manager-0", deploymentStub(), otherImage)
 		for i := range 12 {
-			edit(ctx, fmt.Sprintf("manager-%d", i+1), theDeployment(), fmt.Sprintf(`{metadata: {annotations: {note-%d: a}}}`, i))
+			edit(ctx, fmt.Sprintf("manager-%d", i+1), deploymentStub(), fmt.Sprintf(`{metadata: {annotations: {note-%d: a}}}`, i))
 		}
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "ancient-changes", byUpdate)))
-		resolves(ctx)
+		followAdvice(ctx)
 	})
 })

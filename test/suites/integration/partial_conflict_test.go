@@ -18,14 +18,14 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 			service: {spec: {sessionAffinity: ClientIP}}}`
 	)
 	under := func(policy string) string { return strings.Replace(spec, "%", policy, 1) }
-	contest := func(ctx SpecContext) {
-		edit(ctx, "kubectl-edit", theDeployment(), `{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:theirs"}]}}}}`)
-		edit(ctx, "kubectl-patch", theService(), "{spec: {sessionAffinity: None}}")
+	causeConflicts := func(ctx SpecContext) {
+		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:theirs"}]}}}}`)
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {sessionAffinity: None}}")
 	}
 
 	It("is left unchanged under Abort, and the message names the partial object that sets it", func(ctx SpecContext) {
 		given(ctx, under("Abort"))
-		contest(ctx)
+		causeConflicts(ctx)
 		Eventually(ctx, application).Should(And(
 			haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)),
 			haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
@@ -33,36 +33,36 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 					`or remove it from spec.deployment but keep its list entry, or take the field (kubectl application take)`),
 				ContainSubstring(affinity+` is owned by "kubectl-patch" (Update). For each field, set it in spec.service to the live value (kubectl application keep), `+
 					`or remove it from spec.service, or take the field (kubectl application take)`))))
-		before := the(ctx, deployment)
+		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)))
-		Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
+		Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
 
 		By("setting one field to the live value and removing the other, as the message advises")
 		given(ctx, strings.NewReplacer("proxy:ours", "proxy:theirs", "sessionAffinity: ClientIP", "").Replace(under("Abort")))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(proxyImage))
-		Expect(ownedByOperator(the(ctx, service))).NotTo(ContainElement(affinity))
-		Expect(the(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("None"))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(proxyImage))
+		Expect(ownedByOperator(mustGet(ctx, service))).NotTo(ContainElement(affinity))
+		Expect(mustGet(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("None"))
 	})
 
 	It("is yielded under Yield while the other fields are applied, and is owned again once the values match", func(ctx SpecContext) {
 		given(ctx, under("Yield"))
-		deploymentFields, serviceFields := ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))
-		contest(ctx)
+		deploymentFields, serviceFields := ownedByOperator(mustGet(ctx, deployment)), ownedByOperator(mustGet(ctx, service))
+		causeConflicts(ctx)
 		yielded := haveYielded(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate))
 		Eventually(ctx, application).Should(yielded)
 		write(ctx, strings.Replace(under("Yield"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
 		Eventually(ctx, application).Should(yielded)
-		Expect(the(ctx, deployment).Spec.MinReadySeconds).To(BeEquivalentTo(4))
-		Expect(ownedByOperator(the(ctx, deployment))).To(Equal(without(deploymentFields, proxyImage)))
-		Expect(ownedByOperator(the(ctx, service))).To(Equal(without(serviceFields, affinity)))
-		expectRest(ctx)
+		Expect(mustGet(ctx, deployment).Spec.MinReadySeconds).To(BeEquivalentTo(4))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(Equal(without(deploymentFields, proxyImage)))
+		Expect(ownedByOperator(mustGet(ctx, service))).To(Equal(without(serviceFields, affinity)))
+		expectQuietRestart(ctx)
 
-		edit(ctx, "kubectl-edit", theDeployment(), `{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:ours"}]}}}}`)
-		edit(ctx, "kubectl-patch", theService(), "{spec: {sessionAffinity: ClientIP}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:ours"}]}}}}`)
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {sessionAffinity: ClientIP}}")
 		eventuallySynced(ctx)
-		Expect(ownedByOperator(the(ctx, deployment))).To(Equal(deploymentFields))
-		Expect(ownedByOperator(the(ctx, service))).To(Equal(serviceFields))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(Equal(deploymentFields))
+		Expect(ownedByOperator(mustGet(ctx, service))).To(Equal(serviceFields))
 		expectNoFailures()
 	})
 })

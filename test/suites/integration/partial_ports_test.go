@@ -38,18 +38,18 @@ func portsSpec(expose string, ports ...port) string {
 // expectPorts claims that both children have just these ports besides the main one, and returns the Service's node ports.
 func expectPorts(ctx context.Context, ports ...port) map[string]int32 {
 	GinkgoHelper()
-	wanted := append([]port{{"app", 8080, corev1.ProtocolTCP}}, ports...)
+	want := append([]port{{"app", 8080, corev1.ProtocolTCP}}, ports...)
 	var inContainer, inService []port
 	for _, p := range podSpec(ctx).Containers[0].Ports {
 		inContainer = append(inContainer, port{p.Name, p.ContainerPort, p.Protocol})
 	}
 	nodePorts := map[string]int32{}
-	for _, p := range the(ctx, service).Spec.Ports {
+	for _, p := range mustGet(ctx, service).Spec.Ports {
 		inService = append(inService, port{p.Name, p.Port, p.Protocol})
 		nodePorts[port{p.Name, p.Port, p.Protocol}.key()] = p.NodePort
 	}
-	Expect(inContainer).To(ConsistOf(wanted))
-	Expect(inService).To(ConsistOf(wanted))
+	Expect(inContainer).To(ConsistOf(want))
+	Expect(inService).To(ConsistOf(want))
 	return nodePorts
 }
 
@@ -102,7 +102,7 @@ var _ = Describe("A Service with a partial object in spec.service", func() {
 		for _, expose := range []string{"ClusterIP", "NodePort", "LoadBalancer", "ClusterIP", "LoadBalancer", "NodePort", "ClusterIP"} {
 			By("setting spec.expose to " + expose)
 			given(ctx, fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s, service: {%s}}", expose, partials[expose]))
-			live := the(ctx, service)
+			live := mustGet(ctx, service)
 			Expect(live.Spec.Type).To(BeEquivalentTo(expose))
 			Expect(live.Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "more")))
 			if expose == "ClusterIP" {
@@ -117,11 +117,11 @@ var _ = Describe("A Service with a partial object in spec.service", func() {
 				address = live.Spec.ClusterIP
 			}
 			Expect(live.Spec.ClusterIP).To(Equal(address))
-			mark := now()
+			mark := auditMark()
 			for n := range 5 {
 				touch(ctx, fmt.Sprint(expose, n))
 			}
-			Consistently(func() int { return len(writesSince(mark)) }).WithTimeout(quiet / 2).Should(BeZero())
+			Consistently(func() int { return len(writesSince(mark)) }).WithTimeout(quietPeriod / 2).Should(BeZero())
 		}
 		expectNoFailures()
 	})
@@ -138,7 +138,7 @@ var _ = Describe("A Service with a partial object in spec.service", func() {
 			return partialService("NodePort", fmt.Sprintf("{ports: [{name: one, port: %d}, {name: two, port: %d}]}", one, two))
 		}
 		nodePorts := func() (list []int32) {
-			for _, port := range the(ctx, service).Spec.Ports {
+			for _, port := range mustGet(ctx, service).Spec.Ports {
 				list = append(list, port.NodePort)
 			}
 			return list
@@ -150,7 +150,7 @@ var _ = Describe("A Service with a partial object in spec.service", func() {
 		before = nodePorts()
 		given(ctx, ports(9002, 9003))
 		Expect(nodePorts()).To(ConsistOf(before))
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(
 			And(HaveField("Name", "app"), HaveField("Port", BeEquivalentTo(8080))),
 			And(HaveField("Name", "one"), HaveField("Port", BeEquivalentTo(9002))),
 			And(HaveField("Name", "two"), HaveField("Port", BeEquivalentTo(9003)))))

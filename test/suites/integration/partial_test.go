@@ -13,10 +13,10 @@ import (
 )
 
 // leaves returns those of the leaves that the operator owns in the Deployment which lie within a path.
-func leaves(ctx context.Context, path string) (list []string) {
+func ownedLeaves(ctx context.Context, path string) (list []string) {
 	GinkgoHelper()
-	for _, leaf := range ownedByOperator(the(ctx, deployment)) {
-		if matches, err := lieWithin(path).Match(leaf); err == nil && matches {
+	for _, leaf := range ownedByOperator(mustGet(ctx, deployment)) {
+		if matches, err := beWithin(path).Match(leaf); err == nil && matches {
 			list = append(list, leaf)
 		}
 	}
@@ -28,12 +28,12 @@ var _ = Describe("A partial Deployment or Service", func() {
 
 	It("is merged over the generated child, and adds only its own fields to the operator's claims", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		before := ownedByOperator(the(ctx, deployment))
+		before := ownedByOperator(mustGet(ctx, deployment))
 		given(ctx, partialPod("{containers: [{name: app, securityContext: {runAsNonRoot: true}}, {name: proxy, image: proxy}], terminationGracePeriodSeconds: 5}"))
 		Expect(podSpec(ctx).Containers).To(HaveExactElements(
 			And(HaveField("Name", "app"), HaveField("Image", "registry.example/web:1"), HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue()))),
 			And(HaveField("Name", "proxy"), HaveField("Image", "proxy"))))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ConsistOf(append(before,
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ConsistOf(append(before,
 			pod+`.containers[name="app"].securityContext.runAsNonRoot`, pod+`.containers[name="proxy"].name`,
 			pod+`.containers[name="proxy"].image`, pod+".terminationGracePeriodSeconds")))
 
@@ -41,7 +41,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		Expect(podSpec(ctx).Containers).To(HaveExactElements(And(HaveField("Name", "app"), HaveField("SecurityContext", BeNil()))))
 		Expect(podSpec(ctx).TerminationGracePeriodSeconds).To(HaveValue(BeEquivalentTo(30)))
-		Expect(ownedByOperator(the(ctx, deployment))).To(Equal(before))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(Equal(before))
 	})
 
 	It("owns an empty value only if the API type distinguishes it from an absent field, and ignores nulls", func(ctx SpecContext) {
@@ -50,22 +50,22 @@ var _ = Describe("A partial Deployment or Service", func() {
 			nodeSelector: {}, tolerations: [], affinity: null, hostAliases: null, containers: [{name: app, args: [], env: null, workingDir: null,
 				imagePullPolicy: "", terminationMessagePath: "", livenessProbe: {httpGet: {port: 80, path: "", scheme: ""}, periodSeconds: 0, failureThreshold: 0}}],
 			volumes: [{name: scratch, emptyDir: {medium: ""}}]}}}}}`)
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElements(pod+".terminationGracePeriodSeconds", pod+".enableServiceLinks",
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElements(pod+".terminationGracePeriodSeconds", pod+".enableServiceLinks",
 			pod+`.volumes[name="scratch"].emptyDir`))
 		for _, field := range []string{
 			".metadata.annotations", ".spec.strategy", ".spec.minReadySeconds", ".spec.paused", pod + ".affinity", pod + ".hostAliases", pod + ".dnsPolicy",
 			pod + ".nodeSelector", pod + ".tolerations", pod + `.containers[name="app"].args`, pod + `.containers[name="app"].livenessProbe.periodSeconds`,
 		} {
-			Expect(leaves(ctx, field)).To(BeEmpty(), field)
+			Expect(ownedLeaves(ctx, field)).To(BeEmpty(), field)
 		}
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 
 		By("setting the empty fields, then emptying them again")
 		given(ctx, partialPod("{nodeSelector: {disk: ssd}, tolerations: [{key: a, operator: Exists}], containers: [{name: app, args: [a]}]}"))
 		given(ctx, partialPod("{nodeSelector: {}, tolerations: [], containers: [{name: app, args: []}]}"))
 		Expect(podSpec(ctx)).To(And(HaveField("NodeSelector", BeEmpty()), HaveField("Tolerations", BeEmpty())))
 		Expect(podSpec(ctx).Containers[0].Args).To(BeEmpty())
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 		expectNoFailures()
 	})
 
@@ -73,19 +73,19 @@ var _ = Describe("A partial Deployment or Service", func() {
 		given(ctx, partialPod(`{tolerations: [{key: a, operator: Exists, effect: ""}], containers: [{name: app,
 			resources: {limits: {cpu: 1000m, memory: 1024Mi}, requests: {cpu: 0.5}}, ports: [{containerPort: 53}, {containerPort: 53, protocol: UDP}],
 			env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}, {name: EMPTY, value: ""}]}]}`))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	It("causes no write after a restart when the API server defaults its empty Service values", func(ctx SpecContext) {
 		given(ctx, partialService("NodePort", `{clusterIP: "", clusterIPs: [], ipFamilies: [], sessionAffinity: "", externalTrafficPolicy: "", internalTrafficPolicy: Cluster,
 			ports: [{name: more, port: 9090, protocol: "", targetPort: 0, nodePort: 0}]}`))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	DescribeTable("makes the whole spec invalid, so that no change is applied, when it has",
 		func(ctx SpecContext, partial, message string) {
 			given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, replicas: 2}")
-			mark := now()
+			mark := auditMark()
 			write(ctx, "{image: registry.example/web:2, port: 8081, expose: NodePort, replicas: 2, "+partial+"}")
 			Eventually(ctx, application).Should(And(
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, Equal("The spec is invalid, so no change is applied: "+message)),
@@ -162,7 +162,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 	It("keeps the live count when replicas moves between spec.replicas and spec.deployment, or is removed", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 3}")
 		counter := countReplicas(ctx)
-		mark := now()
+		mark := auditMark()
 		write(ctx, partialDeployment("{replicas: 3}"))
 		eventuallySynced(ctx)
 		write(ctx, "{image: registry.example/web:1, replicas: 3}")
@@ -172,44 +172,44 @@ var _ = Describe("A partial Deployment or Service", func() {
 		given(ctx, partialDeployment("{minReadySeconds: 1}"))
 		given(ctx, partialDeployment("{replicas: 4}"))
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
-		Expect(counter.course(ctx)).To(Equal([]int32{3, 4}))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
+		Expect(counter.values(ctx)).To(Equal([]int32{3, 4}))
 	})
 
 	It("has its conflicting fields reported, yielded and owned again like any other field", func(ctx SpecContext) {
-		const strategy, pool = ".spec.minReadySeconds", ".metadata.annotations.example.com/pool"
+		const minReady, pool = ".spec.minReadySeconds", ".metadata.annotations.example.com/pool"
 		spec := func(policy string, seconds int) string {
 			return fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: %s, deployment: {spec: {minReadySeconds: %d}}, "+
 				"service: {metadata: {annotations: {example.com/pool: p%[2]d}}}}", policy, seconds)
 		}
 		given(ctx, spec("Abort", 1))
-		edit(ctx, "ops", theDeployment(), "{spec: {minReadySeconds: 9}}")
-		edit(ctx, "ops", theService(), "{metadata: {annotations: {example.com/pool: theirs}}}")
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(strategy, "ops", byUpdate), onService(pool, "ops", byUpdate)))
+		edit(ctx, "ops", deploymentStub(), "{spec: {minReadySeconds: 9}}")
+		edit(ctx, "ops", serviceStub(), "{metadata: {annotations: {example.com/pool: theirs}}}")
+		Eventually(ctx, application).Should(haveConflicts(onDeployment(minReady, "ops", byUpdate), onService(pool, "ops", byUpdate)))
 		write(ctx, spec("Yield", 2))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded))
-		Expect(the(ctx, deployment).Spec.MinReadySeconds).To(BeEquivalentTo(9))
-		edit(ctx, "ops", theDeployment(), "{spec: {minReadySeconds: 2}}")
-		edit(ctx, "ops", theService(), "{metadata: {annotations: {example.com/pool: null}}}")
+		Expect(mustGet(ctx, deployment).Spec.MinReadySeconds).To(BeEquivalentTo(9))
+		edit(ctx, "ops", deploymentStub(), "{spec: {minReadySeconds: 2}}")
+		edit(ctx, "ops", serviceStub(), "{metadata: {annotations: {example.com/pool: null}}}")
 		eventuallySynced(ctx)
-		Expect(leaves(ctx, strategy)).To(HaveLen(1))
-		Expect(the(ctx, service).Annotations).To(HaveKeyWithValue("example.com/pool", "p2"))
+		Expect(ownedLeaves(ctx, minReady)).To(HaveLen(1))
+		Expect(mustGet(ctx, service).Annotations).To(HaveKeyWithValue("example.com/pool", "p2"))
 		expectNoFailures()
 	})
 
 	It("reports OwnershipLost and leftovers for its sidecar after managedFields were cleared", func(ctx SpecContext) {
 		given(ctx, partialPod("{containers: [{name: proxy, image: proxy:1}]}"))
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.MergeYAML(ctx, "wiper", theDeployment(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "wiper", deploymentStub(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
 		})
 		eventuallySynced(ctx)
 		whileOperatorIsDown(ctx, func() {
-			Expect(env.MergeYAML(ctx, "wiper", theDeployment(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "wiper", deploymentStub(), "{metadata: {managedFields: [{}]}}")).To(Succeed())
 			write(ctx, partialPod("{containers: [{name: proxy, image: proxy:2}]}"))
 		})
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonOwnershipLost,
 			ContainSubstring(pod+`.containers[name="proxy"].image`)))
-		edit(ctx, "kubectl-edit", theDeployment(), "{spec: {template: {spec: {containers: [{name: proxy, image: proxy:2}]}}}}")
+		edit(ctx, "kubectl-edit", deploymentStub(), "{spec: {template: {spec: {containers: [{name: proxy, image: proxy:2}]}}}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced))
 
 		By("removing the sidecar from the spec, which leaves it as a leftover of before-first-apply")

@@ -21,13 +21,13 @@ func partialService(expose, rest string) string {
 }
 
 // podSpec reads what the Deployment of the story runs.
-func podSpec(ctx context.Context) corev1.PodSpec { return the(ctx, deployment).Spec.Template.Spec }
+func podSpec(ctx context.Context) corev1.PodSpec { return mustGet(ctx, deployment).Spec.Template.Spec }
 
 // expectRest claims that a restarted operator finds all as it wants it.
-func expectRest(ctx context.Context) {
+func expectQuietRestart(ctx context.Context) {
 	GinkgoHelper()
 	waitForQuiet()
-	mark := now()
+	mark := auditMark()
 	whileOperatorIsDown(ctx, func() {})
 	expectNoWrites(mark)
 }
@@ -56,7 +56,7 @@ var _ = Describe("Switching between mutually exclusive fields", func() {
 			given(ctx, partialPod("{containers: [{name: app, env: [{name: OURS, "+source+"}]}, {name: proxy, image: proxy, env: [{name: THEIRS, "+source+"}]}]}"))
 			Expect(podSpec(ctx).Containers).To(HaveEach(HaveField("Env", HaveLen(1))))
 		}
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 		expectNoFailures()
 	})
 
@@ -76,7 +76,7 @@ var _ = Describe("Switching between mutually exclusive fields", func() {
 		for _, affinity := range []string{"{sessionAffinity: ClientIP}", "{sessionAffinity: None}", "{sessionAffinity: ClientIP, sessionAffinityConfig: {clientIP: {timeoutSeconds: 60}}}", "{sessionAffinity: ClientIP}", "{}"} {
 			given(ctx, partialService("ClusterIP", affinity))
 		}
-		Expect(the(ctx, service).Spec.SessionAffinityConfig).To(BeNil())
+		Expect(mustGet(ctx, service).Spec.SessionAffinityConfig).To(BeNil())
 		expectNoFailures()
 	})
 })

@@ -22,12 +22,12 @@ var _ = Describe("A paused Application", func() {
 
 		By("resuming the Application")
 		given(ctx, exposedSpec)
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 	})
 
 	It("keeps its children unchanged while its status is still updated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
-		mark := now()
+		mark := auditMark()
 
 		By("pausing, changing the image and removing spec.expose in one edit")
 		write(ctx, paused)
@@ -36,23 +36,23 @@ var _ = Describe("A paused Application", func() {
 				"Service web is no longer wanted and is not deleted, since spec.paused is true: set it to false to have it deleted")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(2)))
-		Expect(service(ctx)).To(beControlledBy(the(ctx, application)), "the Service should not be deleted during the pause")
+		Expect(service(ctx)).To(beControlledBy(mustGet(ctx, application)), "the Service should not be deleted during the pause")
 
 		By("causing a conflict, which is also reported")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", Equal([]v1alpha1.FieldConflict{
 			onDeployment(replicasField, "kubectl", byUpdate, "scale"),
 		})))
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, ContainSubstring(replicasField)))
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, ContainSubstring(replicasField)))
 		Expect(appliesTo("deployments", mark)).To(BeZero())
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 
 		By("resolving the conflict and resuming")
 		scale(ctx, "kubectl", 2)
 		Eventually(ctx, application).Should(haveNoConflicts())
 		given(ctx, "{image: registry.example/web:2, replicas: 2}")
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
-		eventuallyGone(ctx, theService())
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		eventuallyGone(ctx, serviceStub())
 	})
 
 	It("has the reason Paused even when no change is pending", func(ctx SpecContext) {
@@ -62,7 +62,7 @@ var _ = Describe("A paused Application", func() {
 	})
 
 	It("stays Ready when the API server drops one of the applied fields", func(ctx SpecContext) {
-		ignored := oddSpec(oddities[v1alpha1.ReasonFieldsMutated][0])
+		ignored := unusualSpec(unusualInputs[v1alpha1.ReasonFieldsMutated][0])
 		write(ctx, ignored)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsMutated))
 		rollOut(ctx)
@@ -72,7 +72,7 @@ var _ = Describe("A paused Application", func() {
 		isReady := func() {
 			GinkgoHelper()
 			waitForQuiet()
-			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
+			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		}
 		isReady()
 
@@ -87,8 +87,8 @@ var _ = Describe("A paused Application", func() {
 		given(ctx, "{image: registry.example/web:2, replicas: 2}")
 		write(ctx, paused)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))
-		mark := now()
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		mark := auditMark()
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
 		Expect(appliesTo("deployments", mark)).To(BeZero())
 	})

@@ -18,7 +18,7 @@ var _ = Describe("The name of spec.port", func() {
 
 	It("cannot be empty while the Service also has another manager's port", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 9090, name: metrics}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 9090, name: metrics}]}}")
 		conflict := onService(`.spec.ports[port=9090,protocol="TCP"]`, "ops", byUpdate)
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, portName: ''}")
 		Eventually(ctx, application).Should(haveConflicts(conflict))
@@ -27,13 +27,13 @@ var _ = Describe("The name of spec.port", func() {
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, portName: '', conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(HaveField("Status.Message",
 			And(ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("that conflictPolicy Yield leaves"))))
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
+		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
 
 		By("removing the other manager's port")
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 9090, $patch: delete}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 9090, $patch: delete}]}}")
 		eventuallySynced(ctx)
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "")))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "")))
 	})
 
 	It("is the Service's target port, and the port number is the target when the name is empty", func(ctx SpecContext) {
@@ -46,7 +46,7 @@ var _ = Describe("The name of spec.port", func() {
 			{"port: 8081, servicePort: 80, portName: ''", "8081"}, // which old pods do not have
 		} {
 			given(ctx, "{image: registry.example/web:1, expose: ClusterIP, "+step.spec+"}")
-			Expect(the(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("TargetPort", HaveField("String()", step.target))), step.spec)
+			Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("TargetPort", HaveField("String()", step.target))), step.spec)
 		}
 	})
 })

@@ -26,36 +26,36 @@ spec:
   selector: {app.kubernetes.io/name: catalog}
   ports: [{name: http, port: 80, targetPort: http}]`
 
-	catalogSpec = `image: "registry.example/catalog:1", port: 8080, portName: http, servicePort: 80, expose: ClusterIP, containerName: server`
-	itsSelector = "selector: {matchLabels: {app.kubernetes.io/name: catalog}}"
+	catalogSpec     = `image: "registry.example/catalog:1", port: 8080, portName: http, servicePort: 80, expose: ClusterIP, containerName: server`
+	catalogSelector = "selector: {matchLabels: {app.kubernetes.io/name: catalog}}"
 )
 
 var _ = Describe("An existing workload with its own names and labels", func() {
 	// makeCatalog makes both children as kubectl apply does, and lets them be adopted.
-	makeCatalog := func(ctx SpecContext) {
+	createCatalog := func(ctx SpecContext) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+catalogDeployment)+"\n---\n"+childManifest("v1", "Service", consent(web)+catalogService)))
 	}
 
 	It("is left unchanged until the spec has its selector and container name, then adopted without a rollout", func(ctx SpecContext) {
-		makeCatalog(ctx)
-		before, serviceBefore := the(ctx, deployment), the(ctx, service)
+		createCatalog(ctx)
+		before, serviceBefore := mustGet(ctx, deployment), mustGet(ctx, service)
 		write(ctx, `{image: "registry.example/catalog:1"}`)
-		Eventually(ctx, application).Should(beRefused("Deployment",
+		Eventually(ctx, application).Should(haveResourceExists("Deployment",
 			ContainSubstring(`its selector is "app.kubernetes.io/name=catalog"`), ContainSubstring("set spec.selector to it"),
 			ContainSubstring(`"app" would run beside ["server"]: set spec.containerName`)))
 		waitForQuiet()
-		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 
 		By("setting the selector and the container name, as the message advises")
-		given(ctx, "{"+catalogSpec+", "+itsSelector+"}")
-		after := the(ctx, deployment)
-		Expect(after).To(beControlledBy(the(ctx, application)))
+		given(ctx, "{"+catalogSpec+", "+catalogSelector+"}")
+		after := mustGet(ctx, deployment)
+		Expect(after).To(beControlledBy(mustGet(ctx, application)))
 		Expect(after.Generation).To(Equal(before.Generation), "the adoption should cause no rollout")
 		Expect(after.Spec).To(Equal(before.Spec))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
-		Expect(the(ctx, service).Spec).To(Equal(serviceBefore.Spec))
-		Expect(the(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"), "status.selector should give autoscalers the custom selector")
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
+		Expect(mustGet(ctx, service).Spec).To(Equal(serviceBefore.Spec))
+		Expect(mustGet(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"), "status.selector should give autoscalers the custom selector")
 
 		By("checking that Helm's labels are kept without a conflict")
 		for name, value := range before.Labels {
@@ -67,7 +67,7 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 
 		By("checking that a reconcile and a restart cause no write")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
@@ -91,17 +91,17 @@ spec:
 	It("gets a default label back once another manager releases that label", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		waitForQuiet()
-		mark, generation := now(), the(ctx, deployment).Generation
+		mark, generation := auditMark(), mustGet(ctx, deployment).Generation
 		applyDeployment(ctx, "tracker", "  labels: {app.kubernetes.io/instance: theirs}", client.ForceOwnership)
 		waitForQuiet()
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/instance", "theirs"))
+		Expect(mustGet(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/instance", "theirs"))
 		Expect(writesSince(mark)).To(BeEmpty())
 
 		applyDeployment(ctx, "tracker", "")
 		Eventually(ctx, deployment).Should(HaveField("Labels", HaveKeyWithValue("app.kubernetes.io/instance", web)))
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Generation).To(Equal(generation))
+		Expect(mustGet(ctx, deployment).Generation).To(Equal(generation))
 	})
 
 	It("has no conflict on a default label, even if another manager takes the label during an apply", func(ctx SpecContext) {
@@ -112,23 +112,23 @@ spec:
 			return true
 		})
 		given(ctx, "{image: registry.example/web:2}")
-		Expect(the(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/instance", "theirs"))
-		Expect(notes(ctx, v1alpha1.ReasonFieldConflict)).To(BeEmpty())
+		Expect(mustGet(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/instance", "theirs"))
+		Expect(eventNotes(ctx, v1alpha1.ReasonFieldConflict)).To(BeEmpty())
 	})
 
 	It("can be described by a spec with custom labels and port names", func(ctx SpecContext) {
 		given(ctx, `{image: "registry.example/web:1", port: 8080, portName: http, servicePort: 80, expose: ClusterIP,
 			deployment: {metadata: {labels: {app.kubernetes.io/name: shop}}, spec: {template: {metadata: {labels: {app.kubernetes.io/name: shop}}}}},
 			service: {metadata: {labels: {app.kubernetes.io/name: shop}}, spec: {ports: [{port: 443, name: https, targetPort: http}]}}}`)
-		Expect(the(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/name", "shop"))
-		Expect(the(ctx, deployment).Spec.Template.Labels).To(HaveKeyWithValue("app.kubernetes.io/name", "shop"))
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(
+		Expect(mustGet(ctx, deployment).Labels).To(HaveKeyWithValue("app.kubernetes.io/name", "shop"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Labels).To(HaveKeyWithValue("app.kubernetes.io/name", "shop"))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(
 			And(HaveField("Name", "http"), HaveField("Port", BeEquivalentTo(80)), HaveField("TargetPort.StrVal", "http")),
 			And(HaveField("Name", "https"), HaveField("Port", BeEquivalentTo(443)))))
 
 		By("removing spec.port, so that the Service has only the ports of spec.service")
 		given(ctx, `{image: "registry.example/web:1", expose: ClusterIP, service: {spec: {ports: [{port: 53, protocol: UDP}]}}}`)
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Protocol", corev1.ProtocolUDP)))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Protocol", corev1.ProtocolUDP)))
 		waitForQuiet()
 	})
 
@@ -136,8 +136,8 @@ spec:
 		const image, misspelt = "{image: registry.example/web:1, ", "selector: {matchLabels: {app: other}, matchExpressions: [{key: tier, operator: in, values: [a]}]}"
 		write(ctx, image+misspelt+"}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("spec.selector: ")))
-		given(ctx, image+itsSelector+"}")
-		Expect(the(ctx, deployment).Spec.Template.Labels).To(Equal(map[string]string{"app.kubernetes.io/name": "catalog"}))
+		given(ctx, image+catalogSelector+"}")
+		Expect(mustGet(ctx, deployment).Spec.Template.Labels).To(Equal(map[string]string{"app.kubernetes.io/name": "catalog"}))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus", Not(BeNil())))
 		for _, spec := range []string{image + misspelt + "}", image + "}"} {

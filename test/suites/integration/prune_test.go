@@ -15,12 +15,12 @@ var _ = Describe("An Application without spec.expose", func() {
 
 	It("has its previous Service deleted with UID and resourceVersion preconditions", func(ctx SpecContext) {
 		given(ctx, exposed)
-		before := the(ctx, service)
-		mark := now()
+		before := mustGet(ctx, service)
+		mark := auditMark()
 
 		By("removing spec.expose")
 		given(ctx, unexposed)
-		eventuallyGone(ctx, theService())
+		eventuallyGone(ctx, serviceStub())
 
 		By("checking the delete request")
 		deletes := writesSince(mark, cluster.WithVerb("delete"))
@@ -35,10 +35,10 @@ var _ = Describe("An Application without spec.expose", func() {
 
 	It("gets a new Service when spec.expose is set again", func(ctx SpecContext) {
 		given(ctx, exposed)
-		first := the(ctx, service)
+		first := mustGet(ctx, service)
 		given(ctx, unexposed)
 		given(ctx, exposed)
-		Expect(the(ctx, service).UID).NotTo(Equal(first.UID))
+		Expect(mustGet(ctx, service).UID).NotTo(Equal(first.UID))
 	})
 
 	It("has its Service deleted when the field was removed while the operator was down", func(ctx SpecContext) {
@@ -47,7 +47,7 @@ var _ = Describe("An Application without spec.expose", func() {
 		By("removing spec.expose while the operator is down")
 		whileOperatorIsDown(ctx, func() { write(ctx, unexposed) })
 		eventuallySynced(ctx)
-		eventuallyGone(ctx, theService())
+		eventuallyGone(ctx, serviceStub())
 	})
 
 	It("has its Service deleted even if the Service has left the operator's cache", func(ctx SpecContext) {
@@ -56,35 +56,35 @@ var _ = Describe("An Application without spec.expose", func() {
 		By("pausing, and removing the label by which the operator's cache selects")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, paused: true}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Paused"))
-		edit(ctx, "somebody", theService(), "{metadata: {labels: {owner: null}}}")
+		edit(ctx, "somebody", serviceStub(), "{metadata: {labels: {owner: null}}}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "False", "Paused"))
 
 		By("resuming without spec.expose")
 		given(ctx, unexposed)
-		eventuallyGone(ctx, theService())
+		eventuallyGone(ctx, serviceStub())
 	})
 
 	It("has its Service deleted even if the Service has left the cache and the first attempt fails", func(ctx SpecContext) {
 		given(ctx, exposed)
 		var grant func()
 		whileOperatorIsDown(ctx, func() {
-			edit(ctx, "somebody", theService(), "{metadata: {labels: {owner: null}}}")
+			edit(ctx, "somebody", serviceStub(), "{metadata: {labels: {owner: null}}}")
 			write(ctx, unexposed)
 			grant = revoke(ctx, "delete", "", "services")
 		})
 		Eventually(ctx, application).Should(beForbidden("Service", `cannot delete resource "services"`))
 
 		By("checking that the failure is still reported after the maximum back-off")
-		Consistently(ctx, application).WithTimeout(maxBackoff + quiet).Should(beForbidden("Service", `cannot delete resource "services"`))
+		Consistently(ctx, application).WithTimeout(maxBackoff + quietPeriod).Should(beForbidden("Service", `cannot delete resource "services"`))
 		grant()
 		eventuallySynced(ctx)
-		eventuallyGone(ctx, theService())
+		eventuallyGone(ctx, serviceStub())
 	})
 
 	It("does not delete a Service of the same name that it does not own", func(ctx SpecContext) {
 		By("creating a Service of the Application's name by hand")
 		applyService(ctx, "somebody", "spec: {ports: [{port: 80}]}")
-		before := snapshot(the(ctx, service))
+		before := snapshot(mustGet(ctx, service))
 
 		By("applying an Application without spec.expose")
 		given(ctx, unexposed)

@@ -26,12 +26,12 @@ spec:
 
 var _ = Describe("In a race that involves no field conflict, the operator", func() {
 	// neverConflicted claims that nobody was ever told of a conflict.
-	neverConflicted := func(ctx SpecContext) {
+	expectNoConflictReported := func(ctx SpecContext) {
 		GinkgoHelper()
 		for _, write := range writesSince(begin, cluster.OnResource("applications/status")) {
 			Expect(write.RequestBody()).NotTo(ContainSubstring(v1alpha1.ReasonFieldConflict))
 		}
-		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonFieldConflict)))
+		Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonFieldConflict)))
 	}
 
 	It("reports no conflict when the Application's labels change while its status is written", func(ctx SpecContext) {
@@ -43,22 +43,22 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 			}
 		}
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:55"))
-		neverConflicted(ctx)
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:55"))
+		expectNoConflictReported(ctx)
 	})
 
 	It("reports no conflict when a child is deleted while it is being updated", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:0, port: 8080, expose: ClusterIP}")
 		for i := range 30 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: %d, expose: ClusterIP}", i+1, 8081+i))
-			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theDeployment()))).To(Succeed())
-			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theService()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, deploymentStub()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, serviceStub()))).To(Succeed())
 		}
 		catchUp() // the last that it said may be from before the last deletion
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:30"))
-		Expect(the(ctx, service).Spec.Ports[0].Port).To(BeEquivalentTo(8110))
-		neverConflicted(ctx)
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:30"))
+		Expect(mustGet(ctx, service).Spec.Ports[0].Port).To(BeEquivalentTo(8110))
+		expectNoConflictReported(ctx)
 	})
 
 	DescribeTable("does not restore an owner reference that the garbage collector removes during an apply of", func(ctx SpecContext, resource string, child func() client.Object) {
@@ -67,10 +67,10 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		orphaned := make(chan struct{})
 		addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
 			defer close(orphaned)
-			Expect(env.Client.Delete(ctx, theApplication(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
+			Expect(env.Client.Delete(ctx, applicationStub(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
 			// In place of the garbage collector.
 			Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
-			Expect(env.MergeYAML(ctx, "collector", theApplication(), "{metadata: {finalizers: null}}")).To(Succeed())
+			Expect(env.MergeYAML(ctx, "collector", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
 			return true
 		})
 		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
@@ -80,8 +80,8 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		Expect(env.Client.Get(ctx, key(), live)).To(Succeed())
 		Expect(live.GetOwnerReferences()).To(BeEmpty())
 	},
-		Entry("the Deployment", "deployments", func() client.Object { return theDeployment() }),
-		Entry("the Service", "services", func() client.Object { return theService() }),
+		Entry("the Deployment", "deployments", func() client.Object { return deploymentStub() }),
+		Entry("the Service", "services", func() client.Object { return serviceStub() }),
 	)
 
 	It("keeps updating the status when each generation is superseded before its status is written", func(ctx SpecContext) {
@@ -127,7 +127,7 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 
 		write(ctx, "{image: registry.example/web:1, selector: {matchLabels: {app: theirs}}, env: [{name: MINE, value: mine}]}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("does not belong to this Application")))
-		theirs := the(ctx, deployment)
+		theirs := mustGet(ctx, deployment)
 		Expect(theirs.OwnerReferences).To(BeEmpty())
 		Expect(theirs.Labels).To(BeEmpty())
 		Expect(theirs.Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Env", BeEmpty())))
@@ -137,17 +137,17 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 	It("gives the final Application its own children after repeated deletion and re-creation", func(ctx SpecContext) {
 		for i := range 20 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: 8080, expose: ClusterIP}", i))
-			Expect(env.Client.Delete(ctx, theApplication())).To(Succeed())
+			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 			// In place of the garbage collector.
-			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theDeployment()))).To(Succeed())
-			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, theService()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, deploymentStub()))).To(Succeed())
+			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, serviceStub()))).To(Succeed())
 		}
 		write(ctx, "{image: registry.example/web:last, port: 8080, expose: ClusterIP}")
 		By("deleting any child that was created just after its Application was deleted")
 		Eventually(ctx, func(g Gomega, ctx SpecContext) {
 			app, err := application(ctx)
 			g.Expect(err).NotTo(HaveOccurred())
-			for _, child := range []client.Object{theDeployment(), theService()} {
+			for _, child := range []client.Object{deploymentStub(), serviceStub()} {
 				g.Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
 				if child.GetOwnerReferences()[0].UID != app.UID {
 					g.Expect(env.Client.Delete(ctx, child)).To(Succeed())
@@ -156,6 +156,6 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 			}
 			g.Expect(app).To(beSynced())
 		}).WithArguments(ctx).Should(Succeed())
-		neverConflicted(ctx)
+		expectNoConflictReported(ctx)
 	})
 })

@@ -33,14 +33,14 @@ var _ = Describe("A Service update that the API server rejects", func() {
 		write(ctx, fmt.Sprintf(spec, "3", "http", "b"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not updated")))
 		given(ctx, fmt.Sprintf(spec, "3", "http", "a"))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Ports", ConsistOf(HaveField("Name", "http")))))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Ports", ConsistOf(HaveField("Name", "http")))))
 	})
 
 	It("is applied after the Deployment once a quota allows it, and no conflict is reported meanwhile", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		setQuota := createQuota(ctx, "services.loadbalancers")
 		Eventually(ctx, func(ctx context.Context) error {
-			live := the(ctx, service)
+			live := mustGet(ctx, service)
 			live.Spec.Type = corev1.ServiceTypeLoadBalancer
 			return env.Client.Update(ctx, live, client.DryRunAll)
 		}).Should(MatchError(ContainSubstring("exceeded quota")))

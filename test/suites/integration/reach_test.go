@@ -12,15 +12,15 @@ import (
 const portOfOthers = podTemplate + "containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: app}]}]"
 
 var _ = Describe("When a conflict blocks the update of the Deployment or the Service,", func() {
-	DescribeTable("the Service keeps targeting the running pods while", func(ctx SpecContext, first, second string, hold, release func(SpecContext)) {
+	DescribeTable("the Service keeps targeting the running pods while", func(ctx SpecContext, first, second string, block, release func(SpecContext)) {
 		given(ctx, first)
-		before := the(ctx, service).Spec.Ports
-		hold(ctx)
+		before := mustGet(ctx, service).Spec.Ports
+		block(ctx)
 		write(ctx, second)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 			ContainSubstring("Service web is not updated until the Deployment is")))
-		expectRest(ctx)
-		Expect(the(ctx, service).Spec.Ports).To(Equal(before))
+		expectQuietRestart(ctx)
+		Expect(mustGet(ctx, service).Spec.Ports).To(Equal(before))
 
 		By("resolving the conflict")
 		release(ctx)
@@ -64,14 +64,14 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 
 	DescribeTable("a Deployment port change waits until the Service can follow", func(ctx SpecContext, first, change, second, conflict string, release func(SpecContext)) {
 		given(ctx, first)
-		edit(ctx, "kubectl-patch", theService(), change)
-		before := the(ctx, deployment).Spec.Template
+		edit(ctx, "kubectl-patch", serviceStub(), change)
+		before := mustGet(ctx, deployment).Spec.Template
 		catchUp()
 		write(ctx, second)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, And(
 			ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring(conflict+` is owned by "kubectl-patch"`))))
-		expectRest(ctx)
-		Expect(the(ctx, deployment).Spec.Template).To(Equal(before))
+		expectQuietRestart(ctx)
+		Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
 
 		By("resolving the conflict")
 		release(ctx)
@@ -88,15 +88,15 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 			"{image: registry.example/web:1, port: 8080, servicePort: 80, expose: ClusterIP, conflictPolicy: Yield}", "{spec: {ports: [{port: 80, targetPort: 8080}]}}",
 			"{image: registry.example/web:1, port: 9090, servicePort: 80, expose: ClusterIP, conflictPolicy: Yield}", `.spec.ports[port=80,protocol="TCP"].targetPort`,
 			func(ctx SpecContext) {
-				edit(ctx, "kubectl-patch", theService(), "{spec: {ports: [{port: 80, targetPort: app}]}}")
+				edit(ctx, "kubectl-patch", serviceStub(), "{spec: {ports: [{port: 80, targetPort: app}]}}")
 			}),
 	)
 
 	DescribeTable("the Deployment does not wait for the Service if", func(ctx SpecContext, second string) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, service: {spec: {ports: [{name: more, port: 81, targetPort: more}]}}, "+
 			"deployment: {spec: {template: {spec: {containers: [{name: app, ports: [{name: more, containerPort: 8081}]}]}}}}}")
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
-		before := the(ctx, deployment).Spec.Template
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: NodePort}}")
+		before := mustGet(ctx, deployment).Spec.Template
 		write(ctx, second)
 		Eventually(ctx, deployment).ShouldNot(HaveField("Spec.Template", before))
 		Eventually(ctx, application).Should(haveConflicts(onService(".spec.type", "kubectl-patch", byUpdate)))
@@ -108,7 +108,7 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 
 	DescribeTable("the Deployment does not wait for the Service when", func(ctx SpecContext, first, second string) {
 		given(ctx, first)
-		edit(ctx, "kubectl-patch", theService(), "{spec: {type: NodePort}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: NodePort}}")
 		write(ctx, second)
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveExactElements(HaveField("Image", "registry.example/web:2"))))
 	},
@@ -129,11 +129,11 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldConflict, And(
 			ContainSubstring("Service web is not created"), ContainSubstring("set spec.portName"), ContainSubstring(`.name is owned by "ops"`))))
 		given(ctx, "{image: registry.example/web:1, port: 8080, portName: http, conflictPolicy: Yield, expose: ClusterIP}")
-		Expect(the(ctx, service).Spec.Ports).To(ConsistOf(HaveField("TargetPort.StrVal", "http")))
+		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("TargetPort.StrVal", "http")))
 	})
 
 	It("the Service does not wait for a pod template that lacks only the default labels", func(ctx SpecContext) {
-		applyDeployment(ctx, "somebody", consent(web)+fittingSpec)
+		applyDeployment(ctx, "somebody", consent(web)+adoptableSpec)
 		given(ctx, "{image: registry.example/web:1, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}")
 		scale(ctx, "kubectl", 3)
 		write(ctx, "{image: registry.example/web:1, replicas: 2, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 9090}]}}}")

@@ -14,11 +14,11 @@ var _ = Describe("The Reachable condition", func() {
 
 	It("is present, together with status.address, only while the Application has a Service", func(ctx SpecContext) {
 		given(ctx, "{"+exposed+"}")
-		address := the(ctx, service).Spec.ClusterIP
-		Expect(the(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", address)))
+		address := mustGet(ctx, service).Spec.ClusterIP
+		Expect(mustGet(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", address)))
 		Expect(kubectl(ctx, "get", "appl/web", "--output=wide")).To(And(ContainSubstring("PODS"), ContainSubstring(address)))
 		given(ctx, "{image: a}")
-		status := the(ctx, application).Status
+		status := mustGet(ctx, application).Status
 		Expect(meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionReachable)).To(BeNil())
 		Expect(status.Address).To(BeEmpty())
 	})
@@ -28,7 +28,7 @@ var _ = Describe("The Reachable condition", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut),
 			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonLoadBalancerPending), HaveField("Status.Message", ContainSubstring("load balancer is pending"))))
-		balanced := the(ctx, service)
+		balanced := mustGet(ctx, service)
 		balanced.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.7"}}
 		Expect(env.Client.Status().Update(ctx, balanced)).To(Succeed())
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", "192.0.2.7")))
@@ -36,7 +36,7 @@ var _ = Describe("The Reachable condition", func() {
 
 	DescribeTable("is False after another manager has", func(ctx SpecContext, patch, reason string) {
 		given(ctx, "{"+exposed+", conflictPolicy: Yield}")
-		edit(ctx, "other", theService(), patch)
+		edit(ctx, "other", serviceStub(), patch)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", reason))
 	},
 		Entry("changed the Service's selector", "{spec: {selector: {app: primary}}}", v1alpha1.ReasonSelectorMismatch),
@@ -50,6 +50,6 @@ var _ = Describe("A child that the API server rejects as invalid", func() {
 		write(ctx, `{image: a, env: [{name: "A=B", value: "1"}]}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid))
 		given(ctx, "{image: a}")
-		Expect(the(ctx, application)).To(notBeStalled())
+		Expect(mustGet(ctx, application)).To(notBeStalled())
 	})
 })

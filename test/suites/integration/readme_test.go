@@ -16,7 +16,7 @@ import (
 )
 
 // anyOtherField returns the manifests in that section of the API's README, by the name of the Application.
-func anyOtherField() map[string]string {
+func readmeExamples() map[string]string {
 	GinkgoHelper()
 	readme, err := os.ReadFile("../../../apis/README.md")
 	Expect(err).NotTo(HaveOccurred())
@@ -34,7 +34,7 @@ func anyOtherField() map[string]string {
 
 var _ = Describe("The partial-object examples in apis/README.md", func() {
 	It("produce the documented children when applied verbatim", func(ctx SpecContext) {
-		manifests := anyOtherField()
+		manifests := readmeExamples()
 		expected := map[string]func(deployment *appsv1.Deployment, service *corev1.Service){
 			"resources-and-probes": func(deployment *appsv1.Deployment, _ *corev1.Service) {
 				pod := deployment.Spec.Template.Spec

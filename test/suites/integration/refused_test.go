@@ -12,7 +12,7 @@ import (
 )
 
 // refused is a spec that the API server refuses as invalid, because of what another manager owns of the child.
-type refused struct {
+type rejectionCase struct {
 	// before and after are the rest of the spec; theirs is what the manager "other" applies to the Deployment in between.
 	before, theirs, after string
 	conflict, against     string
@@ -22,7 +22,7 @@ const podTemplate = "\nspec:\n  template:\n    spec:\n      "
 
 var _ = Describe("A live field outside the spec that makes the desired Deployment invalid", func() {
 	DescribeTable("is a conflict that blocks under Abort, is yielded under Yield, and ends when released:",
-		func(ctx SpecContext, r refused) {
+		func(ctx SpecContext, r rejectionCase) {
 			spec := func(policy, image, rest string) string {
 				return "{image: " + image + ", conflictPolicy: " + policy + ", " + rest + "}"
 			}
@@ -34,86 +34,86 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 			By("checking that the conflict blocks the Deployment under Abort")
 			write(ctx, spec("Abort", "registry.example/web:1", r.after))
 			Eventually(ctx, application).Should(haveConflicts(conflict))
-			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
 				ContainSubstring("%s is owned by %q (Apply), and excludes the desired %s", r.conflict, "other", r.against)))
 
 			By("pausing the Application")
 			write(ctx, spec("Abort", "registry.example/web:1", "paused: true, "+r.after))
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused))
-			Expect(the(ctx, application).Status.Conflicts).To(ConsistOf(conflict))
+			Expect(mustGet(ctx, application).Status.Conflicts).To(ConsistOf(conflict))
 
 			By("switching to Yield, which applies the other fields and then sends no more writes")
 			write(ctx, spec("Yield", "registry.example/web:2", r.after))
 			Eventually(ctx, application).Should(haveYielded(conflict))
-			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+			Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 			waitForQuiet()
-			atRest := now()
+			atRest := auditMark()
 			touch(ctx, "again")
 			expectNoWrites(atRest)
 
 			By("releasing the other manager's field")
 			applyDeployment(ctx, "other", "")
 			eventuallySynced(ctx)
-			Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(BeEmpty())))
+			Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(BeEmpty())))
 			Expect(writesSince(atRest, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty())
 		},
-		Entry("a memory limit below the desired request", refused{
+		Entry("a memory limit below the desired request", rejectionCase{
 			theirs:   podTemplate + "containers: [{name: app, resources: {limits: {memory: 64Mi}}}]",
 			after:    "resources: {requests: {memory: 128Mi}}",
 			conflict: appField("resources.limits.memory"),
 			against:  appField("resources.requests.memory"),
 		}),
-		Entry("a container that mounts a volume that is removed from the spec", refused{
+		Entry("a container that mounts a volume that is removed from the spec", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}}",
 			theirs:   podTemplate + "containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].name`,
 			against:  `.spec.template.spec.volumes[name="data"].emptyDir`,
 		}),
-		Entry("a resource limit on a container that is removed from the spec", refused{
+		Entry("a resource limit on a container that is removed from the spec", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
 			theirs:   podTemplate + "containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]",
 			conflict: `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
 			against:  `.spec.template.spec.containers[name="sidecar"].image`,
 		}),
-		Entry("a localhost seccomp profile when the spec changes the profile type", refused{
+		Entry("a localhost seccomp profile when the spec changes the profile type", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {securityContext: {seccompProfile: {type: Localhost, localhostProfile: a.json}}}}}}",
 			theirs:   podTemplate + "securityContext: {seccompProfile: {localhostProfile: a.json}}",
 			after:    "deployment: {spec: {template: {spec: {securityContext: {seccompProfile: {type: RuntimeDefault}}}}}}",
 			conflict: ".spec.template.spec.securityContext.seccompProfile.localhostProfile",
 			against:  ".spec.template.spec.securityContext.seccompProfile.type",
 		}),
-		Entry("a container that the spec moves to the init containers", refused{
+		Entry("a container that the spec moves to the init containers", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}}",
 			theirs:   podTemplate + "containers: [{name: proxy, image: registry.example/proxy}]",
 			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
 			conflict: `.spec.template.spec.containers[name="proxy"]`,
 			against:  `.spec.template.spec.initContainers[name="proxy"]`,
 		}),
-		Entry("hostPID when the spec sets shareProcessNamespace", refused{
+		Entry("hostPID when the spec sets shareProcessNamespace", rejectionCase{
 			theirs:   podTemplate + "hostPID: true",
 			after:    "deployment: {spec: {template: {spec: {shareProcessNamespace: true}}}}",
 			conflict: ".spec.template.spec.hostPID",
 			against:  ".spec.template.spec.shareProcessNamespace",
 		}),
-		Entry("hostIPC when the spec sets hostUsers to false", refused{
+		Entry("hostIPC when the spec sets hostUsers to false", rejectionCase{
 			theirs:   podTemplate + "hostIPC: true",
 			after:    "deployment: {spec: {template: {spec: {hostUsers: false}}}}",
 			conflict: ".spec.template.spec.hostIPC",
 			against:  ".spec.template.spec.hostUsers",
 		}),
-		Entry("minReadySeconds above the desired progress deadline", refused{
+		Entry("minReadySeconds above the desired progress deadline", rejectionCase{
 			theirs:   "\nspec: {minReadySeconds: 300}",
 			after:    "deployment: {spec: {progressDeadlineSeconds: 120}}",
 			conflict: ".spec.minReadySeconds",
 			against:  ".spec.progressDeadlineSeconds",
 		}),
-		Entry("a maxSurge of 0 when the spec sets maxUnavailable to 0", refused{
+		Entry("a maxSurge of 0 when the spec sets maxUnavailable to 0", rejectionCase{
 			theirs:   "\nspec: {strategy: {rollingUpdate: {maxSurge: 0}}}",
 			after:    "deployment: {spec: {strategy: {rollingUpdate: {maxUnavailable: 0}}}}",
 			conflict: ".spec.strategy.rollingUpdate.maxSurge",
 			against:  ".spec.strategy.rollingUpdate.maxUnavailable",
 		}),
-		Entry("a startup probe on an init container that stops being a sidecar", refused{
+		Entry("a startup probe on an init container that stops being a sidecar", rejectionCase{
 			before:   "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
 			theirs:   podTemplate + "initContainers: [{name: proxy, startupProbe: {exec: {command: [ready]}}}]",
 			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy}]}}}}",
@@ -126,18 +126,18 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, "{image: registry.example/web:1, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
-		isTold := haveCondition(v1alpha1.ConditionSynced, synced, reason)
-		Eventually(ctx, application).Should(isTold)
-		asked := now()
+		haveReason := haveCondition(v1alpha1.ConditionSynced, synced, reason)
+		Eventually(ctx, application).Should(haveReason)
+		asked := auditMark()
 		for i, last := 0, 0; last < 10; i++ { // ten more than the budget has writes
-			edit(ctx, "somebody", theDeployment(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
+			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
 			if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 { // one of 20 was sent before; lost races count, too
 				last++
 			}
 		}
 		waitForQuiet()
-		Expect(the(ctx, application)).To(isTold)
-		Expect(reasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
+		Expect(mustGet(ctx, application)).To(haveReason)
+		Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
 	},
 		Entry("under Abort", "Abort", metav1.ConditionFalse, v1alpha1.ReasonFieldConflict),
 		Entry("under Yield", "Yield", metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded),
@@ -149,7 +149,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		write(ctx, `{image: registry.example/web:1, resources: {requests: {memory: 128Mi}},
 			deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}`)
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid), HaveField("Status.Conflicts", HaveLen(1))))
-		mark := now()
+		mark := auditMark()
 		Eventually(func() int { return len(writesSince(mark, cluster.WithCode(422))) }).Should(BeNumerically(">=", 2))
 		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
 	})
@@ -159,7 +159,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("terminationMessagePolicy")))
-		Expect(the(ctx, application).Status.Conflicts).To(BeEmpty())
+		Expect(mustGet(ctx, application).Status.Conflicts).To(BeEmpty())
 	})
 
 	It("is not blamed for a malformed value in the spec under Yield", func(ctx SpecContext) {
@@ -167,7 +167,7 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, env: [{name: DEBUG, value: '1'}]}]")
 		write(ctx, "{image: registry.example/web:2, conflictPolicy: Yield, deployment: {spec: {template: {metadata: {labels: {tier: a b}}}}}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("labels")))
-		Expect(the(ctx, application).Status.Conflicts).To(BeEmpty())
+		Expect(mustGet(ctx, application).Status.Conflicts).To(BeEmpty())
 	})
 
 	It("is not a conflict when it is an API server default that the Deployment's creator happens to own", func(ctx SpecContext) {
@@ -176,18 +176,18 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 			return "{image: registry.example/web:1, conflictPolicy: Yield, deployment: {spec: {template: {spec: {" + more +
 				"containers: [{name: app, lifecycle: {preStop: {sleep: {seconds: 45}}}}]}}}}}"
 		}
-		kubectl(ctx, "create", "-f", writeFile(deploymentManifest(consent(web)+fittingSpec)))
-		Expect(owned(the(ctx, deployment), "kubectl-create", byUpdate, "")).To(ContainElement(gracePeriod))
+		kubectl(ctx, "create", "-f", writeFile(deploymentManifest(consent(web)+adoptableSpec)))
+		Expect(owned(mustGet(ctx, deployment), "kubectl-create", byUpdate, "")).To(ContainElement(gracePeriod))
 		write(ctx, spec(""))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring("less than terminationGracePeriodSeconds (30)")))
-		Expect(the(ctx, application)).To(haveNoConflicts())
+		Expect(mustGet(ctx, application)).To(haveNoConflicts())
 
 		By("setting minReadySeconds above the default progress deadline")
 		write(ctx, partialDeployment("{minReadySeconds: 700}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring("greater than minReadySeconds")))
-		Expect(the(ctx, application)).To(haveNoConflicts())
+		Expect(mustGet(ctx, application)).To(haveNoConflicts())
 
 		By("setting a different grace period in the spec")
 		write(ctx, spec("terminationGracePeriodSeconds: 60, "))
@@ -197,38 +197,38 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 
 	It("is left unchanged, and the spec reported as Invalid, when it is a grace period without an owner", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "ops", theDeployment(), "{spec: {template: {spec: {terminationGracePeriodSeconds: 40}}}}")
-		forget(ctx, "ops", theDeployment())
-		before := the(ctx, deployment)
+		edit(ctx, "ops", deploymentStub(), "{spec: {template: {spec: {terminationGracePeriodSeconds: 40}}}}")
+		dropManager(ctx, "ops", deploymentStub())
+		before := mustGet(ctx, deployment)
 		write(ctx, partialPod("{containers: [{name: app, lifecycle: {preStop: {sleep: {seconds: 45}}}}]}"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring("less than terminationGracePeriodSeconds (40)")))
 
 		By("removing the preStop hook")
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(snapshot(the(ctx, deployment))).To(Equal(snapshot(before)))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 	})
 
 	It("is removed without a conflict when it is an unowned container with the name of a desired init container", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: proxy, image: registry.example/proxy}]")
-		forget(ctx, "other", theDeployment())
+		dropManager(ctx, "other", deploymentStub())
 		given(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy}]}}}}}")
 		Expect(podSpec(ctx).Containers).To(HaveLen(1))
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	})
 
 	DescribeTable("is reported as Invalid when it is a limit without an owner, until the spec sets the limit,", func(ctx SpecContext, policy string) {
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "ops", "resources: {limits: {memory: 64Mi}}")
-		forget(ctx, "ops", theDeployment())
-		before := the(ctx, deployment)
+		dropManager(ctx, "ops", deploymentStub())
+		before := mustGet(ctx, deployment)
 		write(ctx, "{image: registry.example/web:2, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
 			ContainSubstring(appField("resources.limits.memory")+", which no manager owns")))
-		Expect(the(ctx, deployment)).To(Equal(before))
+		Expect(mustGet(ctx, deployment)).To(Equal(before))
 		given(ctx, "{image: registry.example/web:2, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}, limits: {memory: 128Mi}}}")
-		expectRest(ctx)
+		expectQuietRestart(ctx)
 	},
 		Entry("under Abort", "Abort"),
 		Entry("under Yield", "Yield"),
@@ -239,13 +239,13 @@ var _ = Describe("A LoadBalancer Service that another manager changed to Cluster
 	DescribeTable("has its type yielded together with the dependent field", func(ctx SpecContext, rest string) {
 		const spec = "{conflictPolicy: Yield, image: registry.example/web:1, port: 8080, expose: LoadBalancer, service: {spec: {sessionAffinity: %s, %s}}}"
 		given(ctx, fmt.Sprintf(spec, "None", rest))
-		edit(ctx, "ops", theService(), "{spec: {type: ClusterIP}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {type: ClusterIP}}")
 		write(ctx, fmt.Sprintf(spec, "ClientIP", rest))
 		Eventually(ctx, application).Should(haveYielded(onService(".spec.type", "ops", byUpdate)))
-		Expect(the(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
-		Expect(the(ctx, service).Spec.Type).To(BeEquivalentTo("ClusterIP"))
+		Expect(mustGet(ctx, service).Spec.SessionAffinity).To(BeEquivalentTo("ClientIP"))
+		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("ClusterIP"))
 		waitForQuiet()
-		atRest := now()
+		atRest := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(atRest)
 	},

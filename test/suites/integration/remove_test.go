@@ -17,13 +17,13 @@ var _ = DescribeTable("A field that is removed from the spec is removed from the
 		By("applying a spec with " + before)
 		given(ctx, fmt.Sprintf("{image: registry.example/web:1, %s}", before))
 		path = `.spec.template.spec.containers[name="app"].` + path
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(lieWithin(path)))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(beWithin(path)))
 
 		By("applying the spec without the field")
 		spec := fmt.Sprintf("{image: registry.example/web:1, %s}", after)
 		given(ctx, spec)
-		changed := the(ctx, deployment)
-		Expect(ownedByOperator(changed)).NotTo(ContainElement(lieWithin(path)))
+		changed := mustGet(ctx, deployment)
+		Expect(ownedByOperator(changed)).NotTo(ContainElement(beWithin(path)))
 
 		By("comparing the Deployment with that of an Application that never had the field")
 		twin := newTwin(ctx, spec)

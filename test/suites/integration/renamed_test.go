@@ -24,7 +24,7 @@ var _ = Describe("A main container that another manager has renamed", func() {
 			"metadata": {"labels": {"app": "web", "owner": "application-operator"}},
 			"spec": {"containers": [{"name": "old", "image": "registry.example/web:1",
 				"env": [{"name": "A", "value": "a"}], "ports": [{"name": "app", "containerPort": 8080}]}]}}}]`
-		Expect(env.Client.Patch(ctx, theDeployment(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.FieldOwner("kubectl"))).To(Succeed())
+		Expect(env.Client.Patch(ctx, deploymentStub(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.FieldOwner("kubectl"))).To(Succeed())
 	}
 
 	DescribeTable("is reported as a conflict, and never runs beside the desired container,",
@@ -32,22 +32,22 @@ var _ = Describe("A main container that another manager has renamed", func() {
 			given(ctx, fmt.Sprintf(spec, policy))
 			containers := countOf(ctx, func(child *appsv1.Deployment) int32 { return int32(len(child.Spec.Template.Spec.Containers)) })
 			rollBack(ctx)
-			const contested = `.spec.template.spec.containers[name="old"].image`
+			const conflicting = `.spec.template.spec.containers[name="old"].image`
 			Eventually(ctx, application).Should(And(
-				haveConflicts(onDeployment(contested, "kubectl", byUpdate)),
+				haveConflicts(onDeployment(conflicting, "kubectl", byUpdate)),
 				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
 					`%s is owned by "kubectl" (Update), and excludes the desired .spec.template.spec.containers[name="app"]. `+
-						"For each field, take the field (kubectl application take)", contested))))
+						"For each field, take the field (kubectl application take)", conflicting))))
 
 			end(ctx)
 			eventuallySynced(ctx)
-			Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(And(HaveField("Name", container), HaveField("Image", image))))
-			Expect(containers.course(ctx)).To(Equal([]int32{1}))
+			Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(And(HaveField("Name", container), HaveField("Image", image))))
+			Expect(containers.values(ctx)).To(Equal([]int32{1}))
 			expectNoFailures()
 		},
 		Entry("until kubectl application take resolves the conflict under Abort", v1alpha1.ConflictAbort, takeAll, "app", "registry.example/web:2"),
 		Entry("until kubectl application take resolves the conflict under Yield", v1alpha1.ConflictYield, takeAll, "app", "registry.example/web:2"),
-		Entry("until its manager is removed from managedFields", v1alpha1.ConflictAbort, func(ctx SpecContext) { forget(ctx, "kubectl", theDeployment()) },
+		Entry("until its manager is removed from managedFields", v1alpha1.ConflictAbort, func(ctx SpecContext) { dropManager(ctx, "kubectl", deploymentStub()) },
 			"app", "registry.example/web:2"),
 		Entry("until the spec has the same container name", v1alpha1.ConflictYield, func(ctx SpecContext) {
 			write(ctx, `{image: "registry.example/web:1", port: 8080, env: [{name: A, value: a}], containerName: old}`)

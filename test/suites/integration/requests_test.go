@@ -21,7 +21,7 @@ var _ = Describe("Reconciling 50 Applications", func() {
 		}
 	}
 	// took counts the requests since a mark once all Applications have a status of the generation.
-	took := func(ctx SpecContext, mark cluster.Mark, generation int64) map[string]int {
+	countRequests := func(ctx SpecContext, mark cluster.Mark, generation int64) map[string]int {
 		GinkgoHelper()
 		Eventually(ctx, func(g Gomega, ctx SpecContext) {
 			applications := &v1alpha1.ApplicationList{}
@@ -41,27 +41,27 @@ var _ = Describe("Reconciling 50 Applications", func() {
 
 	It("takes one request per changed object, and none when nothing changes", func(ctx SpecContext) {
 		By("creating the Applications")
-		mark := now()
+		mark := auditMark()
 		each(func(name string) {
 			Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application,
 				metadata: {name: %s}, spec: {image: "registry.example/web:1", port: 8080, expose: ClusterIP}}`, name))).To(Succeed())
 		})
-		Expect(took(ctx, mark, 1)).To(Equal(map[string]int{"patch deployments": many, "patch services": many, "patch applications": many}))
+		Expect(countRequests(ctx, mark, 1)).To(Equal(map[string]int{"patch deployments": many, "patch services": many, "patch applications": many}))
 
 		By("changing the image of each Application")
-		mark = now()
+		mark = auditMark()
 		each(func(name string) {
-			app := theApplication()
+			app := applicationStub()
 			app.Name = name
 			Expect(env.MergeYAML(ctx, author, app, "{spec: {image: 'registry.example/web:2'}}")).To(Succeed())
 		})
-		Expect(took(ctx, mark, 2)).To(Equal(map[string]int{"patch deployments": many, "patch applications": many}))
+		Expect(countRequests(ctx, mark, 2)).To(Equal(map[string]int{"patch deployments": many, "patch applications": many}))
 
 		By("labelling the children and restarting the operator")
-		mark = now()
+		mark = auditMark()
 		kubectl(ctx, "label", "deployments,services", "--all", "note=mine")
-		Expect(took(ctx, mark, 2)).To(BeEmpty())
+		Expect(countRequests(ctx, mark, 2)).To(BeEmpty())
 		whileOperatorIsDown(ctx, func() {})
-		Expect(took(ctx, mark, 2)).To(BeEmpty())
+		Expect(countRequests(ctx, mark, 2)).To(BeEmpty())
 	})
 })

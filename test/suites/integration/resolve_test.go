@@ -13,10 +13,10 @@ var _ = Describe("A conflict ends automatically", func() {
 
 	AfterEach(func(ctx SpecContext) {
 		By("checking that the status no longer mentions the conflict")
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		Expect(app).To(beSynced())
 		Expect(app.Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(imageField), "the operator should own the image again")
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(imageField), "the operator should own the image again")
 	})
 
 	It("when the other applier omits the field", func(ctx SpecContext) {
@@ -30,26 +30,26 @@ spec:
 
 		applyDeployment(ctx, "gitops", "spec: {replicas: 4}")
 		eventuallySynced(ctx)
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "ours")))
 		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)), "the field that gitops still owns should remain")
 	})
 
 	It("when the other manager sets the desired value by Update", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), image)
+		edit(ctx, "kubectl-edit", deploymentStub(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
-		edit(ctx, "kubectl-edit", theDeployment(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:1"}]}}}}`)
+		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:1"}]}}}}`)
 		eventuallySynced(ctx)
 	})
 
 	It("when the other manager's entry is removed from managedFields and no value changes", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), image)
+		edit(ctx, "kubectl-edit", deploymentStub(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		entries := child.ManagedFields[:0:0]
 		for _, entry := range child.ManagedFields {
 			if entry.Manager != "kubectl-edit" {
@@ -59,16 +59,16 @@ spec:
 		child.ManagedFields = entries
 		Expect(env.Client.Update(ctx, child, client.FieldOwner("janitor"))).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
 	It("when the spec is set to the live value", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), image)
+		edit(ctx, "kubectl-edit", deploymentStub(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
 		given(ctx, "{image: registry.example/web:theirs}")
-		Expect(owned(the(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(imageField), "the field should now be shared")
+		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ContainElement(imageField), "the field should now be shared")
 	})
 
 	It("when the field is removed from the spec", func(ctx SpecContext) {
@@ -77,17 +77,17 @@ spec:
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "autoscaler", byUpdate, "scale")))
 
 		given(ctx, "{image: registry.example/web:1}")
-		Expect(the(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
 	})
 
 	It("when the conflicting child is deleted", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		edit(ctx, "kubectl-edit", theDeployment(), image)
+		edit(ctx, "kubectl-edit", deploymentStub(), image)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "kubectl-edit", byUpdate)))
 
-		Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))
 	})
 
 	It("when the other manager sets the desired value while the operator is down", func(ctx SpecContext) {

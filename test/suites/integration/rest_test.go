@@ -30,17 +30,17 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		waitForQuiet()
-		mark := now()
-		children := append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
+		mark := auditMark()
+		children := append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)
 
 		By("triggering twenty reconciles through a label on the Application")
 		for i := range 20 {
 			touch(ctx, strconv.Itoa(i))
 		}
-		touched := snapshot(the(ctx, application))
+		touched := snapshot(mustGet(ctx, application))
 		expectNoWrites(mark)
 
-		Expect(append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)).To(Equal(children))
+		Expect(append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)).To(Equal(children))
 
 		By("triggering reconciles through labels on the children")
 		kubectl(ctx, "label", "deployment/web", "service/web", "note=mine")
@@ -49,11 +49,11 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		expectNoWrites(mark)
 
 		By("restarting the operator")
-		children = append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)
+		children = append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
-		Expect(append(snapshot(the(ctx, deployment)), snapshot(the(ctx, service))...)).To(Equal(children))
-		Expect(snapshot(the(ctx, application))).To(Equal(touched))
+		Expect(append(snapshot(mustGet(ctx, deployment)), snapshot(mustGet(ctx, service))...)).To(Equal(children))
+		Expect(snapshot(mustGet(ctx, application))).To(Equal(touched))
 		Expect(eventWritesSince(mark)).To(BeZero())
 
 		By("checking that an edit still causes exactly one apply of the Deployment")
@@ -65,7 +65,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 	It("sends no requests, not even reads", func(ctx SpecContext) {
 		given(ctx, spec)
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		Consistently(func() (cluster.Events, error) { return env.OperatorRequests(mark, cluster.InNamespace(namespace)) }).Should(BeEmpty())
 	})
 
@@ -76,7 +76,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		for _, write := range bodies {
 			Expect(write.RequestBody()).NotTo(MatchRegexp(zeros), write.String())
 		}
-		for _, paths := range [][]string{ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))} {
+		for _, paths := range [][]string{ownedByOperator(mustGet(ctx, deployment)), ownedByOperator(mustGet(ctx, service))} {
 			Expect(paths).NotTo(ContainElement(MatchRegexp(`creationTimestamp|^\.status|strategy|replicas`)))
 		}
 	})
@@ -84,15 +84,15 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 	It("has claimed none of the spec's empty lists and maps", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, command: [], args: [], env: [], envFrom: [], resources: {limits: {}, requests: {}}}")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "it")
 		expectNoWrites(mark)
-		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(MatchRegexp("command|args|env|resources")))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).NotTo(ContainElement(MatchRegexp("command|args|env|resources")))
 	})
 
 	It("keeps the variables in the spec's order, even after another manager reorders them", func(ctx SpecContext) {
 		names := func() (names []string) {
-			for _, variable := range the(ctx, deployment).Spec.Template.Spec.Containers[0].Env {
+			for _, variable := range mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env {
 				names = append(names, variable.Name)
 			}
 			return names
@@ -104,7 +104,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		Expect(names()).To(Equal([]string{"C", "A", "B"}))
 
 		By("changing the order by hand and inserting another variable")
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		container := &child.Spec.Template.Spec.Containers[0]
 		container.Env = []corev1.EnvVar{{Name: "B"}, {Name: "THEIRS", Value: "x"}, {Name: "A"}, {Name: "C"}}
 		Expect(env.Client.Update(ctx, child, client.FieldOwner("kubectl-edit"))).To(Succeed())
@@ -112,7 +112,7 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 			return slices.DeleteFunc(names(), func(name string) bool { return name == "THEIRS" })
 		}).Should(Equal([]string{"C", "A", "B"}))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "it")
 		expectNoWrites(mark)
 		Expect(names()).To(ContainElement("THEIRS"))
@@ -128,6 +128,6 @@ var _ = Describe("Once an Application is synced, the operator", func() {
 		waitForQuiet()
 		Expect(appliesTo("deployments", begin)).To(Equal(many))
 		Expect(appliesTo("services", begin)).To(Equal(many))
-		expectNoWrites(now())
+		expectNoWrites(auditMark())
 	})
 })

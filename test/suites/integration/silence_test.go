@@ -14,23 +14,23 @@ import (
 const (
 	// moment is how long the operator must be silent once it has caught up and plans nothing: the probe does not show whether it
 	// has heard of what happened to the objects of others.
-	moment = 200 * time.Millisecond
+	shortQuietPeriod = 200 * time.Millisecond
 	// quiet is the same if it plans something: somewhat longer than it holds back a status that differs in numbers alone.
-	quiet = time.Second
+	quietPeriod = time.Second
 )
 
 // plans tell whether an operator has planned a retry since they were read.
-type plans struct {
+type retryState struct {
 	operator int
 	retries  float64
 }
 
 // atRest are the plans from when the running spec began.
-var atRest plans
+var initialRetryState retryState
 
-func readPlans() plans {
+func readRetryState() retryState {
 	GinkgoHelper()
-	read := plans{operator: env.OperatorPid()}
+	read := retryState{operator: env.OperatorPid()}
 	Eventually(func() (err error) {
 		read.retries, err = env.Retries(context.Background())
 		return err
@@ -39,12 +39,12 @@ func readPlans() plans {
 }
 
 // silence is how long the operator, which has caught up, must write nothing to be at rest.
-func silence() time.Duration {
+func requiredQuietPeriod() time.Duration {
 	GinkgoHelper()
-	if now := readPlans(); now != atRest && now.retries > 0 {
-		return quiet
+	if current := readRetryState(); current != initialRetryState && current.retries > 0 {
+		return quietPeriod
 	}
-	return moment
+	return shortQuietPeriod
 }
 
 // catchUp waits until the operator has dealt with all that has happened so far.
@@ -60,17 +60,17 @@ func catchUp() {
 func expectNoWrites(mark cluster.Mark) {
 	GinkgoHelper()
 	catchUp()
-	Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(silence()).Should(BeEmpty())
+	Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(requiredQuietPeriod()).Should(BeEmpty())
 }
 
 // waitForQuiet waits until the operator has dealt with all that happened, and changes nothing. What is refused, it tries time and again.
 func waitForQuiet() {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {
-		mark := now()
+		mark := auditMark()
 		catchUp()
 		g.Consistently(func() cluster.Events { return writesSince(mark, cluster.WithCode(http.StatusOK, http.StatusCreated)) }).
-			WithTimeout(silence()).Should(BeEmpty())
+			WithTimeout(requiredQuietPeriod()).Should(BeEmpty())
 		g.Expect(env.Queued(context.Background())).To(BeZero(), "the operator's queue should be empty")
 	}).Should(Succeed())
 }

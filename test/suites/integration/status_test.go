@@ -19,7 +19,7 @@ import (
 
 var _ = Describe("The status of an Application", func() {
 	// audited is the condition of another controller on the same Application.
-	audited := func(ctx context.Context, conditions string) {
+	applyAudited := func(ctx context.Context, conditions string) {
 		GinkgoHelper()
 		object := &unstructured.Unstructured{}
 		Expect(json.Unmarshal(fmt.Appendf(nil, `{"apiVersion": "application.mycompany.io/v1alpha1", "kind": "Application",
@@ -36,7 +36,7 @@ var _ = Describe("The status of an Application", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 
 		By("checking managedFields")
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		Expect(app.ManagedFields).To(ConsistOf(
 			HaveField("Manager", author),
 			And(HaveField("Manager", v1alpha1.FieldManagerStatus), HaveField("Subresource", "status"), HaveField("Operation", byApply)),
@@ -48,7 +48,7 @@ var _ = Describe("The status of an Application", func() {
 	It("mirrors the Service's load balancer status for as long as there is one", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: LoadBalancer}")
 		setAddress := func(ingress ...corev1.LoadBalancerIngress) {
-			child := the(ctx, service)
+			child := mustGet(ctx, service)
 			child.Status.LoadBalancer.Ingress, child.Status.Conditions = ingress, nil
 			Expect(env.Client.Status().Update(ctx, child, client.FieldOwner("cloud-controller-manager"))).To(Succeed())
 		}
@@ -63,7 +63,7 @@ var _ = Describe("The status of an Application", func() {
 			{Port: 0, Protocol: "QUIC", Error: new("no luck")},
 		}})
 		Eventually(ctx, application).Should(HaveField("Status.ServiceStatus.LoadBalancer.Ingress", ConsistOf(HaveField("Ports", HaveLen(2)))))
-		child := the(ctx, service)
+		child := mustGet(ctx, service)
 		child.Status.Conditions = []metav1.Condition{{Type: "Programmed", Status: "maybe", Reason: "not a reason"}}
 		Expect(env.Client.Status().Update(ctx, child, client.FieldOwner("cloud-controller-manager"))).To(Succeed())
 		Eventually(ctx, application).Should(HaveField("Status.ServiceStatus.Conditions", ConsistOf(HaveField("Status", BeEquivalentTo("maybe")))))
@@ -78,44 +78,46 @@ var _ = Describe("The status of an Application", func() {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 
 		By("adding a condition as another controller does")
-		audited(ctx, `[{"type": "Audited", "status": "True", "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`)
+		applyAudited(ctx, `[{"type": "Audited", "status": "True", "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`)
 
 		By("rolling out, causing a conflict, and resolving the conflict")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-		Expect(the(ctx, application).Status.Conditions).To(beAudited())
+		Expect(mustGet(ctx, application).Status.Conditions).To(beAudited())
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, application).Status.Conditions).To(beAudited())
+		Expect(mustGet(ctx, application).Status.Conditions).To(beAudited())
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 
 		By("checking that Stalled is gone and the other controller's condition remains")
-		conditions := the(ctx, application).Status.Conditions
+		conditions := mustGet(ctx, application).Status.Conditions
 		Expect(conditions).To(beAudited())
 		Expect(conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 
 		By("removing the condition as the other controller")
-		audited(ctx, "[]")
+		applyAudited(ctx, "[]")
 		Consistently(ctx, application).Should(HaveField("Status.Conditions", Not(beAudited())))
 	})
 
 	It("leaves another controller's condition unclaimed after managedFields were cleared", func(ctx SpecContext) {
 		const condition = `[{"type": "Audited", "status": %q, "reason": "ByHand", "message": "", "lastTransitionTime": "2020-01-01T00:00:00Z"}]`
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		audited(ctx, fmt.Sprintf(condition, "True"))
-		before := owned(the(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")
+		applyAudited(ctx, fmt.Sprintf(condition, "True"))
+		before := owned(mustGet(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")
 
-		wipe(ctx, the(ctx, application))
-		Eventually(func() []string { return owned(the(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status") }).Should(ConsistOf(before))
+		wipe(ctx, mustGet(ctx, application))
+		Eventually(func() []string {
+			return owned(mustGet(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")
+		}).Should(ConsistOf(before))
 		waitForQuiet()
-		Expect(the(ctx, application).Status.Conditions).To(beAudited())
+		Expect(mustGet(ctx, application).Status.Conditions).To(beAudited())
 
 		By("changing the condition as the other controller, without force")
-		audited(ctx, fmt.Sprintf(condition, "False"))
-		Expect(the(ctx, application).Status.Conditions).To(ContainElement(And(HaveField("Type", "Audited"), HaveField("Status", metav1.ConditionFalse))))
+		applyAudited(ctx, fmt.Sprintf(condition, "False"))
+		Expect(mustGet(ctx, application).Status.Conditions).To(ContainElement(And(HaveField("Type", "Audited"), HaveField("Status", metav1.ConditionFalse))))
 		waitForQuiet()
-		Expect(the(ctx, application)).To(beSynced())
+		Expect(mustGet(ctx, application)).To(beSynced())
 	})
 
 	It("is not rewritten for unrelated changes while a conflict persists", func(ctx SpecContext) {
@@ -123,7 +125,7 @@ var _ = Describe("The status of an Application", func() {
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		waitForQuiet()
-		before, mark := the(ctx, application), now()
+		before, mark := mustGet(ctx, application), auditMark()
 
 		By("annotating the children and restarting the operator")
 		for i := range 5 {
@@ -131,14 +133,14 @@ var _ = Describe("The status of an Application", func() {
 		}
 		whileOperatorIsDown(ctx, func() {})
 		expectNoWrites(mark)
-		after := the(ctx, application)
+		after := mustGet(ctx, application)
 		Expect(snapshot(after)).To(Equal(snapshot(before)))
 		Expect(eventWritesSince(mark)).To(BeZero(), "no Event should be repeated")
 
 		By("changing the Deployment's status, which must not change the transition times")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.ReadyReplicas", BeEquivalentTo(5)))
-		after = the(ctx, application)
+		after = mustGet(ctx, application)
 		for _, conditionType := range []string{v1alpha1.ConditionReady, v1alpha1.ConditionSynced, v1alpha1.ConditionStalled} {
 			Expect(transition(after, conditionType)).To(Equal(transition(before, conditionType)), conditionType)
 		}
@@ -167,9 +169,9 @@ var _ = Describe("The status of an Application", func() {
 		waitForQuiet()
 
 		By("applying the same spec again")
-		generation, mark := the(ctx, application).Generation, now()
+		generation, mark := mustGet(ctx, application).Generation, auditMark()
 		write(ctx, fmt.Sprintf(spec, 1))
-		Expect(the(ctx, application).Generation).To(Equal(generation))
+		Expect(mustGet(ctx, application).Generation).To(Equal(generation))
 		expectNoWrites(mark)
 
 		By("applying a new image, still without force")
@@ -180,12 +182,12 @@ var _ = Describe("The status of an Application", func() {
 		file := writeFile(manifest(`{image: "registry.example/web:1", resources: {limits: {cpu: 1000m}}}`))
 		kubectl(ctx, "apply", "-f", file)
 		eventuallySynced(ctx)
-		generation := the(ctx, application).Generation
+		generation := mustGet(ctx, application).Generation
 		Expect(kubectl(ctx, "apply", "-f", file)).To(ContainSubstring("unchanged"))
-		Expect(the(ctx, application).Generation).To(Equal(generation))
+		Expect(mustGet(ctx, application).Generation).To(Equal(generation))
 
 		kubectl(ctx, "apply", "-f", writeFile(manifest(`{image: "registry.example/web:2", resources: {limits: {cpu: 1000m}}}`)))
 		Eventually(ctx, application).Should(beSynced())
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 	})
 })

@@ -19,15 +19,15 @@ import (
 )
 
 // hold writes fields of the status by hand, as kubectl edit --subresource=status does.
-func hold(ctx context.Context, manager, status string) {
+func patchStatus(ctx context.Context, manager, status string) {
 	GinkgoHelper()
 	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge", "--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
 }
 
 // release takes a manager out of the record of the Application, and changes nothing else.
-func release(ctx context.Context, manager string) {
+func dropApplicationManager(ctx context.Context, manager string) {
 	GinkgoHelper()
-	app := the(ctx, application)
+	app := mustGet(ctx, application)
 	var others []metav1.ManagedFieldsEntry
 	for _, entry := range app.ManagedFields {
 		if entry.Manager != manager {
@@ -47,7 +47,7 @@ func onStatus(field, manager string) v1alpha1.FieldConflict {
 }
 
 // haveContested matches an Application whose children are as wanted, while others hold fields of its status.
-func haveContested(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
+func haveStatusConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	var fields []types.GomegaMatcher
 	for _, c := range conflicts {
 		fields = append(fields, And(ContainSubstring("%s", c.Field), ContainSubstring("%q", c.Manager)))
@@ -59,7 +59,7 @@ func haveContested(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 }
 
 // stored returns the status as the API server stores it.
-func stored(ctx context.Context) map[string]any {
+func storedStatus(ctx context.Context) map[string]any {
 	GinkgoHelper()
 	app := &unstructured.Unstructured{}
 	app.SetAPIVersion(v1alpha1.SchemeGroupVersion.String())
@@ -72,18 +72,18 @@ func stored(ctx context.Context) map[string]any {
 
 var _ = Describe("A status field that another manager wrote", func() {
 	DescribeTable("is reported and left unchanged until it is released, while the rest of the status is updated:",
-		func(ctx SpecContext, field, byHand, value, letGo string) {
+		func(ctx SpecContext, field, byHand, value, releasePatch string) {
 			given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 			waitForQuiet()
 
 			By("writing the field by hand")
-			hold(ctx, "by-hand", byHand)
-			Eventually(ctx, application).Should(haveContested(onStatus(field, "by-hand")))
-			Eventually(func() ([]string, error) { return notes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
+			patchStatus(ctx, "by-hand", byHand)
+			Eventually(ctx, application).Should(haveStatusConflicts(onStatus(field, "by-hand")))
+			Eventually(func() ([]string, error) { return eventNotes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
 			Eventually(env.OperatorLog).Should(And(ContainSubstring("Other field managers own fields of the status"), ContainSubstring(field)))
-			encoded, err := json.Marshal(stored(ctx))
+			encoded, err := json.Marshal(storedStatus(ctx))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(string(encoded)).To(ContainSubstring(value), "the other manager's value should not be overwritten")
 
@@ -94,21 +94,21 @@ var _ = Describe("A status field that another manager wrote", func() {
 				onStatus(field, "by-hand"), onDeployment(replicasField, "kubectl", byUpdate, "scale"))))
 			scale(ctx, "kubectl", 2)
 			rollOut(ctx)
-			Eventually(ctx, application).Should(haveContested(onStatus(field, "by-hand")))
+			Eventually(ctx, application).Should(haveStatusConflicts(onStatus(field, "by-hand")))
 
 			By("checking that the persistent conflict causes no write loop")
 			waitForQuiet()
-			mark := now()
+			mark := auditMark()
 			touch(ctx, "again")
 			whileOperatorIsDown(ctx, func() {})
 			expectNoWrites(mark)
 
 			By("releasing the field")
-			hold(ctx, "by-hand", letGo)
+			patchStatus(ctx, "by-hand", releasePatch)
 			eventuallySynced(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-			Expect(owned(the(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).To(ContainElement(field))
-			encoded, err = json.Marshal(stored(ctx))
+			Expect(owned(mustGet(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).To(ContainElement(field))
+			encoded, err = json.Marshal(storedStatus(ctx))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(string(encoded)).NotTo(ContainSubstring(value))
 			expectNoFailures()
@@ -120,33 +120,33 @@ var _ = Describe("A status field that another manager wrote", func() {
 	)
 
 	DescribeTable("is reported without a write loop even if the operator does not currently set the field:",
-		func(ctx SpecContext, field, byHand, letGo string) {
+		func(ctx SpecContext, field, byHand, releasePatch string) {
 			given(ctx, "{image: registry.example/web:1, replicas: 2}")
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 			waitForQuiet()
 			if conditions, found := strings.CutPrefix(byHand, "condition "); found {
 				byHand = `{"conditions": ` + conditionsWith(ctx, conditions) + "}"
-				letGo = strings.ReplaceAll(letGo, "CONDITIONS", conditionsWith(ctx))
+				releasePatch = strings.ReplaceAll(releasePatch, "CONDITIONS", conditionsWith(ctx))
 			}
-			hold(ctx, "by-hand", byHand)
+			patchStatus(ctx, "by-hand", byHand)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonStatusContested,
 				And(ContainSubstring("%s", field), ContainSubstring(`"by-hand"`))))
 			if field != ".status.conflicts" {
-				Expect(the(ctx, application)).To(haveContested(onStatus(field, "by-hand")))
+				Expect(mustGet(ctx, application)).To(haveStatusConflicts(onStatus(field, "by-hand")))
 			}
-			Eventually(func() ([]string, error) { return notes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
+			Eventually(func() ([]string, error) { return eventNotes(ctx, v1alpha1.ReasonStatusContested) }).Should(ConsistOf(ContainSubstring(field)))
 
 			By("checking that a reconcile causes no write")
 			waitForQuiet()
-			mark := now()
+			mark := auditMark()
 			touch(ctx, "again")
 			expectNoWrites(mark)
 
 			By("releasing the field")
-			hold(ctx, "by-hand", letGo)
+			patchStatus(ctx, "by-hand", releasePatch)
 			eventuallySynced(ctx)
-			Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
+			Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)))
 			expectNoFailures()
 		},
 		Entry("status.conflicts", ".status.conflicts",
@@ -160,19 +160,19 @@ var _ = Describe("A status field that another manager wrote", func() {
 
 	It("does not stop the conditions from following the current generation when it is observedGeneration", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		hold(ctx, "by-hand", `{"observedGeneration": 99}`)
-		contested := And(
+		patchStatus(ctx, "by-hand", `{"observedGeneration": 99}`)
+		conflicting := And(
 			HaveField("Status.ObservedGeneration", BeEquivalentTo(99)),
 			HaveField("Status.Conflicts", ConsistOf(onStatus(".status.observedGeneration", "by-hand"))),
 			HaveField("Status.Conditions", ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("Reason", v1alpha1.ReasonStatusContested)))))
-		Eventually(ctx, application).Should(contested)
+		Eventually(ctx, application).Should(conflicting)
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:2"))))
-		Eventually(ctx, application).Should(And(contested,
+		Eventually(ctx, application).Should(And(conflicting,
 			HaveField("Status.Conditions", ContainElements( // Available waits for the Deployment controller, and there is none here
 				And(HaveField("Type", v1alpha1.ConditionReady), HaveField("ObservedGeneration", BeEquivalentTo(2))),
 				And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("ObservedGeneration", BeEquivalentTo(2)))))))
-		release(ctx, "by-hand")
+		dropApplicationManager(ctx, "by-hand")
 		eventuallySynced(ctx)
 	})
 
@@ -180,24 +180,24 @@ var _ = Describe("A status field that another manager wrote", func() {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		hold(ctx, "by-hand", `{"conflicts": [{"kind": "Deployment", "name": "web", "field": "made up", "manager": "nobody"}]}`)
+		patchStatus(ctx, "by-hand", `{"conflicts": [{"kind": "Deployment", "name": "web", "field": "made up", "manager": "nobody"}]}`)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, And(
 			ContainSubstring(replicasField), ContainSubstring(".status.conflicts"), ContainSubstring(`"by-hand"`))))
-		Expect(the(ctx, application).Status.Conflicts).To(ConsistOf(HaveField("Field", "made up")))
+		Expect(mustGet(ctx, application).Status.Conflicts).To(ConsistOf(HaveField("Field", "made up")))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
 
 		By("releasing the field")
-		hold(ctx, "by-hand", `{"conflicts": null}`)
+		patchStatus(ctx, "by-hand", `{"conflicts": null}`)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		expectNoFailures()
 	})
 
 	It("is kept and listed in status.conflicts when it is the message of a condition", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
-		app := the(ctx, application)
+		app := mustGet(ctx, application)
 		apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced).Message = "I know better"
 		Expect(env.Client.Status().Update(ctx, app, client.FieldOwner("by-hand"))).To(Succeed())
 		field := `.status.conditions[type="Synced"].message`
@@ -209,10 +209,10 @@ var _ = Describe("A status field that another manager wrote", func() {
 		write(ctx, "{image: registry.example/web:2, replicas: 2}")
 		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(2)))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		touch(ctx, "again")
 		expectNoWrites(mark)
-		release(ctx, "by-hand")
+		dropApplicationManager(ctx, "by-hand")
 		eventuallySynced(ctx)
 	})
 
@@ -220,11 +220,11 @@ var _ = Describe("A status field that another manager wrote", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		gate := addGate(ctx)
 		gate.once(statusApply, func() bool {
-			hold(ctx, "by-hand", `{"phase": "Failed"}`)
+			patchStatus(ctx, "by-hand", `{"phase": "Failed"}`)
 			return true
 		})
 		write(ctx, "{image: registry.example/web:2}")
-		Eventually(ctx, application).Should(haveContested(onStatus(".status.phase", "by-hand")))
+		Eventually(ctx, application).Should(haveStatusConflicts(onStatus(".status.phase", "by-hand")))
 		waitForQuiet()
 		Expect(len(writesSince(begin, cluster.OnResource("applications/status"), cluster.WithCode(409)))).To(BeNumerically("<=", 2), "a stale cache should cause at most one extra rejection")
 	})
@@ -233,7 +233,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 var _ = Describe("Another controller's condition on an Application", func() {
 	It("is neither changed nor claimed by the operator's status applies", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		hold(ctx, "auditor", `{"conditions": `+conditionsWith(ctx, `{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)
+		patchStatus(ctx, "auditor", `{"conditions": `+conditionsWith(ctx, `{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)
 		audited := ContainElement(And(HaveField("Type", "Audited"), HaveField("Message", "fine")))
 
 		By("rolling out, causing a conflict, yielding, and resolving the conflict")
@@ -241,22 +241,22 @@ var _ = Describe("Another controller's condition on an Application", func() {
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, application).Status.Conditions).To(audited)
+		Expect(mustGet(ctx, application).Status.Conditions).To(audited)
 		write(ctx, "{image: registry.example/web:1, replicas: 2, conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(haveYielded(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
-		Expect(the(ctx, application).Status.Conditions).To(audited)
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "Stalled should be removed once the conflict ends")
-		Expect(owned(the(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).NotTo(ContainElement(ContainSubstring("Audited")))
-		Expect(owned(the(ctx, application), v1alpha1.FieldManager, byApply, "")).To(BeEmpty())
+		Expect(mustGet(ctx, application).Status.Conditions).To(audited)
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "Stalled should be removed once the conflict ends")
+		Expect(owned(mustGet(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).NotTo(ContainElement(ContainSubstring("Audited")))
+		Expect(owned(mustGet(ctx, application), v1alpha1.FieldManager, byApply, "")).To(BeEmpty())
 	})
 })
 
 // conditionsWith returns the present conditions and more, as JSON.
 func conditionsWith(ctx context.Context, conditions ...string) string {
 	GinkgoHelper()
-	all := the(ctx, application).Status.Conditions
+	all := mustGet(ctx, application).Status.Conditions
 	for _, condition := range conditions {
 		more := metav1.Condition{}
 		Expect(json.Unmarshal([]byte(condition), &more)).To(Succeed())

@@ -54,7 +54,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 
 var _ = BeforeEach(func(ctx SpecContext) {
 	namespace = suite.CreateNamespace(ctx, env)
-	begin, atRest, mayBeDenied = now(), readPlans(), false
+	begin, initialRetryState, mayBeDenied = auditMark(), readRetryState(), false
 	DeferCleanup(func(ctx SpecContext) { suite.DeleteWorkloads(ctx, env, namespace) })
 })
 

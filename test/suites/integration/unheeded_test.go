@@ -19,7 +19,7 @@ import (
 
 // oddities are fields of a spec in which something is written otherwise than the API server would keep it, or is not kept, by
 // the reason of Synced that they lead to. "app" and "pod" stand for the container and the pod in spec.deployment.
-var oddities = map[string][]string{
+var unusualInputs = map[string][]string{
 	v1alpha1.ReasonInvalid: {
 		// Refused by the operator.
 		"deployment: {spec: {template: {metadata: {creationTimestamp: '2020-01-01T00:00:00.5Z'}}}}",
@@ -50,7 +50,7 @@ var oddities = map[string][]string{
 }
 
 // newestOddities are those of fields whose feature is new, or on by default, since Kubernetes 1.37.
-var newestOddities = map[string][]string{
+var newestUnusualInputs = map[string][]string{
 	v1alpha1.ReasonFieldsMutated: {"pod: {schedulingGroup: {podGroupName: b}}"},
 	v1alpha1.ReasonSynced: {
 		"pod: {volumes: [{name: a, projected: {sources: [{clusterTrustBundle: {name: a, path: c}}]}}]}",
@@ -59,29 +59,29 @@ var newestOddities = map[string][]string{
 }
 
 // oddSpec returns the spec of an Application with one of the oddities.
-func oddSpec(oddity string) string {
-	where, what, _ := strings.Cut(oddity, ": ")
-	switch where {
+func unusualSpec(input string) string {
+	target, fields, _ := strings.Cut(input, ": ")
+	switch target {
 	case "app":
-		oddity = "deployment: {spec: {template: {spec: {containers: [{name: app, " + what[1:] + "]}}}}"
+		input = "deployment: {spec: {template: {spec: {containers: [{name: app, " + fields[1:] + "]}}}}"
 	case "pod":
-		oddity = "deployment: {spec: {template: {spec: " + what + "}}}"
+		input = "deployment: {spec: {template: {spec: " + fields + "}}}"
 	case "service":
-		oddity = "service: {spec: " + what + "}"
+		input = "service: {spec: " + fields + "}"
 	}
-	return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, " + oddity + "}"
+	return "{image: registry.example/web:1, port: 8080, expose: ClusterIP, " + input + "}"
 }
 
 var _ = Describe("A value that the API server would not store as written", func() {
-	DescribeTable("gets the expected Synced reason and is not applied repeatedly", func(ctx SpecContext, minor string, oddities map[string][]string) {
+	DescribeTable("gets the expected Synced reason and is not applied repeatedly", func(ctx SpecContext, minor string, unusualInputs map[string][]string) {
 		Expect(env.SkipBefore(minor, "the API server handles these fields as expected", Skip)).To(Succeed())
 		want := map[string]string{}
-		for reason, list := range oddities {
-			for _, oddity := range list {
+		for reason, list := range unusualInputs {
+			for _, input := range list {
 				name := fmt.Sprintf("odd-%d", len(want))
-				want[name] = reason + " for " + oddity
+				want[name] = reason + " for " + input
 				Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(
-					"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, oddSpec(oddity)))).To(Succeed(), oddity)
+					"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, unusualSpec(input)))).To(Succeed(), input)
 			}
 		}
 		reasons := func(ctx context.Context) (map[string]string, error) {
@@ -90,9 +90,9 @@ var _ = Describe("A value that the API server would not store as written", func(
 			got := map[string]string{}
 			for i := range list.Items {
 				synced := meta.FindStatusCondition(list.Items[i].Status.Conditions, v1alpha1.ConditionSynced)
-				_, oddity, _ := strings.Cut(want[list.Items[i].Name], " for ")
+				_, input, _ := strings.Cut(want[list.Items[i].Name], " for ")
 				if synced != nil {
-					got[list.Items[i].Name] = synced.Reason + " for " + oddity
+					got[list.Items[i].Name] = synced.Reason + " for " + input
 				}
 			}
 			return got, err
@@ -101,7 +101,7 @@ var _ = Describe("A value that the API server would not store as written", func(
 		waitForQuiet()
 
 		By("triggering a reconcile of each Application, which retries each mutated child at most once")
-		mark := now()
+		mark := auditMark()
 		wake := func(object client.Object, patch string) {
 			GinkgoHelper()
 			Expect(env.MergeYAML(ctx, "waker", object, patch)).To(Succeed())
@@ -114,10 +114,10 @@ var _ = Describe("A value that the API server would not store as written", func(
 			waitForQuiet()
 		}
 		wakeAll(0)
-		Expect(len(acceptedApplies(mark))).To(BeNumerically("<=", len(oddities[v1alpha1.ReasonFieldsMutated])))
+		Expect(len(acceptedApplies(mark))).To(BeNumerically("<=", len(unusualInputs[v1alpha1.ReasonFieldsMutated])))
 
 		By("triggering more reconciles through the Applications and the Deployments' status")
-		mark = now()
+		mark = auditMark()
 		for round := range 2 {
 			wakeAll(round + 1)
 			deployments := &appsv1.DeploymentList{}
@@ -135,11 +135,11 @@ var _ = Describe("A value that the API server would not store as written", func(
 		kubectl(ctx, "label", "deployments,services", "--all", "note=mine")
 		waitForQuiet()
 		Expect(acceptedApplies(mark)).To(BeEmpty())
-		Expect(env.OperatorRequests(mark, cluster.Event.DryRun, cluster.InNamespace(namespace))).To(HaveLen(len(oddities[v1alpha1.ReasonFieldsMutated])))
+		Expect(env.OperatorRequests(mark, cluster.Event.DryRun, cluster.InNamespace(namespace))).To(HaveLen(len(unusualInputs[v1alpha1.ReasonFieldsMutated])))
 		Expect(reasons(ctx)).To(Equal(want))
 	},
-		Entry("on every supported Kubernetes version", "1.34", oddities),
-		Entry("on Kubernetes 1.37 and later", "1.37", newestOddities),
+		Entry("on every supported Kubernetes version", "1.34", unusualInputs),
+		Entry("on Kubernetes 1.37 and later", "1.37", newestUnusualInputs),
 	)
 })
 

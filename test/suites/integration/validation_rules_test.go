@@ -21,7 +21,7 @@ func TestEveryRuleIsTested(t *testing.T) {
 		t.Fatal(err)
 	}
 	tested := []string{badName, badImage, fixedSelector, fixedServiceName}
-	for _, r := range refusals {
+	for _, r := range invalidSpecs {
 		tested = append(tested, r.message)
 	}
 	rules := 0

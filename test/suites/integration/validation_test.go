@@ -34,9 +34,9 @@ func badPort(probe string) string {
 }
 
 // refusal is a spec that the CustomResourceDefinition refuses, and with which words.
-type refusal struct{ because, spec, message string }
+type invalidSpec struct{ description, spec, message string }
 
-var refusals = []refusal{
+var invalidSpecs = []invalidSpec{
 	{"expose is set without a port", "expose: ClusterIP",
 		"spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"},
 	{"servicePort is set without port", "expose: ClusterIP, service: {}, servicePort: 80",
@@ -121,35 +121,35 @@ var refusals = []refusal{
 
 var _ = Describe("An Application", func() {
 	It("is rejected on POST and on Server-Side Apply when it breaks any validation rule", func(ctx SpecContext) {
-		for _, r := range refusals {
+		for _, r := range invalidSpecs {
 			object := manifest("{image: registry.example/web:1, " + r.spec + "}")
-			Expect(env.CreateYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by POST, if %s", r.because)
-			Expect(env.ApplyYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by Server-Side Apply, if %s", r.because)
+			Expect(env.CreateYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by POST, if %s", r.description)
+			Expect(env.ApplyYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by Server-Side Apply, if %s", r.description)
 		}
 	})
 
 	It("is rejected when its image is missing, empty or padded with white space", func(ctx SpecContext) {
-		expectRefused(ctx, web, "{replicas: 1}", "spec.image: Required value")
-		expectRefused(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long")
-		expectRefused(ctx, web, `{image: " registry.example/web:1"}`, badImage)
-		expectRefused(ctx, web, `{image: "registry.example/web:1 "}`, badImage)
+		expectRejected(ctx, web, "{replicas: 1}", "spec.image: Required value")
+		expectRejected(ctx, web, `{image: ""}`, "spec.image in body should be at least 1 chars long")
+		expectRejected(ctx, web, `{image: " registry.example/web:1"}`, badImage)
+		expectRejected(ctx, web, `{image: "registry.example/web:1 "}`, badImage)
 	})
 
 	It("is rejected on creation and on update when two variables have the same name", func(ctx SpecContext) {
 		const spec = "{image: registry.example/web:1, env: [{name: A, value: a}, {name: B}, {name: A, value: b}]}"
 		By("creating the Application with the duplicate")
-		expectRefused(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`)
+		expectRejected(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`)
 
 		By("adding the duplicate to an existing Application")
 		file := writeFile(manifest("{image: registry.example/web:1, env: [{name: A, value: a}]}"))
 		kubectl(ctx, "apply", "-f", file)
-		expectRefused(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`, "already exists")
+		expectRejected(ctx, web, spec, "Duplicate value", `duplicate entries for key [name="A"]`, "already exists")
 		eventuallySynced(ctx)
 	})
 
 	DescribeTable("is rejected when its name is not a valid Service name:",
 		func(ctx SpecContext, name string) {
-			expectRefused(ctx, name, "{image: registry.example/web:1}", badName)
+			expectRejected(ctx, name, "{image: registry.example/web:1}", badName)
 		},
 		Entry("a name with a dot", "web.example"),
 		Entry("a name that begins with a digit", "1web"),
@@ -175,7 +175,7 @@ var _ = Describe("An Application", func() {
 
 // expectRefused writes an Application in three ways: by POST, by kubectl apply, and by Server-Side Apply. All must fail
 // with one of the messages.
-func expectRefused(ctx context.Context, name, spec string, messages ...string) {
+func expectRejected(ctx context.Context, name, spec string, messages ...string) {
 	GinkgoHelper()
 	expected := ContainSubstring(messages[0])
 	for _, message := range messages[1:] {

@@ -26,14 +26,14 @@ var _ = Describe("A validating webhook for Deployments", func() {
 		webhook.deny("not on a Friday", 0)
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", "not on a Friday"))
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		By("denying with a different message, which must not cause a status write")
-		before, mark := webhook.reviews(), now()
+		before, mark := webhook.reviews(), auditMark()
 		webhook.deny("not on a Saturday either", http.StatusUnprocessableEntity)
 		Eventually(webhook.reviews).Should(BeNumerically(">", before+1))
 		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
-		Expect(the(ctx, application)).To(beForbidden("Deployment", "not on a Friday"))
+		Expect(mustGet(ctx, application)).To(beForbidden("Deployment", "not on a Friday"))
 
 		By("admitting the Deployment")
 		webhook.allow()
@@ -45,8 +45,8 @@ var _ = Describe("A validating webhook for Deployments", func() {
 		webhook.breakDown()
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonApplyFailed, ContainSubstring("failed calling webhook")))
-		Expect(the(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "a retried error should not stall the Application")
-		Expect(the(ctx, service)).To(beControlledBy(the(ctx, application)))
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "a retried error should not stall the Application")
+		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		webhook.allow()
 		eventuallySynced(ctx)
@@ -55,30 +55,30 @@ var _ = Describe("A validating webhook for Deployments", func() {
 
 // webhook answers reviews as it was last told to.
 type webhook struct {
-	answer atomic.Pointer[admissionv1.AdmissionResponse]
-	asked  atomic.Int64
+	verdict  atomic.Pointer[admissionv1.AdmissionResponse]
+	requests atomic.Int64
 }
 
 // reviews counts how often it was asked.
-func (w *webhook) reviews() int64 { return w.asked.Load() }
+func (w *webhook) reviews() int64 { return w.requests.Load() }
 
-func (w *webhook) allow()     { w.answer.Store(&admissionv1.AdmissionResponse{Allowed: true}) }
-func (w *webhook) breakDown() { w.answer.Store(nil) }
+func (w *webhook) allow()     { w.verdict.Store(&admissionv1.AdmissionResponse{Allowed: true}) }
+func (w *webhook) breakDown() { w.verdict.Store(nil) }
 
 // deny uses the API server's own choice of a code for 0.
 func (w *webhook) deny(message string, code int32) {
-	w.answer.Store(&admissionv1.AdmissionResponse{Result: &metav1.Status{Message: message, Code: code}})
+	w.verdict.Store(&admissionv1.AdmissionResponse{Result: &metav1.Status{Message: message, Code: code}})
 }
 
 func (w *webhook) ServeHTTP(response http.ResponseWriter, request *http.Request) {
-	w.asked.Add(1)
+	w.requests.Add(1)
 	review := &admissionv1.AdmissionReview{}
-	answer := w.answer.Load()
-	if err := json.NewDecoder(request.Body).Decode(review); err != nil || answer == nil {
+	verdict := w.verdict.Load()
+	if err := json.NewDecoder(request.Body).Decode(review); err != nil || verdict == nil {
 		http.Error(response, "out of order", http.StatusInternalServerError)
 		return
 	}
-	review.Response = answer.DeepCopy()
+	review.Response = verdict.DeepCopy()
 	review.Response.UID = review.Request.UID
 	_ = json.NewEncoder(response).Encode(review) // the API server reports what it can't read
 }

@@ -21,7 +21,7 @@ func wipe(ctx context.Context, object client.Object) {
 }
 
 // haveLost matches an Application that waits for a person because nobody can tell any more who owns a field of a child.
-func haveLost(object string, conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
+func haveLostOwnership(object string, conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonOwnershipLost, And(
 			ContainSubstring("cleared metadata.managedFields of %s", object), ContainSubstring("kubectl edit"), ContainSubstring("%s", conflicts[0].Field))),
@@ -42,22 +42,22 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 			given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 			rollOut(ctx)
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-			deploymentFields, serviceFields := ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))
-			before := the(ctx, deployment)
+			deploymentFields, serviceFields := ownedByOperator(mustGet(ctx, deployment)), ownedByOperator(mustGet(ctx, service))
+			before := mustGet(ctx, deployment)
 			waitForQuiet()
-			mark := now()
+			mark := auditMark()
 
 			during(ctx, func() {
-				wipe(ctx, theDeployment())
-				wipe(ctx, theService())
+				wipe(ctx, deploymentStub())
+				wipe(ctx, serviceStub())
 			})
-			Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ConsistOf(deploymentFields))
-			Eventually(func() []string { return ownedByOperator(the(ctx, service)) }).Should(ConsistOf(serviceFields))
+			Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ConsistOf(deploymentFields))
+			Eventually(func() []string { return ownedByOperator(mustGet(ctx, service)) }).Should(ConsistOf(serviceFields))
 			waitForQuiet()
 			Expect(appliesTo("deployments", mark)).To(Equal(1))
 			Expect(appliesTo("services", mark)).To(Equal(1))
-			Expect(the(ctx, deployment).Spec).To(Equal(before.Spec))
-			Expect(the(ctx, application)).To(beSynced())
+			Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
+			Expect(mustGet(ctx, application)).To(beSynced())
 			expectNoFailures()
 		},
 		Entry("while the operator runs", func(_ context.Context, wipe func()) { wipe() }),
@@ -66,18 +66,18 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 
 	It("is reported as OwnershipLost when the spec changes a field, and the remedy in the message works", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
-		wipe(ctx, theDeployment())
-		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
+		wipe(ctx, deploymentStub())
+		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
 
 		By("changing the spec")
 		write(ctx, fmt.Sprintf(spec, 2, "Abort"))
-		Eventually(ctx, application).Should(haveLost("Deployment web", lost(appField(`env[name="A"].value`)), lost(imageField)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"), "the live image should not be overwritten")
-		Eventually(ctx, notes).WithArguments(v1alpha1.ReasonOwnershipLost).Should(ConsistOf(ContainSubstring(imageField)))
+		Eventually(ctx, application).Should(haveLostOwnership("Deployment web", lost(appField(`env[name="A"].value`)), lost(imageField)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"), "the live image should not be overwritten")
+		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonOwnershipLost).Should(ConsistOf(ContainSubstring(imageField)))
 
 		By("checking that reconciles and a restart cause no write")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		for _, value := range []string{"1", "2", "3"} {
 			touch(ctx, value)
 		}
@@ -86,10 +86,10 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 
 		By("following the remedy for one field at a time")
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:2'")
-		Eventually(ctx, application).Should(haveLost("Deployment web", lost(appField(`env[name="A"].value`))))
+		Eventually(ctx, application).Should(haveLostOwnership("Deployment web", lost(appField(`env[name="A"].value`))))
 		editApp(ctx, "kubectl-edit", "env: [{name: A, value: a2}]")
 		eventuallySynced(ctx)
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElements(imageField, appField(`env[name="A"].value`)))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElements(imageField, appField(`env[name="A"].value`)))
 		expectNoFailures()
 	})
 
@@ -97,21 +97,21 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		whileOperatorIsDown(ctx, func() {
 			editApp(ctx, "kubectl-edit", "image: 'registry.example/web:theirs'")
-			wipe(ctx, theDeployment())
+			wipe(ctx, deploymentStub())
 		})
-		Eventually(ctx, application).Should(haveLost("Deployment web", lost(imageField)))
+		Eventually(ctx, application).Should(haveLostOwnership("Deployment web", lost(imageField)))
 		waitForQuiet()
-		Expect(the(ctx, application)).To(haveLost("Deployment web", lost(imageField)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
+		Expect(mustGet(ctx, application)).To(haveLostOwnership("Deployment web", lost(imageField)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:theirs"))
 	})
 
 	It("is reported as OwnershipLost under Yield too, and the other fields are applied", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Yield"))
-		wipe(ctx, theDeployment())
-		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
+		wipe(ctx, deploymentStub())
+		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
 		write(ctx, "{image: 'registry.example/web:2', replicas: 2, port: 8080, expose: ClusterIP, env: [{name: A, value: a1}, {name: B, value: new}], conflictPolicy: Yield}")
-		Eventually(ctx, application).Should(haveLost("Deployment web", lost(imageField)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Name", "A"), HaveField("Name", "B")))
+		Eventually(ctx, application).Should(haveLostOwnership("Deployment web", lost(imageField)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Name", "A"), HaveField("Name", "B")))
 
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:2'")
 		eventuallySynced(ctx)
@@ -119,37 +119,37 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 
 	It("is reported as OwnershipLost when it is a Service", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
-		wipe(ctx, theService())
-		Eventually(func() []string { return ownedByOperator(the(ctx, service)) }).Should(ContainElement(".spec.type"))
+		wipe(ctx, serviceStub())
+		Eventually(func() []string { return ownedByOperator(mustGet(ctx, service)) }).Should(ContainElement(".spec.type"))
 		write(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: NodePort, env: [{name: A, value: a1}]}")
-		Eventually(ctx, application).Should(haveLost("Service web", onService(".spec.type", managedfields.BeforeFirstApply, byUpdate)))
-		edit(ctx, "kubectl-edit", theService(), "{spec: {type: NodePort}}")
+		Eventually(ctx, application).Should(haveLostOwnership("Service web", onService(".spec.type", managedfields.BeforeFirstApply, byUpdate)))
+		edit(ctx, "kubectl-edit", serviceStub(), "{spec: {type: NodePort}}")
 		eventuallySynced(ctx)
 	})
 
 	It("keeps a field that is removed from the spec, and the Synced message names the leftover", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
-		wipe(ctx, theDeployment())
-		Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
+		wipe(ctx, deploymentStub())
+		Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
 		write(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(2)))
 		waitForQuiet()
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1), "the variable should remain, because its owner is unknown")
-		Expect(the(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(`env[name="A"]`)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1), "the variable should remain, because its owner is unknown")
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(`env[name="A"]`)))
 	})
 
 	It("causes no write loop when the clearing is repeated", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1, "Abort"))
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		for range 5 {
-			wipe(ctx, theDeployment())
-			Eventually(func() []string { return ownedByOperator(the(ctx, deployment)) }).Should(ContainElement(imageField))
+			wipe(ctx, deploymentStub())
+			Eventually(func() []string { return ownedByOperator(mustGet(ctx, deployment)) }).Should(ContainElement(imageField))
 		}
 		waitForQuiet()
 		Expect(appliesTo("deployments", mark)).To(BeNumerically("<=", 6))
 		Expect(writesSince(mark, cluster.OnResource("services"))).To(BeEmpty())
-		Expect(the(ctx, application)).To(beSynced())
+		Expect(mustGet(ctx, application)).To(beSynced())
 	})
 })
 
@@ -158,7 +158,7 @@ var _ = Describe("A child with more Update managers than the API server tracks s
 		given(ctx, "{image: registry.example/web:1}")
 		editApp(ctx, "manager-0", "image: 'registry.example/web:theirs'")
 		for i := range 12 {
-			edit(ctx, fmt.Sprintf("manager-%d", i+1), theDeployment(), fmt.Sprintf(`{metadata: {annotations: {note-%d: a}}}`, i))
+			edit(ctx, fmt.Sprintf("manager-%d", i+1), deploymentStub(), fmt.Sprintf(`{metadata: {annotations: {note-%d: a}}}`, i))
 		}
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, managedfields.AncientChanges, byUpdate)))
 		editApp(ctx, "kubectl-edit", "image: 'registry.example/web:1'")

@@ -26,27 +26,27 @@ var _ = Describe("A field that was yielded under conflictPolicy Yield", func() {
 metadata: {name: web, annotations: {gitops: "1"}}
 spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}]}]}}}`, client.ForceOwnership)
 		Eventually(ctx, application).Should(haveYielded(onDeployment(field, "gitops", byApply)))
-		Expect(ownedByOperator(the(ctx, deployment))).NotTo(ContainElement(field))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).NotTo(ContainElement(field))
 	})
 
 	DescribeTable("is owned again without force",
 		func(ctx SpecContext, release func(ctx SpecContext)) {
 			release(ctx)
 			eventuallySynced(ctx)
-			child := the(ctx, deployment)
+			child := mustGet(ctx, deployment)
 			Expect(child.Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "ours"), HaveField("Value", "ours")))
 			Expect(ownedByOperator(child)).To(ContainElement(field))
 			expectNoFailures()
 		},
 		Entry("when the other manager omits the field from an apply", func(ctx SpecContext) {
 			applyDeployment(ctx, "gitops", `  annotations: {gitops: "2"}`)
-			Expect(the(ctx, deployment).Annotations).To(HaveKeyWithValue("gitops", "2"))
+			Expect(mustGet(ctx, deployment).Annotations).To(HaveKeyWithValue("gitops", "2"))
 		}),
 		Entry("when the other manager sets the desired value", func(ctx SpecContext) {
 			applyDeployment(ctx, "gitops", `spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ours}]}]}}}`)
 		}),
 		Entry("when the other manager's entry is removed from managedFields and no value changes", func(ctx SpecContext) {
-			child := the(ctx, deployment)
+			child := mustGet(ctx, deployment)
 			var others []metav1.ManagedFieldsEntry
 			for _, entry := range child.ManagedFields {
 				if entry.Manager != "gitops" {
@@ -57,7 +57,7 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 			Expect(env.Client.Update(ctx, child, client.FieldOwner("janitor"))).To(Succeed())
 		}),
 		Entry("when the child is deleted", func(ctx SpecContext) {
-			Expect(env.Client.Delete(ctx, theDeployment())).To(Succeed())
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		}),
 		Entry("when the other manager releases the field while the operator is down", func(ctx SpecContext) {
 			whileOperatorIsDown(ctx, func() { applyDeployment(ctx, "gitops", "") })
@@ -66,13 +66,13 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}
 
 	It("is no longer reported, and keeps the other manager's value, once it is removed from the spec", func(ctx SpecContext) {
 		given(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: B, value: ours}]}`)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "theirs"), HaveField("Value", "ours")))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(ConsistOf(HaveField("Value", "theirs"), HaveField("Value", "ours")))
 	})
 
 	It("is shared once the spec has the other manager's value", func(ctx SpecContext) {
 		given(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", replicas: 2, env: [{name: A, value: theirs}, {name: B, value: ours}]}`)
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(field))
-		Expect(owned(the(ctx, deployment), "gitops", byApply, "")).To(ContainElement(field))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(field))
+		Expect(owned(mustGet(ctx, deployment), "gitops", byApply, "")).To(ContainElement(field))
 	})
 
 	It("is owned again independently of other yielded fields", func(ctx SpecContext) {
@@ -100,7 +100,7 @@ var _ = Describe("The conflict policy", func() {
 	spec := func(policy string, version int) string {
 		return fmt.Sprintf("{conflictPolicy: %s, image: 'registry.example/web:%d', replicas: 2}", policy, version)
 	}
-	contested := func() v1alpha1.FieldConflict { return onDeployment(replicasField, "kubectl", byUpdate, "scale") }
+	conflicting := func() v1alpha1.FieldConflict { return onDeployment(replicasField, "kubectl", byUpdate, "scale") }
 	haveImage := func(version int) types.GomegaMatcher {
 		return HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", fmt.Sprintf("registry.example/web:%d", version))))
 	}
@@ -108,54 +108,54 @@ var _ = Describe("The conflict policy", func() {
 	It("can be switched between Abort and Yield while a conflict persists", func(ctx SpecContext) {
 		given(ctx, spec("Abort", 1))
 		scale(ctx, "kubectl", 5)
-		Eventually(ctx, application).Should(haveConflicts(contested()))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		write(ctx, spec("Abort", 2))
-		Eventually(ctx, application).Should(haveConflicts(contested()))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 
 		By("switching to Yield, which applies the blocked change")
 		write(ctx, spec("Yield", 2))
-		Eventually(ctx, application).Should(haveYielded(contested()))
-		Expect(the(ctx, deployment)).To(haveImage(2))
+		Eventually(ctx, application).Should(haveYielded(conflicting()))
+		Expect(mustGet(ctx, deployment)).To(haveImage(2))
 
 		By("switching back to Abort, which leaves the Deployment unchanged")
-		before := snapshot(the(ctx, deployment))
+		before := snapshot(mustGet(ctx, deployment))
 		write(ctx, spec("Abort", 2))
-		Eventually(ctx, application).Should(haveConflicts(contested()))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		write(ctx, spec("Abort", 3))
-		Eventually(ctx, application).Should(haveConflicts(contested()))
-		Expect(snapshot(the(ctx, deployment))).To(Equal(before))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
+		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(before))
 
 		By("switching to Yield until the conflict is resolved")
 		write(ctx, spec("Yield", 3))
-		Eventually(ctx, application).Should(haveYielded(contested()))
+		Eventually(ctx, application).Should(haveYielded(conflicting()))
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 		given(ctx, spec("Abort", 4))
-		Expect(the(ctx, deployment)).To(haveImage(4))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElement(replicasField))
+		Expect(mustGet(ctx, deployment)).To(haveImage(4))
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElement(replicasField))
 		expectNoFailures()
 	})
 
 	It("defaults to Abort, and accepts only Abort and Yield", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
 		scale(ctx, "kubectl", 5)
-		Eventually(ctx, application).Should(haveConflicts(contested()))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		Expect(env.ApplyYAML(ctx, author, namespace, manifest(spec("Force", 1)))).To(MatchError(And(
 			ContainSubstring("spec.conflictPolicy"), ContainSubstring(`"Abort", "Yield"`))))
 	})
 
 	DescribeTable("Yield retries without a field that another manager takes during the apply:",
-		func(ctx SpecContext, take func(ctx SpecContext), contested v1alpha1.FieldConflict) {
+		func(ctx SpecContext, take func(ctx SpecContext), conflicting v1alpha1.FieldConflict) {
 			given(ctx, spec("Yield", 1))
-			met := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
+			triggered := addGate(ctx).once(applyOf("deployments", v1alpha1.FieldManager), func() bool {
 				take(ctx)
 				return true
 			})
-			mark := now()
+			mark := auditMark()
 			write(ctx, "{conflictPolicy: Yield, image: 'registry.example/web:2', replicas: 2, imagePullPolicy: Always}")
-			Eventually(ctx, application).Should(haveYielded(contested))
-			Expect(met.Load()).To(BeTrue(), "the test should have caused the race")
-			Expect(the(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(BeEquivalentTo("Always"))
+			Eventually(ctx, application).Should(haveYielded(conflicting))
+			Expect(triggered.Load()).To(BeTrue(), "the test should have caused the race")
+			Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].ImagePullPolicy).To(BeEquivalentTo("Always"))
 
 			By("checking that one apply was rejected and the retry succeeded")
 			sent := codes(writesSince(mark, cluster.OnResource("deployments")))
@@ -183,7 +183,7 @@ var _ = Describe("The conflict policy", func() {
 			return true
 		})
 		write(ctx, spec("Yield", 2))
-		Eventually(ctx, application).Should(haveYielded(contested(), onDeployment(imageField, "gitops", byApply)))
+		Eventually(ctx, application).Should(haveYielded(conflicting(), onDeployment(imageField, "gitops", byApply)))
 		Expect(round).To(BeEquivalentTo(1))
 	})
 
@@ -193,13 +193,13 @@ var _ = Describe("The conflict policy", func() {
 			scale(ctx, "kubectl", 5)
 			return true
 		})
-		mark := now()
+		mark := auditMark()
 		write(ctx, spec("Abort", 2))
-		Eventually(ctx, application).Should(haveConflicts(contested()))
+		Eventually(ctx, application).Should(haveConflicts(conflicting()))
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).NotTo(BeEmpty())
-		told := now()
+		reported := auditMark()
 		waitForQuiet()
-		Expect(writesSince(told, cluster.OnResource("deployments"))).To(BeEmpty())
+		Expect(writesSince(reported, cluster.OnResource("deployments"))).To(BeEmpty())
 		Expect(loggedErrors()).To(BeEmpty())
 	})
 })

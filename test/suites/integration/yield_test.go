@@ -20,7 +20,7 @@ func appField(path string) string { return `.spec.template.spec.containers[name=
 // editApp changes fields of the Application's container as kubectl edit does.
 func editApp(ctx SpecContext, manager, fields string) {
 	GinkgoHelper()
-	edit(ctx, manager, theDeployment(), "{spec: {template: {spec: {containers: [{name: app, "+fields+"}]}}}}")
+	edit(ctx, manager, deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, "+fields+"}]}}}}")
 }
 
 // haveYielded matches an Application that is as its newest generation wants it but for exactly these fields.
@@ -44,13 +44,13 @@ func haveYielded(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 func expectNoFailures() {
 	GinkgoHelper()
 	// Of an operator that is stopped at work, half a request may arrive.
-	half := func(e cluster.Event) bool { return e.Code() == 500 && e.RequestBody() == "" }
-	Expect(withoutLostRace(writesSince(begin, cluster.WithCode(400, 403, 404, 409, 422, 500), cluster.Except(half)))).To(BeEmpty())
+	truncated := func(e cluster.Event) bool { return e.Code() == 500 && e.RequestBody() == "" }
+	Expect(withoutLostRace(writesSince(begin, cluster.WithCode(400, 403, 404, 409, 422, 500), cluster.Except(truncated)))).To(BeEmpty())
 }
 
 // without returns the paths that are none of the given ones.
-func without(paths []string, these ...string) []string {
-	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return slices.Contains(these, path) })
+func without(paths []string, excluded ...string) []string {
+	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return slices.Contains(excluded, path) })
 }
 
 var _ = Describe("conflictPolicy Yield", func() {
@@ -64,24 +64,24 @@ var _ = Describe("conflictPolicy Yield", func() {
 		catchUp()
 		write(ctx, renamed)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(appField("name"), "tuner", byApply), onDeployment(appField("tty"), "tuner", byApply)))
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:1")))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:1")))
 
 		By("releasing the field")
 		applyDeployment(ctx, "tuner", "")
 		eventuallySynced(ctx)
-		Expect(the(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:2")))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:2")))
 		expectNoFailures()
 	})
 
 	It("omits exactly the conflicting fields and applies all others", func(ctx SpecContext) {
 		given(ctx, fmt.Sprintf(spec, 1))
-		deploymentFields, serviceFields := ownedByOperator(the(ctx, deployment)), ownedByOperator(the(ctx, service))
+		deploymentFields, serviceFields := ownedByOperator(mustGet(ctx, deployment)), ownedByOperator(mustGet(ctx, service))
 
 		By("taking a scalar, a list item's value, an atomic list and a Service field as other managers")
 		applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership)
 		editApp(ctx, "kubectl-edit", "command: [theirs], env: [{name: A, value: theirs}]")
 		scale(ctx, "kubectl", 5)
-		edit(ctx, "kubectl-patch", theService(), "{spec: {ports: [{port: 8080, targetPort: 9999}]}}")
+		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {ports: [{port: 8080, targetPort: 9999}]}}")
 		yielded := haveYielded(
 			onDeployment(replicasField, "kubectl", byUpdate, "scale"),
 			onDeployment(appField("command"), "kubectl-edit", byUpdate),
@@ -94,7 +94,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		By("changing the image and the variables in the spec")
 		write(ctx, fmt.Sprintf(spec, 2))
 		Eventually(ctx, application).Should(yielded)
-		child := the(ctx, deployment)
+		child := mustGet(ctx, deployment)
 		Expect(child.Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 		Expect(child.Spec.Template.Spec.Containers).To(ConsistOf(And(
 			HaveField("Image", "registry.example/web:theirs"),
@@ -106,7 +106,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		Expect(ownedByOperator(child)).To(ConsistOf(without(deploymentFields,
 			replicasField, appField("command"), appField(`env[name="A"].value`), imageField)))
 		Expect(ownedByOperator(child)).To(ContainElement(appField(`env[name="A"].name`)))
-		Expect(ownedByOperator(the(ctx, service))).To(ConsistOf(without(serviceFields, `.spec.ports[port=8080,protocol="TCP"].targetPort`)))
+		Expect(ownedByOperator(mustGet(ctx, service))).To(ConsistOf(without(serviceFields, `.spec.ports[port=8080,protocol="TCP"].targetPort`)))
 		expectNoFailures()
 	})
 
@@ -116,7 +116,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 		port := appField(`ports[containerPort=8080,protocol="TCP"]`)
 		servicePort := `.spec.ports[port=8080,protocol="TCP"]`
 		editApp(ctx, "ops", `image: "registry.example/web:theirs", env: [{name: A, value: theirs}], ports: [{containerPort: 8080, name: theirs}]`)
-		edit(ctx, "ops", theService(), "{spec: {ports: [{port: 8080, name: theirs, targetPort: theirs}]}}")
+		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 8080, name: theirs, targetPort: theirs}]}}")
 		Eventually(ctx, application).Should(haveYielded(
 			onDeployment(appField(`env[name="A"].value`), "ops", byUpdate),
 			onDeployment(imageField, "ops", byUpdate),
@@ -128,9 +128,9 @@ var _ = Describe("conflictPolicy Yield", func() {
 		write(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", port: 8080, env: [{name: A, value: ours}], expose: ClusterIP, imagePullPolicy: Always}`)
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("ImagePullPolicy", BeEquivalentTo("Always")))))
 		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("ClusterIP")))
-		Expect(ownedByOperator(the(ctx, deployment))).To(ContainElements(
+		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElements(
 			appField("name"), appField("imagePullPolicy"), appField(`env[name="A"].name`), port+".containerPort"))
-		Expect(ownedByOperator(the(ctx, service))).To(ContainElement(servicePort + ".port"))
+		Expect(ownedByOperator(mustGet(ctx, service))).To(ContainElement(servicePort + ".port"))
 		expectNoFailures()
 	})
 
@@ -140,14 +140,14 @@ var _ = Describe("conflictPolicy Yield", func() {
 		Eventually(ctx, application).Should(haveYielded(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
-		Expect(the(ctx, application)).To(haveYielded(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(the(ctx, application).Status.Phase).To(Equal(v1alpha1.PhaseRunning))
+		Expect(mustGet(ctx, application)).To(haveYielded(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
+		Expect(mustGet(ctx, application).Status.Phase).To(Equal(v1alpha1.PhaseRunning))
 		Expect(kubectl(ctx, "get", "appl", web)).To(MatchRegexp(`FieldsYielded +1 `))
-		Eventually(ctx, notes).WithArguments(v1alpha1.ReasonFieldsYielded).Should(ConsistOf(ContainSubstring(replicasField)))
+		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonFieldsYielded).Should(ConsistOf(ContainSubstring(replicasField)))
 
 		By("checking that reconciles and a restart cause no write")
 		waitForQuiet()
-		mark := now()
+		mark := auditMark()
 		for _, value := range []string{"1", "2", "3"} {
 			touch(ctx, value)
 		}
@@ -178,16 +178,16 @@ var _ = Describe("conflictPolicy Yield", func() {
 			whileOperatorIsDown(ctx, func() { seize(ctx) })
 			conflict.Name = web
 			Eventually(ctx, application).Should(haveYielded(conflict))
-			mark := now()
+			mark := auditMark()
 			touch(ctx, "again")
 			expectNoWrites(mark)
-			Expect(the(ctx, application)).To(haveYielded(conflict))
+			Expect(mustGet(ctx, application)).To(haveYielded(conflict))
 		},
 		Entry("by a forced apply", func(ctx SpecContext) { applyDeployment(ctx, "gitops", otherImage, client.ForceOwnership) }, onDeployment(imageField, "gitops", byApply)),
 		Entry("by an Update", func(ctx SpecContext) { editApp(ctx, "kubectl-edit", `env: [{name: B, value: theirs}]`) },
 			onDeployment(appField(`env[name="B"].value`), "kubectl-edit", byUpdate)),
 		Entry("through the scale subresource", func(ctx SpecContext) { scale(ctx, "autoscaler", 6) }, onDeployment(replicasField, "autoscaler", byUpdate, "scale")),
-		Entry("by an Update of the Service", func(ctx SpecContext) { edit(ctx, "balancer", theService(), "{spec: {type: LoadBalancer}}") },
+		Entry("by an Update of the Service", func(ctx SpecContext) { edit(ctx, "balancer", serviceStub(), "{spec: {type: LoadBalancer}}") },
 			onService(".spec.type", "balancer", byUpdate)),
 	)
 })
