@@ -54,7 +54,7 @@ func expectPoliteWrites(since cluster.Mark) {
 		}
 	}
 	Expect(operatorWrites(since, cluster.OnResource("applications/status"), cluster.WithCode(400, 422, 500), cluster.Except(cluster.Any(meantForAnother, cutOff)))).
-		To(BeEmpty(), "status fits its schema")
+		To(BeEmpty(), "every status should fit the CRD's schema")
 }
 
 // meantForAnother selects what was refused since an object of the name had come that is another one.

@@ -24,7 +24,7 @@ const (
 	stalled          = "True " + v1alpha1.ReasonProgressDeadlineExceeded
 )
 
-var _ = Describe("An image that never becomes ready", func() {
+var _ = Describe("An Application whose image never becomes ready", func() {
 	var (
 		s *space
 		w *witness
@@ -34,16 +34,16 @@ var _ = Describe("An image that never becomes ready", func() {
 		w = s.watch()
 	})
 
-	It("fails after the Deployment's deadline, and heals by a good image", func(ctx context.Context) {
+	It("fails after the Deployment's progress deadline, and recovers with a working image", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+brokenImage+"', replicas: 2")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeTrue())
-		Eventually(func() int32 { return s.deployment(ctx, "web").Status.UpdatedReplicas }).WithContext(ctx).Should(BeEquivalentTo(2), "nothing progresses then")
+		Eventually(func() int32 { return s.deployment(ctx, "web").Status.UpdatedReplicas }).WithContext(ctx).Should(BeEquivalentTo(2), "the rollout should reach the point where it stops progressing")
 		s.applyAsPlatform(ctx, "web", "progressDeadlineSeconds: 4")
 
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, deadlineExceeded)
 		app := s.application(ctx, "web")
 		Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseFailed))
-		Expect(conditionOf(app, v1alpha1.ConditionSynced)).To(Equal("True Synced"), "the objects are as wanted, their pods are not")
+		Expect(conditionOf(app, v1alpha1.ConditionSynced)).To(Equal("True Synced"), "the children should match the spec although the pods fail")
 		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(HavePrefix("False "))
 		Expect(conditionOf(app, v1alpha1.ConditionStalled)).To(Equal(stalled))
 		Expect(kstatus(app)).To(Equal(statusFailed))
@@ -56,13 +56,13 @@ var _ = Describe("An image that never becomes ready", func() {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2")
 		s.expectReady(ctx, "web")
 		ready := w.course(ctx, s, "web", v1alpha1.ConditionReady)
-		Expect(ready[:3]).To(HaveExactElements(progressing, deadlineExceeded, progressing), "of all of these: %s", ready)
+		Expect(ready[:3]).To(HaveExactElements(progressing, deadlineExceeded, progressing), "the full history of Ready: %s", ready)
 		Expect(w.course(ctx, s, "web", v1alpha1.ConditionStalled)[:3]).To(HaveExactElements("absent", stalled, "absent"))
 		w.expectTruth(ctx, s, "web")
 		s.expectDeadlineKept(ctx, "web")
 	})
 
-	It("is told apart from what still serves when a good Application gets it", func(ctx context.Context) {
+	It("fails but stays Available while the pods of the previous image keep serving", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 4")
 		s.expectReady(ctx, "web")
 		expectRest(ctx)
@@ -72,15 +72,15 @@ var _ = Describe("An image that never becomes ready", func() {
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, deadlineExceeded)
 		app := s.application(ctx, "web")
 		Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseFailed))
-		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"), "the old pods go on serving")
+		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"), "the old pods should keep serving")
 		Expect(kstatus(app)).To(Equal(statusFailed))
 		available := w.course(ctx, s, "web", v1alpha1.ConditionAvailable)
-		Expect(slices.Index(available, "True MinimumReplicasAvailable")).To(Equal(len(available)-1), "once available, it stays so: %s", available)
+		Expect(slices.Index(available, "True MinimumReplicasAvailable")).To(Equal(len(available)-1), "Available should stay True once it is True: %s", available)
 
-		By("going back to the image that worked")
+		By("reverting to the working image")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 4")
 		s.expectReady(ctx, "web")
-		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2), "the old ReplicaSet serves again")
+		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2), "the old ReplicaSet should be reused")
 		w.expectTruth(ctx, s, "web")
 		s.expectDeadlineKept(ctx, "web")
 	})

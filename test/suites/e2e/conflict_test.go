@@ -16,7 +16,7 @@ import (
 // restartedAt is the annotation by which kubectl restarts a roll-out.
 const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
-var _ = Describe("People at the Deployment", func() {
+var _ = Describe("Running kubectl rollout on the Deployment", func() {
 	var (
 		s *space
 		w *witness
@@ -26,7 +26,7 @@ var _ = Describe("People at the Deployment", func() {
 		w = s.watch()
 	})
 
-	It("FR-07: restart it, and the annotation stays; undo it, and that is a conflict", func(ctx context.Context) {
+	It("keeps the annotation of a restart, and reports an undo as a conflict", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
 		s.expectReady(ctx, "web")
 		before, err := s.pods(ctx, "web")
@@ -49,7 +49,7 @@ var _ = Describe("People at the Deployment", func() {
 		Expect(s.deployment(ctx, "web").Spec.Template.Annotations).To(HaveKeyWithValue(restartedAt, restarted))
 		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
 
-		By("undoing that behind the Application's back")
+		By("undoing the rollout without editing the Application")
 		undone := mark()
 		s.kubectl(ctx, "rollout", "undo", "deployment/web")
 		s.expectConflict(ctx, "web", `.spec.template.spec.containers[name="app"].image`, "kubectl", "")
@@ -57,13 +57,13 @@ var _ = Describe("People at the Deployment", func() {
 		Expect(s.deployment(ctx, "web").Spec.Template.Spec.Containers).To(HaveExactElements(HaveField("Image", "registry.example/web:1")))
 		Expect(operatorWrites(undone, cluster.InNamespace(s.name), cluster.OnResource("deployments"))).To(BeEmpty())
 
-		By("agreeing to it")
+		By("setting the spec to the rolled-back image")
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
 		s.expectReady(ctx, "web")
 		w.expectSteadyTimes(ctx, s, "web")
 	})
 
-	It("roll it back as the manual says, and the next release is no conflict", func(ctx context.Context) {
+	It("causes no conflict in the next release when the rollback follows the manual", func(ctx context.Context) {
 		for _, image := range []string{"web:1", "web:2"} {
 			s.apply(ctx, "web", "image: 'registry.example/"+image+"'")
 			s.expectReady(ctx, "web")

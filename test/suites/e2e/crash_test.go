@@ -16,13 +16,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("A crash", func() {
+var _ = Describe("An operator crash", func() {
 	const (
 		applications = 8
 		crashes      = 5
 	)
 
-	It("in mid-work loses, doubles and replaces nothing", func(ctx context.Context) {
+	It("during a reconcile loses, duplicates and replaces no child", func(ctx context.Context) {
 		s := newSpace(ctx)
 		w := s.watch()
 		random := rand.New(rand.NewPCG(uint64(GinkgoRandomSeed()), 0))

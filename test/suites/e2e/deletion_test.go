@@ -34,7 +34,7 @@ var _ = Describe("Deleting an Application", func() {
 	})
 
 	for _, cascade := range []string{"background", "foreground"} {
-		It("takes its children with it: "+cascade, func(ctx context.Context) {
+		It("deletes its children with --cascade="+cascade, func(ctx context.Context) {
 			s.kubectl(ctx, "delete", webApplication, "--cascade="+cascade, "--timeout=3m")
 			for _, kind := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
 				Eventually(s.exists).WithContext(ctx).WithArguments("web", kind).Should(BeFalse())
@@ -42,13 +42,13 @@ var _ = Describe("Deleting an Application", func() {
 			Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(BeEmpty())
 
 			expectNothingQueued(ctx)
-			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).To(BeEmpty(), "there is only to tell what the Application waits for")
+			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).To(BeEmpty(), "only the status should be written during the deletion")
 			w.catchUp(ctx, s)
 			w.expectOneLife("web")
 		})
 	}
 
-	It("takes children with it, too, that are made a moment too late", func(ctx context.Context) {
+	It("also deletes children that are created just after the Application is gone", func(ctx context.Context) {
 		var creates []*unstructured.Unstructured
 		for _, e := range operatorWrites(begin, cluster.InNamespace(s.name), cluster.WithCode(201)) {
 			creates = append(creates, &unstructured.Unstructured{Object: decode[map[string]any](e.RequestBody())})
@@ -68,7 +68,7 @@ var _ = Describe("Deleting an Application", func() {
 })
 
 var _ = Describe("Deleting a child", func() {
-	It("brings back another, once the first is really gone", func(ctx context.Context) {
+	It("makes the operator re-create the child once the deletion is complete", func(ctx context.Context) {
 		s := newSpace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
@@ -87,14 +87,14 @@ var _ = Describe("Deleting a child", func() {
 		Expect(w.services.lives("web")).To(HaveLen(2))
 	})
 
-	It("keeps its pods, however many they were scaled to, if they are orphaned", func(ctx context.Context) {
+	It("with --cascade=orphan keeps all pods of a scaled Deployment running", func(ctx context.Context) {
 		s := newSpace(ctx)
 		s.apply(ctx, "web", "image: '"+goodImage+"'")
 		s.expectReady(ctx, "web")
 		s.kubectl(ctx, "scale", "deployment/web", "--replicas=4")
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(4))
 		Eventually(s.application).WithContext(ctx).WithArguments("web").
-			Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(4)), "the operator has seen them")
+			Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(4)), "the status should report the four pods")
 		before, err := s.pods(ctx, "web")
 		Expect(err).NotTo(HaveOccurred())
 		deployment := s.deployment(ctx, "web")
@@ -113,6 +113,6 @@ var _ = Describe("Deleting a child", func() {
 // expectOneLife asserts that no child of an Application was ever replaced.
 func (w *witness) expectOneLife(name string) {
 	GinkgoHelper()
-	Expect(w.deployments.lives(name)).To(HaveLen(1), "Deployments")
-	Expect(w.services.lives(name)).To(HaveLen(1), "Services")
+	Expect(w.deployments.lives(name)).To(HaveLen(1), "the Deployment should never be replaced")
+	Expect(w.services.lives(name)).To(HaveLen(1), "the Service should never be replaced")
 }

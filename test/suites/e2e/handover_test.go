@@ -60,7 +60,7 @@ func (w *witness) counts(ctx context.Context, s *space, name string) []int32 {
 	return slices.Compact(counts)
 }
 
-var _ = Describe("Handing over the number of replicas", func() {
+var _ = Describe("The replica hand-over", func() {
 	const (
 		scaled        = "image: '" + goodImage + "', replicas: 3"
 		unscaled      = "image: '" + goodImage + "'"
@@ -76,7 +76,7 @@ var _ = Describe("Handing over the number of replicas", func() {
 		w = s.watch()
 	})
 
-	It("to people and an autoscaler costs no pod, and they scale without a conflict", func(ctx context.Context) {
+	It("restarts no pod, and lets kubectl and an autoscaler scale without a conflict", func(ctx context.Context) {
 		s.apply(ctx, "web", scaled)
 		s.expectReady(ctx, "web")
 		pods, err := s.pods(ctx, "web")
@@ -92,7 +92,7 @@ var _ = Describe("Handing over the number of replicas", func() {
 		Expect(uids(now)).To(ConsistOf(uids(pods)))
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3)))
 
-		By("scaling by kubectl, then by a HorizontalPodAutoscaler")
+		By("scaling with kubectl, then with a HorizontalPodAutoscaler")
 		scaling := mark()
 		s.kubectl(ctx, "scale", "deployment/web", "--replicas=4")
 		s.expectReady(ctx, "web")
@@ -103,18 +103,18 @@ var _ = Describe("Handing over the number of replicas", func() {
 		Expect(managersOf(s.deployment(ctx, "web"), "spec", "replicas")).To(HaveExactElements(autoscaler + " Update scale"))
 		Expect(operatorWrites(scaling, cluster.InNamespace(s.name), cluster.OnResource("deployments"))).To(BeEmpty())
 
-		By("FR-15: changing the image, which leaves the number alone")
+		By("changing the image, which must keep the replica count")
 		s.apply(ctx, "web", "image: 'registry.example/web:2'")
 		s.expectReady(ctx, "web")
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
 
-		By("setting replicas while the autoscaler has them: a conflict, not a fight")
+		By("setting spec.replicas while the autoscaler owns the count, which reports a conflict and changes nothing")
 		s.apply(ctx, "web", scaled)
 		s.expectConflict(ctx, "web", ".spec.replicas", autoscaler, "scale")
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
 	})
 
-	It("comes back to the spec without another number in between", func(ctx context.Context) {
+	It("is reversed without an intermediate count when spec.replicas is set again", func(ctx context.Context) {
 		s.apply(ctx, "web", scaled)
 		s.expectReady(ctx, "web")
 		s.apply(ctx, "web", unscaled)
@@ -126,7 +126,7 @@ var _ = Describe("Handing over the number of replicas", func() {
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(5)))
 	})
 
-	It("is not needed for an autoscaler of the Application itself", func(ctx context.Context) {
+	It("is not needed when the autoscaler targets the Application itself", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2")
 		s.expectReady(ctx, "web")
 		startAutoscaler()
@@ -136,7 +136,7 @@ var _ = Describe("Handing over the number of replicas", func() {
 		Expect(app.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 		Expect(managersOf(app, "spec", "replicas")).To(ContainElement(autoscaler + " Update scale"))
 		s.expectOwnership(ctx, app)
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "never a conflict")
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(2), int32(4)))
 	})
 })

@@ -47,7 +47,7 @@ func (s *space) use(ctx context.Context, name, memory string) error {
 }
 
 var _ = Describe("An autoscaler that follows the load", func() {
-	It("scales the pods up and down, and edits of the Application leave that alone", func(ctx context.Context) {
+	It("scales the pods up and down, and keeps its count when the Application is edited", func(ctx context.Context) {
 		Expect(env.ApplyYAML(ctx, "metrics", "", metricsAPI)).To(Succeed())
 		s := newSpace(ctx)
 		w := s.watch()
@@ -58,29 +58,29 @@ var _ = Describe("An autoscaler that follows the load", func() {
 			scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 4, behavior: {scaleDown: {stabilizationWindowSeconds: 0}},
 			metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 100Mi}}}]}}`)).To(Succeed())
 
-		By("much load")
-		Eventually(s.use).WithContext(ctx).WithArguments("web", "400Mi").Should(Succeed(), "once the metrics are served")
+		By("reporting a high load")
+		Eventually(s.use).WithContext(ctx).WithArguments("web", "400Mi").Should(Succeed(), "the metrics API should become available")
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(4))
 		s.expectReady(ctx, "web")
 
-		By("a new image")
+		By("changing the image")
 		s.apply(ctx, "web", "image: 'registry.example/web:2'")
 		s.expectReady(ctx, "web")
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4)))
 
-		By("little load")
+		By("reporting a low load")
 		Expect(s.use(ctx, "web", "10Mi")).To(Succeed())
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(1))
 		s.expectReady(ctx, "web")
 		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1)))
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "never a conflict")
+		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
 
-		By("a number in the spec: who set the one before, the API server has no record of; the next is a conflict")
-		Expect(s.use(ctx, "web", "95Mi")).To(Succeed(), "the autoscaler leaves whatever number there is")
+		By("setting spec.replicas, which overwrites the unrecorded count and conflicts with the autoscaler's next scale")
+		Expect(s.use(ctx, "web", "95Mi")).To(Succeed(), "reporting a load at which the autoscaler keeps any count should succeed")
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
 		s.expectReady(ctx, "web")
 		Expect(s.use(ctx, "web", "400Mi")).To(Succeed())
 		s.expectConflict(ctx, "web", ".spec.replicas", autoscaler, "scale")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)), "not a fight")
+		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)), "the operator should not revert the autoscaler's count")
 	})
 })

@@ -28,7 +28,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		held = 12 * time.Second
 	)
 
-	It("FR-40: is left in peace, however long it takes", func(ctx context.Context) {
+	It("causes no retry loop and no Events, however long the deletion takes", func(ctx context.Context) {
 		s := newSpace(ctx)
 		w := s.watch()
 		for n := range applications {
@@ -37,7 +37,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		for n := range applications {
 			s.expectReady(ctx, fmt.Sprint("web-", n))
 		}
-		By("putting something into it that holds it, and keeping the Applications from being deleted with the rest")
+		By("delaying the deletion with a finalizer, and protecting the Applications from being deleted")
 		anchor := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "anchor", Finalizers: []string{"test.example/anchor"}}}
 		Expect(env.Client.Create(ctx, anchor)).To(Succeed())
 		release, err := env.KeepApplications(ctx, s.name)
@@ -53,38 +53,38 @@ var _ = Describe("A namespace that is being deleted", func() {
 			for _, children := range []string{"deployments", "services"} {
 				Eventually(func() cluster.Events {
 					return operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.OnResource(children), cluster.WithCode(403))
-				}).WithContext(ctx).ShouldNot(BeEmpty(), "it has heard of the end of each child")
+				}).WithContext(ctx).ShouldNot(BeEmpty(), "the operator should have tried to re-create each deleted child")
 			}
 			s.expectCondition(ctx, name, v1alpha1.ConditionReady, "False "+v1alpha1.ReasonTerminating)
 		}
 		expectRest(ctx)
 		rest := mark()
 		Consistently(func() cluster.Events { return operatorRequests(rest, cluster.InNamespace(s.name)) }).
-			WithContext(ctx).WithTimeout(held).WithPolling(time.Second).Should(BeEmpty(), "no retry")
+			WithContext(ctx).WithTimeout(held).WithPolling(time.Second).Should(BeEmpty(), "the operator should not retry")
 
-		By("editing an Application elsewhere")
+		By("editing an Application in another namespace")
 		elsewhere := newSpace(ctx)
 		for replicas := range 2 {
 			elsewhere.apply(ctx, "bystander", fmt.Sprintf("image: '%s', replicas: %d", goodImage, replicas+1))
 			elsewhere.expectReady(ctx, "bystander")
 		}
 
-		By("letting the Applications go as well")
+		By("allowing the Applications to be deleted")
 		Expect(release(ctx)).To(Succeed())
 		Eventually(s.items).WithContext(ctx).WithArguments(&v1alpha1.ApplicationList{}).Should(BeZero())
 		expectNothingQueued(ctx)
 
-		By("reading what the operator did meanwhile")
+		By("checking the operator's requests during the deletion")
 		for n := range applications {
 			name := fmt.Sprint("web-", n)
 			w.expectOneLife(name)
 			refused := operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.WithCode(403))
-			Expect(len(refused)).To(BeNumerically("<=", tries), "a few tries at most: %s", refused)
+			Expect(len(refused)).To(BeNumerically("<=", tries), "there should be only a few attempts: %s", refused)
 		}
 		Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.WithCode(201))).To(BeEmpty())
-		Expect(requestsOfAnyone(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Events into a dying namespace")
+		Expect(requestsOfAnyone(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Event should be sent to a terminating namespace")
 
-		By("letting it go")
+		By("removing the finalizer, which completes the deletion")
 		Expect(env.MergeYAML(ctx, userManager, anchor, "metadata: {finalizers: null}")).To(Succeed())
 		Eventually(func() error {
 			return env.Client.Get(ctx, client.ObjectKey{Name: s.name}, &corev1.Namespace{})

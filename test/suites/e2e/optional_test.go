@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = It("spec.autoscaling follows the load, and gives the count to spec.replicas without a conflict", func(ctx context.Context) {
+var _ = It("spec.autoscaling follows the load, and can be replaced by spec.replicas without a conflict", func(ctx context.Context) {
 	const image = "image: '" + goodImage + "', "
 	Expect(env.ApplyYAML(ctx, "metrics", "", metricsAPI)).To(Succeed())
 	s := newSpace(ctx)
@@ -67,6 +67,6 @@ var _ = DescribeTable("spec.disruptionBudget", func(ctx context.Context, replica
 	Eventually(s.exists).WithContext(ctx).WithArguments("web", &policyv1.PodDisruptionBudget{}).Should(BeFalse())
 },
 	Entry("allows the eviction of a single replica", 1, "{}", 1),
-	Entry("allows one eviction of three replicas", 3, "{}", 1),
-	Entry("warns if it allows none", 1, "{minAvailable: 1}", 0),
+	Entry("allows the eviction of one of three replicas", 3, "{}", 1),
+	Entry("causes a warning when it allows no eviction", 1, "{minAvailable: 1}", 0),
 )

@@ -43,7 +43,7 @@ func (s *space) expectOrphans(ctx context.Context, name string, before running) 
 	Expect(now.deployment.Generation).To(Equal(before.deployment.Generation))
 	Expect(now.service.UID).To(Equal(before.service.UID))
 	Expect(now.service.Spec).To(Equal(before.service.Spec))
-	Expect(now.pods).To(ConsistOf(before.pods), "no pod was restarted")
+	Expect(now.pods).To(ConsistOf(before.pods), "no pod should be restarted")
 	for _, child := range []client.Object{now.deployment, now.service} {
 		Expect(child.GetOwnerReferences()).To(BeEmpty())
 		Expect(child.GetDeletionTimestamp()).To(BeNil())
@@ -76,14 +76,14 @@ var _ = Describe("Orphaning", func() {
 		w = s.watch()
 	})
 
-	It("keeps the program running, and the next Application takes it by consent, without a restart of a pod", func(ctx context.Context) {
+	It("keeps the pods running, and a new Application adopts the children without restarting a pod", func(ctx context.Context) {
 		s.apply(ctx, "web", orphaned)
 		s.expectReady(ctx, "web")
 		before := s.running(ctx, "web")
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		s.expectOrphans(ctx, "web", before)
 
-		By("adopting")
+		By("adopting the children with a new Application")
 		s.apply(ctx, "web", collect)
 		s.expectCondition(ctx, "web", v1alpha1.ConditionSynced, "False "+v1alpha1.ReasonResourceExists)
 		s.consent(ctx, "web")
@@ -95,7 +95,7 @@ var _ = Describe("Orphaning", func() {
 		s.expectOwnership(ctx, app)
 		w.expectTruth(ctx, s, "web")
 
-		By("deleting it, by the policy of this one")
+		By("deleting the new Application, whose policy is Delete")
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeFalse())
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &corev1.Service{}).Should(BeFalse())
@@ -103,21 +103,21 @@ var _ = Describe("Orphaning", func() {
 		w.expectOneLife("web")
 	})
 
-	It("works although the operator is down when the Application is deleted", func(ctx context.Context) {
+	It("works when the Application is deleted while the operator is down", func(ctx context.Context) {
 		s.apply(ctx, "web", orphaned)
 		s.expectReady(ctx, "web")
 		before := s.running(ctx, "web")
 		stopOperator()
 		s.kubectl(ctx, "delete", webApplication, "--wait=false")
 		s.expectCollected(ctx)
-		Expect(s.running(ctx, "web").pods).To(ConsistOf(before.pods), "the finalizer holds the garbage collector, too")
+		Expect(s.running(ctx, "web").pods).To(ConsistOf(before.pods), "the finalizer should keep the garbage collector from deleting the pods")
 		startOperator(ctx)
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &v1alpha1.Application{}).Should(BeFalse())
 		s.expectOrphans(ctx, "web", before)
 		w.expectOneLife("web")
 	})
 
-	It("is also what kubectl delete --cascade=orphan does, whatever the policy", func(ctx context.Context) {
+	It("also happens with kubectl delete --cascade=orphan, under either deletionPolicy", func(ctx context.Context) {
 		for name, spec := range map[string]string{"kept": orphaned, "collected": collect} {
 			By("deleting an Application whose children would be " + name)
 			s.apply(ctx, name, spec)
@@ -131,7 +131,7 @@ var _ = Describe("Orphaning", func() {
 			Expect(now.service.OwnerReferences).To(BeEmpty())
 			Expect(now.deployment.Spec).To(Equal(before.deployment.Spec))
 
-			By("FR-25: taking it on again by consent")
+			By("adopting the children with a new Application")
 			s.apply(ctx, name, spec)
 			s.expectCondition(ctx, name, v1alpha1.ConditionSynced, "False "+v1alpha1.ReasonResourceExists)
 			s.consent(ctx, name)
@@ -142,10 +142,10 @@ var _ = Describe("Orphaning", func() {
 		}
 	})
 
-	It("cannot hold against kubectl delete --cascade=foreground, and says so", func(ctx context.Context) {
+	It("fails under kubectl delete --cascade=foreground, and an Event reports the lost children", func(ctx context.Context) {
 		s.apply(ctx, "web", orphaned)
 		s.expectReady(ctx, "web")
-		By("deleting it so while the operator is down: the garbage collector does not wait for the finalizer")
+		By("deleting in the foreground while the operator is down, so that the garbage collector acts first")
 		stopOperator()
 		s.kubectl(ctx, "delete", webApplication, "--cascade=foreground", "--wait=false")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeFalse())
@@ -160,7 +160,7 @@ var _ = Describe("Orphaning", func() {
 		w.expectOneLife("web")
 	})
 
-	It("follows the policy that the Application has when it goes", func(ctx context.Context) {
+	It("depends only on the deletionPolicy at the time of the deletion", func(ctx context.Context) {
 		for _, spec := range []string{orphaned, collect, orphaned, collect} {
 			s.apply(ctx, "web", spec)
 			s.expectReady(ctx, "web")

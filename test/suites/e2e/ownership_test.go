@@ -35,7 +35,7 @@ func expectOwned(live client.Object, config any) {
 	Expect(managed.Fields(operator).String()).To(Equal(intent.Fields().String()), "%T %s", live, live.GetName())
 	for _, entry := range managed {
 		if entry.Name == v1alpha1.FieldManager {
-			Expect(entry.Manager).To(Equal(operator), "the operator owns by apply alone")
+			Expect(entry.Manager).To(Equal(operator), "the operator should have only an Apply entry")
 		}
 	}
 }

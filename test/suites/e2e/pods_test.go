@@ -12,7 +12,7 @@ import (
 )
 
 var _ = Describe("The status of an Application whose pods fail", func() {
-	It("D1, D2: names the cause during a rollout and after it, without stalling", func(ctx context.Context) {
+	It("names the cause during and after a rollout, without becoming Stalled", func(ctx context.Context) {
 		s := newSpace(ctx)
 		for _, name := range []string{"tag", "crash"} {
 			s.apply(ctx, name, "image: '"+goodImage+"', replicas: 3")

@@ -42,17 +42,17 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 	Expect(gaps()).To(BeEmpty())
 	Expect(s.events(ctx, "web")).NotTo(ContainElement(ContainSubstring("Drift")))
 },
-	Entry("D7: while a port is renamed during a pause", []portedits.State{
+	Entry("while a port is renamed during a pause", []portedits.State{
 		{Image: portedits.Good, Replicas: 2, Port: 8080, PortName: "app"},
 		{Image: portedits.Good, Replicas: 2, Port: 8080, PortName: "http", Paused: true},
 		{Image: portedits.Good, Replicas: 2, Port: 8080, PortName: "http"},
 	}),
-	Entry("in the generated history 1", portedits.History(1, 3, 2)),
-	Entry("in the generated history 2", portedits.History(2, 3, 2)),
-	Entry("in the generated history 3", portedits.History(3, 3, 2)),
+	Entry("during the generated sequence of port edits with seed 1", portedits.History(1, 3, 2)),
+	Entry("during the generated sequence of port edits with seed 2", portedits.History(2, 3, 2)),
+	Entry("during the generated sequence of port edits with seed 3", portedits.History(3, 3, 2)),
 )
 
-var _ = It("The Service follows the pods if only its real apply is rejected, and the corrected spec goes out", func(ctx context.Context) {
+var _ = It("A Service whose apply is rejected after a successful dry run still targets the new pods", func(ctx context.Context) {
 	s := newSpace(ctx)
 	s.apply(ctx, "web", "image: registry.example/web:1, replicas: 3, port: 8080, expose: NodePort")
 	s.expectReady(ctx, "web")

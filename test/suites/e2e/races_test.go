@@ -19,13 +19,13 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("Delete races", func() {
+var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 	const (
 		lanes  = 5
 		rounds = 5
 	)
 
-	It("FR-25: make no child for an Application that is gone, whenever it goes", func(ctx context.Context) {
+	It("creates no child for a deleted Application, whenever the deletion happens", func(ctx context.Context) {
 		s := newSpace(ctx)
 		w := s.watch()
 		images := &imagesByOwner{}
@@ -34,7 +34,7 @@ var _ = Describe("Delete races", func() {
 		// its name, and writes the old numbers to the new one. The Deployment then counts as rolled out until its own pods are counted.
 		var misled [lanes][]types.UID
 
-		By(fmt.Sprintf("replacing %d Applications %d times each by one with another image", lanes, rounds))
+		By(fmt.Sprintf("replacing %d Applications %d times each, with a new image every time", lanes, rounds))
 		var running sync.WaitGroup
 		for lane := range lanes {
 			running.Go(func() {
@@ -67,7 +67,7 @@ var _ = Describe("Delete races", func() {
 		}
 		running.Wait()
 
-		By("looking at the end")
+		By("checking the final children and pods")
 		for lane := range lanes {
 			name := fmt.Sprint("web-", lane)
 			app := s.expectReady(ctx, name)
@@ -79,7 +79,7 @@ var _ = Describe("Delete races", func() {
 			w.expectTruth(ctx, s, name, misled[lane]...)
 		}
 
-		By("looking at every write on the way there")
+		By("checking every write in the audit log")
 		expectNoPosthumousChildren(begin, s)
 		for _, e := range operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.WithCode(200, 201)) {
 			owners := decode[child](e.ResponseBody()).owners()
@@ -103,11 +103,11 @@ func expectNoPosthumousChildren(since cluster.Mark, s *space) {
 		Expect(uid).NotTo(BeEmpty(), e.String())
 		gone[uid] = e.StageTimestamp.Time
 	}
-	Expect(gone).NotTo(BeEmpty(), "the log tells of no deletion")
+	Expect(gone).NotTo(BeEmpty(), "the audit log should contain deletions")
 
 	looks := requestsOfAnyone(since, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
 	created := operatorWrites(since, cluster.InNamespace(s.name), cluster.WithCode(201))
-	Expect(created).NotTo(BeEmpty(), "the log tells of no child")
+	Expect(created).NotTo(BeEmpty(), "the audit log should contain the creation of children")
 	had := map[string]bool{} // children that an Application had already
 	for _, e := range created {
 		for _, owner := range decode[child](e.RequestBody()).owners() {
@@ -127,7 +127,7 @@ func lastLook(looks, created cluster.Events, create cluster.Event) time.Time {
 	GinkgoHelper()
 	former := lastBefore(create, created, func(e cluster.Event) bool { return e.ObjectRef.Resource == create.ObjectRef.Resource })
 	look := lastBefore(create, looks, func(cluster.Event) bool { return true })
-	Expect(look.After(former)).To(BeTrue(), "created without a look at the Application: %s", create)
+	Expect(look.After(former)).To(BeTrue(), "the child was created without reading the Application first: %s", create)
 	return look
 }
 

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("At rest", Ordered, func() {
+var _ = Describe("An operator with no pending changes", Ordered, func() {
 	const (
 		applications = 10
 		// idle is some times longer than the longest pause between two tries of what fails.
@@ -27,11 +27,11 @@ var _ = Describe("At rest", Ordered, func() {
 	BeforeAll(func(ctx context.Context) {
 		s = newSpace(ctx)
 		since := mark()
-		By("running a crowd of good Applications")
+		By("creating several healthy Applications")
 		for n := range applications {
 			s.apply(ctx, fmt.Sprint("web-", n), "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
 		}
-		By("having one in conflict, one whose name is taken and one that is paused")
+		By("adding one Application with a conflict, one whose Deployment name is taken, and one that is paused")
 		s.apply(ctx, "contested", "image: '"+goodImage+"', replicas: 1")
 		s.apply(ctx, "paused", "image: '"+goodImage+"', replicas: 1")
 		s.kubectl(ctx, "create", "deployment", "taken", "--image=registry.example/other:1")
@@ -47,21 +47,21 @@ var _ = Describe("At rest", Ordered, func() {
 		}
 		s.kubectl(ctx, "rollout", "status", "deployment/contested") // a second pod is on its way
 		written := cluster.WithCode(200, 201)                       // the operator may hear late of what is taken, and be refused
-		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).To(HaveLen(applications), "each Service is applied once")
-		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).To(HaveLen(applications+2), "each Deployment is applied once")
+		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).To(HaveLen(applications), "each Service should be applied once")
+		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).To(HaveLen(applications+2), "each Deployment should be applied once")
 		s.expectCondition(ctx, "contested", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonFieldConflict)
 		s.expectCondition(ctx, "paused", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonPaused)
 		s.expectCondition(ctx, "taken", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonResourceExists)
 	})
 
-	It("a restart writes nothing", func(ctx context.Context) {
+	It("writes nothing after a restart", func(ctx context.Context) {
 		expectRest(ctx)
 		since := mark()
 		restartOperator(ctx, "--max-backoff="+maxBackoff.String())
-		Expect(operatorRequests(since, cluster.Writes())).To(BeEmpty(), "neither a write nor an Event")
+		Expect(operatorRequests(since, cluster.Writes())).To(BeEmpty(), "there should be no write, not even an Event")
 	})
 
-	It("the operator asks for nothing", func(ctx context.Context) {
+	It("sends no requests other than watches", func(ctx context.Context) {
 		expectRest(ctx)
 		since := mark()
 		Consistently(func() cluster.Events { return operatorRequests(since) }).
@@ -86,6 +86,6 @@ func expectRest(ctx context.Context) {
 		since := last
 		last = mark()
 		g.Expect(operatorRequests(since)).To(BeEmpty())
-		g.Expect(env.Queued(ctx)).To(BeZero(), "it is slow, and not at rest")
+		g.Expect(env.Queued(ctx)).To(BeZero(), "the operator's queue should be empty")
 	}).WithContext(ctx).WithPolling(silence).Should(Succeed())
 }

@@ -81,11 +81,11 @@ var _ = ReportAfterSuite("least privilege", func(report Report) {
 	}
 	Expect(processes).To(Equal(played.ParallelTotal))
 	maps.DeleteFunc(without, func(_ string, count int) bool { return count < processes })
-	Expect(slices.Collect(maps.Keys(without))).To(ConsistOf(strings.Split(lines(provedElsewhere), "\n")), "granted, and never needed")
+	Expect(slices.Collect(maps.Keys(without))).To(ConsistOf(strings.Split(lines(provedElsewhere), "\n")), "only the permissions in provedElsewhere should be unused")
 })
 
 var _ = Describe("The shipped roles", func() {
-	It("let the operator read no Secret, and nothing else that is none of its business", func(ctx context.Context) {
+	It("deny the operator Secrets, ConfigMaps and other sensitive operations", func(ctx context.Context) {
 		for _, right := range []harness.Right{
 			{Verb: "get", Resource: "secrets"}, {Verb: "list", Resource: "secrets"}, {Verb: "watch", Resource: "secrets"},
 			{Verb: "get", Resource: "configmaps"}, {Verb: "list", Resource: "configmaps"},
@@ -103,7 +103,7 @@ var _ = Describe("The shipped roles", func() {
 		}
 	})
 
-	It("make Applications part of what viewers, editors and administrators of a namespace may", func(ctx context.Context) {
+	It("add Applications to the view, edit and admin roles of a namespace", func(ctx context.Context) {
 		s, other := newSpace(ctx), newSpace(ctx)
 		for _, role := range []string{"view", "edit", "admin"} {
 			Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{

@@ -18,7 +18,7 @@ import (
 // progressing is what Ready says on its way.
 const progressing = "False " + v1alpha1.ReasonProgressing
 
-var _ = Describe("Rolling out", func() {
+var _ = Describe("A rollout", func() {
 	var (
 		s *space
 		w *witness
@@ -32,7 +32,7 @@ var _ = Describe("Rolling out", func() {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 8080, expose: ClusterIP")
 		s.kubectl(ctx, "wait", "--for=condition=Ready", "--timeout=3m", "applications.application.mycompany.io/web")
 
-		By("believing nothing but the cluster itself")
+		By("checking the pods and endpoints directly")
 		pods, err := s.pods(ctx, "web")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(pods).To(HaveLen(3))
@@ -43,7 +43,7 @@ var _ = Describe("Rolling out", func() {
 		s.kubectl(ctx, "rollout", "status", "deployment/web", "--timeout=3m")
 		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080, 8080))
 
-		By("reading the Application's own account")
+		By("checking the Application's status")
 		app := s.expectReady(ctx, "web")
 		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"))
 		Eventually(func(g Gomega) {
@@ -57,7 +57,7 @@ var _ = Describe("Rolling out", func() {
 		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(ConsistOf("Normal RolledOut"))
 	})
 
-	It("waits while somebody has paused the Deployment, and says who", func(ctx context.Context) {
+	It("waits while the Deployment is paused, and the status names the manager that paused it", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 1")
 		s.expectReady(ctx, "web")
 		s.kubectl(ctx, "rollout", "pause", "deployment/web")
@@ -70,7 +70,7 @@ var _ = Describe("Rolling out", func() {
 		w.expectTruth(ctx, s, "web")
 	})
 
-	It("rolls out a new image by one new ReplicaSet and is Ready only after it", func(ctx context.Context) {
+	It("of a new image creates one ReplicaSet, and the Application is Ready only when the rollout is complete", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4, port: 8080, expose: ClusterIP")
 		before := s.expectReady(ctx, "web")
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(1))
@@ -94,7 +94,7 @@ var _ = Describe("Rolling out", func() {
 		w.expectTruth(ctx, s, "web")
 	})
 
-	It("moves to another port, and each pod is reached on its own port meanwhile", func(ctx context.Context) {
+	It("of a new port number keeps the cluster IP and moves the endpoints to the new port", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 3, port: 8080, expose: ClusterIP")
 		s.expectReady(ctx, "web")
 		clusterIP := s.service(ctx, "web").Spec.ClusterIP
@@ -114,7 +114,7 @@ var _ = Describe("Rolling out", func() {
 		w.expectTruth(ctx, s, "web")
 	})
 
-	It("renames its port beside a broken image, and is reached by the number meanwhile", func(ctx context.Context) {
+	It("of a renamed port with a broken image keeps the endpoints when the Service targets the port by number", func(ctx context.Context) {
 		const byNumber = ", service: {spec: {ports: [{port: 8080, targetPort: 8080}]}}"
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP")
 		s.expectReady(ctx, "web")
@@ -132,7 +132,7 @@ var _ = Describe("Rolling out", func() {
 		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080))
 	})
 
-	It("is not Ready while pods are ready but have yet to prove themselves", func(ctx context.Context) {
+	It("is not reported as Ready until the new pods have been ready for minReadySeconds", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 2")
 		s.expectReady(ctx, "web")
 		expectRest(ctx) // nothing claims what the next change makes untrue
@@ -140,10 +140,10 @@ var _ = Describe("Rolling out", func() {
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
 		s.expectReady(ctx, "web")
 		w.expectTruth(ctx, s, "web")
-		Expect(s.deployment(ctx, "web").Spec.MinReadySeconds).To(BeEquivalentTo(2), "a field of somebody else survives")
+		Expect(s.deployment(ctx, "web").Spec.MinReadySeconds).To(BeEquivalentTo(2), "the other manager's field should be kept")
 	})
 
-	It("tells the truth through a burst of changes", func(ctx context.Context) {
+	It("is never reported as Ready too early during a burst of changes", func(ctx context.Context) {
 		specs := []string{
 			"image: 'registry.example/web:1', replicas: 2",
 			"image: 'registry.example/web:2', replicas: 4",
@@ -161,7 +161,7 @@ var _ = Describe("Rolling out", func() {
 		s.expectReady(ctx, "web")
 		w.expectTruth(ctx, s, "web")
 		Expect(operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.Except(cluster.WithCode(409)))).
-			To(HaveLen(len(specs)), "one apply for each change, besides lost races")
+			To(HaveLen(len(specs)), "there should be one apply per change, apart from lost races")
 	})
 })
 

@@ -12,8 +12,8 @@ import (
 // autoscaler is the field manager under which kube-controller-manager's HorizontalPodAutoscaler scales.
 const autoscaler = "kube-controller-manager"
 
-var _ = Describe("The number of replicas", func() {
-	It("is honoured and owned if it is 0, and then Ready means that nothing runs", func(ctx context.Context) {
+var _ = Describe("An Application with replicas: 0", func() {
+	It("owns the count, runs no pods and is Ready", func(ctx context.Context) {
 		s := newSpace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
@@ -29,7 +29,7 @@ var _ = Describe("The number of replicas", func() {
 		Expect(deployment.Spec.Replicas).To(HaveValue(BeZero()))
 		Expect(managersOf(deployment, "spec", "replicas")).To(ContainElement(v1alpha1.FieldManager + " Apply"))
 
-		By("starting it again")
+		By("scaling up again")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
 		Expect(s.pods(ctx, "web")).To(HaveLen(1))

@@ -56,7 +56,7 @@ var _ = AfterSuite(func(ctx SpecContext) {
 		return
 	}
 	Expect(env.OperatorFailure()).To(Succeed())
-	Expect(env.StopOperator()).To(Succeed(), "the operator ends gracefully")
+	Expect(env.StopOperator()).To(Succeed(), "the operator should exit gracefully")
 	expectPoliteWrites(cluster.Mark{})
 	expectLeastPrivilege(ctx)
 })

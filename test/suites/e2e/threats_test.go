@@ -57,7 +57,7 @@ var _ = Describe("An author of Applications", func() {
 		s = newSpace(ctx)
 	})
 
-	It("gets no pod past the namespace's Pod Security", func(ctx context.Context) {
+	It("cannot bypass the namespace's Pod Security level", func(ctx context.Context) {
 		Expect(env.MergeYAML(ctx, "platform", s.namespace(), "{metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}}")).To(Succeed())
 		awaitRefusal(ctx, "violates PodSecurity")
 		create(ctx, "web")
@@ -66,7 +66,7 @@ var _ = Describe("An author of Applications", func() {
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
-	It("R15: gets no pod past the namespace's quota, and is told so", func(ctx context.Context) {
+	It("cannot exceed the namespace's pod quota, and the status names the quota", func(ctx context.Context) {
 		Expect(env.Client.Create(ctx, &corev1.ResourceQuota{
 			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "none"},
 			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}},
@@ -78,7 +78,7 @@ var _ = Describe("An author of Applications", func() {
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
-	It("R15: gets no ReplicaSet past the namespace's quota, and is told so", func(ctx context.Context) {
+	It("cannot exceed the namespace's ReplicaSet quota, and the status names the quota", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 1")
 		s.expectReady(ctx, "web")
 		quota := &corev1.ResourceQuota{
@@ -102,14 +102,14 @@ var _ = Describe("An author of Applications", func() {
 		s.expectReady(ctx, "web")
 	})
 
-	It("R15: gets no pod for a ServiceAccount that does not exist, and is told so", func(ctx context.Context) {
+	It("gets no pod for a missing ServiceAccount, and the status names the ServiceAccount", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: "+goodImage+", deployment: {spec: {template: {spec: {serviceAccountName: nobody}}}}")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
 		Expect(s.application(ctx, "web").Status.Message).To(And(HavePrefix("Deployment web cannot create its pods: "), HaveSuffix(`serviceaccount "nobody" not found`)))
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
-	It("cannot take over what is there already", func(ctx context.Context) {
+	It("cannot take over an existing Deployment", func(ctx context.Context) {
 		s.kubectl(ctx, "create", "deployment", "web", "--image=registry.example/other:1")
 		before := s.deployment(ctx, "web")
 		create(ctx, "web")

@@ -51,10 +51,10 @@ func (w *witness) expectRolledOut(app *v1alpha1.Application) {
 	}
 	replicas := ptr.Deref(deployment.Spec.Replicas, 1)
 	if app.Spec.Replicas != nil {
-		Expect(replicas).To(Equal(*app.Spec.Replicas), "Ready, but the Deployment has another size: %s", describe(app))
+		Expect(replicas).To(Equal(*app.Spec.Replicas), "Ready, but the Deployment has another replica count: %s", describe(app))
 	}
 	status := deployment.Status
-	Expect(status.ObservedGeneration).To(Equal(deployment.Generation), "Ready, but the Deployment was not looked at: %s", describe(app))
+	Expect(status.ObservedGeneration).To(Equal(deployment.Generation), "Ready, but the Deployment's status is outdated: %s", describe(app))
 	// As to kubectl rollout status, pods that are too many after a scale do not matter.
 	Expect([]int32{status.Replicas, status.UpdatedReplicas, status.AvailableReplicas}).To(HaveEach(And(BeNumerically(">=", replicas), Equal(status.Replicas))),
 		"Ready, but the Deployment is not rolled out: %s", describe(app))
