@@ -36,7 +36,7 @@ func operatorWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 }
 
 // requestsOfAnyone are all requests since m.
-func requestsOfAnyone(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
+func allRequests(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	events, err := env.Audit().Since(m, append(filters, cluster.Complete())...)
 	Expect(err).NotTo(HaveOccurred())
@@ -44,7 +44,7 @@ func requestsOfAnyone(m cluster.Mark, filters ...cluster.Filter) cluster.Events 
 }
 
 // expectPoliteWrites adds to suite.ExpectValidWrites that the API server answered each write and accepted each status.
-func expectPoliteWrites(since cluster.Mark) {
+func expectWellBehavedWrites(since cluster.Mark) {
 	GinkgoHelper()
 	// If the operator is killed, the API server may receive an incomplete request.
 	cutOff := func(e cluster.Event) bool { return e.RequestObject == nil }
@@ -53,12 +53,12 @@ func expectPoliteWrites(since cluster.Mark) {
 			Expect(write.Code()).NotTo(BeZero(), write.String())
 		}
 	}
-	Expect(operatorWrites(since, cluster.OnResource("applications/status"), cluster.WithCode(400, 422, 500), cluster.Except(cluster.Any(meantForAnother, cutOff)))).
+	Expect(operatorWrites(since, cluster.OnResource("applications/status"), cluster.WithCode(400, 422, 500), cluster.Except(cluster.Any(hasUIDMismatch, cutOff)))).
 		To(BeEmpty(), "every status should fit the CRD's schema")
 }
 
 // meantForAnother selects what was refused since an object of the name had come that is another one.
-func meantForAnother(e cluster.Event) bool {
+func hasUIDMismatch(e cluster.Event) bool {
 	return strings.Contains(e.ResponseStatus.Message, "metadata.uid")
 }
 

@@ -26,11 +26,11 @@ const (
 
 var _ = Describe("An Application whose image never becomes ready", func() {
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 	})
 
@@ -55,17 +55,17 @@ var _ = Describe("An Application whose image never becomes ready", func() {
 		By("correcting the image")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2")
 		s.expectReady(ctx, "web")
-		ready := w.course(ctx, s, "web", v1alpha1.ConditionReady)
+		ready := w.conditionHistory(ctx, s, "web", v1alpha1.ConditionReady)
 		Expect(ready[:3]).To(HaveExactElements(progressing, deadlineExceeded, progressing), "the full history of Ready: %s", ready)
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionStalled)[:3]).To(HaveExactElements("absent", stalled, "absent"))
-		w.expectTruth(ctx, s, "web")
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionStalled)[:3]).To(HaveExactElements("absent", stalled, "absent"))
+		w.expectAccurateStatus(ctx, s, "web")
 		s.expectDeadlineKept(ctx, "web")
 	})
 
 	It("fails but stays Available while the pods of the previous image keep serving", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 4")
 		s.expectReady(ctx, "web")
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		s.applyAsPlatform(ctx, "web", "progressDeadlineSeconds: 4")
 		s.apply(ctx, "web", "image: '"+brokenImage+"', replicas: 4")
 
@@ -74,19 +74,19 @@ var _ = Describe("An Application whose image never becomes ready", func() {
 		Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseFailed))
 		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"), "the old pods should keep serving")
 		Expect(kstatus(app)).To(Equal(statusFailed))
-		available := w.course(ctx, s, "web", v1alpha1.ConditionAvailable)
+		available := w.conditionHistory(ctx, s, "web", v1alpha1.ConditionAvailable)
 		Expect(slices.Index(available, "True MinimumReplicasAvailable")).To(Equal(len(available)-1), "Available should stay True once it is True: %s", available)
 
 		By("reverting to the working image")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 4")
 		s.expectReady(ctx, "web")
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2), "the old ReplicaSet should be reused")
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 		s.expectDeadlineKept(ctx, "web")
 	})
 })
 
-func (s *space) expectDeadlineKept(ctx context.Context, name string) {
+func (s *testNamespace) expectDeadlineKept(ctx context.Context, name string) {
 	GinkgoHelper()
 	deployment := s.deployment(ctx, name)
 	Expect(deployment.Spec.ProgressDeadlineSeconds).To(HaveValue(BeEquivalentTo(4)))

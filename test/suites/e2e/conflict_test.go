@@ -18,11 +18,11 @@ const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
 var _ = Describe("Running kubectl rollout on the Deployment", func() {
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 	})
 
@@ -47,7 +47,7 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 4")
 		s.expectReady(ctx, "web")
 		Expect(s.deployment(ctx, "web").Spec.Template.Annotations).To(HaveKeyWithValue(restartedAt, restarted))
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
 
 		By("undoing the rollout without editing the Application")
 		undone := mark()
@@ -60,7 +60,7 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		By("setting the spec to the rolled-back image")
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 4")
 		s.expectReady(ctx, "web")
-		w.expectSteadyTimes(ctx, s, "web")
+		w.expectStableTransitionTimes(ctx, s, "web")
 	})
 
 	It("causes no conflict in the next release when the rollback follows the manual", func(ctx context.Context) {
@@ -82,17 +82,17 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		take.Env = like.Env
 		output, err := take.CombinedOutput()
 		Expect(err).NotTo(HaveOccurred(), string(output))
-		expectRest(ctx) // it has heard of that
+		waitForQuiet(ctx) // it has heard of that
 
 		s.apply(ctx, "web", "image: 'registry.example/web:3'")
 		s.expectReady(ctx, "web")
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).NotTo(ContainElement("False FieldConflict"))
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).NotTo(ContainElement("False FieldConflict"))
 	})
 })
 
 // expectConflict waits until an Application tells of exactly this contested field of its Deployment, in every way that
 // people and tools read.
-func (s *space) expectConflict(ctx context.Context, name, field, manager, subresource string) {
+func (s *testNamespace) expectConflict(ctx context.Context, name, field, manager, subresource string) {
 	GinkgoHelper()
 	for conditionType, want := range map[string]string{
 		v1alpha1.ConditionReady:   "False FieldConflict",
@@ -116,11 +116,11 @@ func (s *space) expectConflict(ctx context.Context, name, field, manager, subres
 }
 
 // expectSteadyTimes asserts that the time of each condition moved just when its status did.
-func (w *witness) expectSteadyTimes(ctx context.Context, s *space, name string) {
+func (w *recorder) expectStableTransitionTimes(ctx context.Context, s *testNamespace, name string) {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
 	versions := history[*v1alpha1.Application](w.applications, name)
 	for i := 1; i < len(versions); i++ {
-		expectSteadyTimes(versions[i-1], versions[i])
+		expectStableTransitionTimes(versions[i-1], versions[i])
 	}
 }

@@ -23,7 +23,7 @@ var _ = Describe("An operator crash", func() {
 	)
 
 	It("during a reconcile loses, duplicates and replaces no child", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		random := rand.New(rand.NewPCG(uint64(GinkgoRandomSeed()), 0))
 
@@ -44,8 +44,8 @@ var _ = Describe("An operator crash", func() {
 			name := fmt.Sprint("web-", n)
 			app := s.expectReady(ctx, name)
 			s.expectOwnership(ctx, app)
-			w.expectTruth(ctx, s, name)
-			w.expectOneLife(name)
+			w.expectAccurateStatus(ctx, s, name)
+			w.expectNeverReplaced(name)
 		}
 		for _, list := range []client.ObjectList{&appsv1.DeploymentList{}, &corev1.ServiceList{}} {
 			Expect(env.Client.List(ctx, list, client.InNamespace(s.name))).To(Succeed())
@@ -55,7 +55,7 @@ var _ = Describe("An operator crash", func() {
 })
 
 // changeAll changes all Applications of a crowd at once: each change adds, changes and removes fields.
-func (s *space) changeAll(ctx context.Context, applications, change int) {
+func (s *testNamespace) changeAll(ctx context.Context, applications, change int) {
 	GinkgoHelper()
 	var running sync.WaitGroup
 	for n := range applications {

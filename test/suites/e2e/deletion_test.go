@@ -19,13 +19,13 @@ const webApplication = "applications.application.mycompany.io/web"
 
 var _ = Describe("Deleting an Application", func() {
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 		// deleted is the point from which on nothing may be written for the Application.
 		deleted cluster.Mark
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
@@ -44,7 +44,7 @@ var _ = Describe("Deleting an Application", func() {
 			expectNothingQueued(ctx)
 			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).To(BeEmpty(), "only the status should be written during the deletion")
 			w.catchUp(ctx, s)
-			w.expectOneLife("web")
+			w.expectNeverReplaced("web")
 		})
 	}
 
@@ -69,7 +69,7 @@ var _ = Describe("Deleting an Application", func() {
 
 var _ = Describe("Deleting a child", func() {
 	It("makes the operator re-create the child once the deletion is complete", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
@@ -83,12 +83,12 @@ var _ = Describe("Deleting a child", func() {
 		Expect(s.deployment(ctx, "web").UID).NotTo(Equal(deployment.UID))
 		Expect(s.service(ctx, "web").UID).NotTo(Equal(service.UID))
 		w.catchUp(ctx, s)
-		Expect(w.deployments.lives("web")).To(HaveLen(2))
-		Expect(w.services.lives("web")).To(HaveLen(2))
+		Expect(w.deployments.uidsOf("web")).To(HaveLen(2))
+		Expect(w.services.uidsOf("web")).To(HaveLen(2))
 	})
 
 	It("with --cascade=orphan keeps all pods of a scaled Deployment running", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		s.apply(ctx, "web", "image: '"+goodImage+"'")
 		s.expectReady(ctx, "web")
 		s.kubectl(ctx, "scale", "deployment/web", "--replicas=4")
@@ -111,8 +111,8 @@ var _ = Describe("Deleting a child", func() {
 })
 
 // expectOneLife asserts that no child of an Application was ever replaced.
-func (w *witness) expectOneLife(name string) {
+func (w *recorder) expectNeverReplaced(name string) {
 	GinkgoHelper()
-	Expect(w.deployments.lives(name)).To(HaveLen(1), "the Deployment should never be replaced")
-	Expect(w.services.lives(name)).To(HaveLen(1), "the Service should never be replaced")
+	Expect(w.deployments.uidsOf(name)).To(HaveLen(1), "the Deployment should never be replaced")
+	Expect(w.services.uidsOf(name)).To(HaveLen(1), "the Service should never be replaced")
 }

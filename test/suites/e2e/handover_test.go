@@ -43,14 +43,14 @@ func startAutoscaler() {
 }
 
 // autoscale keeps what is named between two numbers of replicas.
-func (s *space) autoscale(ctx context.Context, target string, least, largest int) {
+func (s *testNamespace) autoscale(ctx context.Context, target string, minReplicas, maxReplicas int) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, userManager, s.name, fmt.Sprintf(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
-		spec: {scaleTargetRef: {%s, name: web}, minReplicas: %d, maxReplicas: %d}}`, target, least, largest))).To(Succeed())
+		spec: {scaleTargetRef: {%s, name: web}, minReplicas: %d, maxReplicas: %d}}`, target, minReplicas, maxReplicas))).To(Succeed())
 }
 
 // counts returns the numbers of replicas that the Deployment of a name ever had, each as often as it was reached.
-func (w *witness) counts(ctx context.Context, s *space, name string) []int32 {
+func (w *recorder) replicaHistory(ctx context.Context, s *testNamespace, name string) []int32 {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
 	var counts []int32
@@ -68,11 +68,11 @@ var _ = Describe("The replica hand-over", func() {
 		toApplication = "apiVersion: application.mycompany.io/v1alpha1, kind: Application"
 	)
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 	})
 
@@ -90,7 +90,7 @@ var _ = Describe("The replica hand-over", func() {
 		now, err := s.pods(ctx, "web")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(uids(now)).To(ConsistOf(uids(pods)))
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3)))
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(3)))
 
 		By("scaling with kubectl, then with a HorizontalPodAutoscaler")
 		scaling := mark()
@@ -106,12 +106,12 @@ var _ = Describe("The replica hand-over", func() {
 		By("changing the image, which must keep the replica count")
 		s.apply(ctx, "web", "image: 'registry.example/web:2'")
 		s.expectReady(ctx, "web")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
 
 		By("setting spec.replicas while the autoscaler owns the count, which reports a conflict and changes nothing")
 		s.apply(ctx, "web", scaled)
 		s.expectConflict(ctx, "web", ".spec.replicas", autoscaler, "scale")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(3), int32(4), int32(6)))
 	})
 
 	It("is reversed without an intermediate count when spec.replicas is set again", func(ctx context.Context) {
@@ -123,7 +123,7 @@ var _ = Describe("The replica hand-over", func() {
 		app := s.expectReady(ctx, "web")
 		s.expectOwnership(ctx, app)
 		Expect(managersOf(s.deployment(ctx, "web"), "spec", "replicas")).To(HaveExactElements(v1alpha1.FieldManager + " Apply"))
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(3), int32(5)))
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(3), int32(5)))
 	})
 
 	It("is not needed when the autoscaler targets the Application itself", func(ctx context.Context) {
@@ -136,7 +136,7 @@ var _ = Describe("The replica hand-over", func() {
 		Expect(app.Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 		Expect(managersOf(app, "spec", "replicas")).To(ContainElement(autoscaler + " Update scale"))
 		s.expectOwnership(ctx, app)
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(2), int32(4)))
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(2), int32(4)))
 	})
 })

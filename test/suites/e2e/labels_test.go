@@ -12,7 +12,7 @@ import (
 
 var _ = Describe("Labels of an Application", func() {
 	It("never reach a selector, and neither changing them nor restarting the operator restarts a pod", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
 		pods, err := s.pods(ctx, "web")

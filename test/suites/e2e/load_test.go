@@ -22,7 +22,7 @@ const metricsAPI = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDe
 	schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 
 // use reports that each pod of an Application uses this much memory, and nothing of pods that are gone.
-func (s *space) use(ctx context.Context, name, memory string) error {
+func (s *testNamespace) reportMemory(ctx context.Context, name, memory string) error {
 	pods, err := s.pods(ctx, name)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func (s *space) use(ctx context.Context, name, memory string) error {
 var _ = Describe("An autoscaler that follows the load", func() {
 	It("scales the pods up and down, and keeps its count when the Application is edited", func(ctx context.Context) {
 		Expect(env.ApplyYAML(ctx, "metrics", "", metricsAPI)).To(Succeed())
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"'")
 		s.expectReady(ctx, "web")
@@ -59,28 +59,28 @@ var _ = Describe("An autoscaler that follows the load", func() {
 			metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 100Mi}}}]}}`)).To(Succeed())
 
 		By("reporting a high load")
-		Eventually(s.use).WithContext(ctx).WithArguments("web", "400Mi").Should(Succeed(), "the metrics API should become available")
+		Eventually(s.reportMemory).WithContext(ctx).WithArguments("web", "400Mi").Should(Succeed(), "the metrics API should become available")
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(4))
 		s.expectReady(ctx, "web")
 
 		By("changing the image")
 		s.apply(ctx, "web", "image: 'registry.example/web:2'")
 		s.expectReady(ctx, "web")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4)))
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4)))
 
 		By("reporting a low load")
-		Expect(s.use(ctx, "web", "10Mi")).To(Succeed())
+		Expect(s.reportMemory(ctx, "web", "10Mi")).To(Succeed())
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(1))
 		s.expectReady(ctx, "web")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1)))
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1)))
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"), "there should never be a conflict")
 
 		By("setting spec.replicas, which overwrites the unrecorded count and conflicts with the autoscaler's next scale")
-		Expect(s.use(ctx, "web", "95Mi")).To(Succeed(), "reporting a load at which the autoscaler keeps any count should succeed")
+		Expect(s.reportMemory(ctx, "web", "95Mi")).To(Succeed(), "reporting a load at which the autoscaler keeps any count should succeed")
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
 		s.expectReady(ctx, "web")
-		Expect(s.use(ctx, "web", "400Mi")).To(Succeed())
+		Expect(s.reportMemory(ctx, "web", "400Mi")).To(Succeed())
 		s.expectConflict(ctx, "web", ".spec.replicas", autoscaler, "scale")
-		Expect(w.counts(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)), "the operator should not revert the autoscaler's count")
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)), "the operator should not revert the autoscaler's count")
 	})
 })

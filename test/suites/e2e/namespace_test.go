@@ -25,11 +25,11 @@ var _ = Describe("A namespace that is being deleted", func() {
 		// operator may try to create both.
 		tries = 10
 		// held is longer than the next retries would take.
-		held = 12 * time.Second
+		noRetryPeriod = 12 * time.Second
 	)
 
 	It("causes no retry loop and no Events, however long the deletion takes", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		for n := range applications {
 			s.apply(ctx, fmt.Sprint("web-", n), "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
@@ -43,7 +43,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		release, err := env.KeepApplications(ctx, s.name)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(release)
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		deleted := mark()
 		Expect(env.Client.Delete(ctx, s.namespace())).To(Succeed())
 		Eventually(s.items).WithContext(ctx).WithArguments(&appsv1.DeploymentList{}).Should(BeZero())
@@ -57,13 +57,13 @@ var _ = Describe("A namespace that is being deleted", func() {
 			}
 			s.expectCondition(ctx, name, v1alpha1.ConditionReady, "False "+v1alpha1.ReasonTerminating)
 		}
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		rest := mark()
 		Consistently(func() cluster.Events { return operatorRequests(rest, cluster.InNamespace(s.name)) }).
-			WithContext(ctx).WithTimeout(held).WithPolling(time.Second).Should(BeEmpty(), "the operator should not retry")
+			WithContext(ctx).WithTimeout(noRetryPeriod).WithPolling(time.Second).Should(BeEmpty(), "the operator should not retry")
 
 		By("editing an Application in another namespace")
-		elsewhere := newSpace(ctx)
+		elsewhere := newTestNamespace(ctx)
 		for replicas := range 2 {
 			elsewhere.apply(ctx, "bystander", fmt.Sprintf("image: '%s', replicas: %d", goodImage, replicas+1))
 			elsewhere.expectReady(ctx, "bystander")
@@ -77,12 +77,12 @@ var _ = Describe("A namespace that is being deleted", func() {
 		By("checking the operator's requests during the deletion")
 		for n := range applications {
 			name := fmt.Sprint("web-", n)
-			w.expectOneLife(name)
-			refused := operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.WithCode(403))
-			Expect(len(refused)).To(BeNumerically("<=", tries), "there should be only a few attempts: %s", refused)
+			w.expectNeverReplaced(name)
+			rejected := operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.WithCode(403))
+			Expect(len(rejected)).To(BeNumerically("<=", tries), "there should be only a few attempts: %s", rejected)
 		}
 		Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.WithCode(201))).To(BeEmpty())
-		Expect(requestsOfAnyone(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Event should be sent to a terminating namespace")
+		Expect(allRequests(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Event should be sent to a terminating namespace")
 
 		By("removing the finalizer, which completes the deletion")
 		Expect(env.MergeYAML(ctx, userManager, anchor, "metadata: {finalizers: null}")).To(Succeed())
@@ -92,12 +92,12 @@ var _ = Describe("A namespace that is being deleted", func() {
 	})
 })
 
-func (s *space) namespace() *corev1.Namespace {
+func (s *testNamespace) namespace() *corev1.Namespace {
 	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}
 }
 
 // items counts the objects of a kind in the space.
-func (s *space) items(ctx context.Context, list client.ObjectList) (int, error) {
+func (s *testNamespace) items(ctx context.Context, list client.ObjectList) (int, error) {
 	err := env.Client.List(ctx, list, client.InNamespace(s.name))
 	return apimeta.LenList(list), err
 }

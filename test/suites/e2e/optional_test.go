@@ -16,7 +16,7 @@ import (
 var _ = It("spec.autoscaling follows the load, and can be replaced by spec.replicas without a conflict", func(ctx context.Context) {
 	const image = "image: '" + goodImage + "', "
 	Expect(env.ApplyYAML(ctx, "metrics", "", metricsAPI)).To(Succeed())
-	s := newSpace(ctx)
+	s := newTestNamespace(ctx)
 	w := s.watch()
 	startAutoscaler()
 	s.apply(ctx, "web", image+`autoscaling: {minReplicas: 2, maxReplicas: 5, behavior: {scaleDown: {stabilizationWindowSeconds: 0}, scaleUp: {policies: [{type: Pods, value: 5, periodSeconds: 1}]}},
@@ -28,7 +28,7 @@ var _ = It("spec.autoscaling follows the load, and can be replaced by spec.repli
 		memory string
 		pods   int
 	}{{"400Mi", 5}, {"10Mi", 2}, {"400Mi", 5}} {
-		Eventually(s.use).WithContext(ctx).WithArguments("web", load.memory).Should(Succeed())
+		Eventually(s.reportMemory).WithContext(ctx).WithArguments("web", load.memory).Should(Succeed())
 		Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(HaveLen(load.pods))
 		s.expectReady(ctx, "web")
 	}
@@ -37,12 +37,12 @@ var _ = It("spec.autoscaling follows the load, and can be replaced by spec.repli
 	s.expectReady(ctx, "web")
 	Expect(s.exists(ctx, "web", &autoscalingv2.HorizontalPodAutoscaler{})).To(BeFalse())
 	Expect(managersOf(s.deployment(ctx, "web"), "spec", "replicas")).To(HaveExactElements(v1alpha1.FieldManager + " Apply"))
-	Expect(w.counts(ctx, s, "web")[3:]).To(HaveEach(BeNumerically(">=", 3)))
-	Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).NotTo(ContainElement("False FieldConflict"))
+	Expect(w.replicaHistory(ctx, s, "web")[3:]).To(HaveEach(BeNumerically(">=", 3)))
+	Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).NotTo(ContainElement("False FieldConflict"))
 })
 
 var _ = DescribeTable("spec.disruptionBudget", func(ctx context.Context, replicas int, budget string, allowed int) {
-	s := newSpace(ctx)
+	s := newTestNamespace(ctx)
 	s.apply(ctx, "web", fmt.Sprintf("image: '%s', replicas: %d, disruptionBudget: %s", goodImage, replicas, budget))
 	app := s.expectReady(ctx, "web")
 	if allowed == 0 {

@@ -14,30 +14,30 @@ import (
 )
 
 const (
-	orphaned = "image: '" + goodImage + "', replicas: 2, port: 80, expose: NodePort, deletionPolicy: Orphan"
-	collect  = "image: '" + goodImage + "', replicas: 2, port: 80, expose: NodePort"
+	orphanSpec = "image: '" + goodImage + "', replicas: 2, port: 80, expose: NodePort, deletionPolicy: Orphan"
+	deleteSpec = "image: '" + goodImage + "', replicas: 2, port: 80, expose: NodePort"
 )
 
 // running is what must not change of a program that goes on without its Application.
-type running struct {
+type workload struct {
 	deployment *appsv1.Deployment
 	service    *corev1.Service
 	pods       []types.UID
 }
 
-func (s *space) running(ctx context.Context, name string) running {
+func (s *testNamespace) workload(ctx context.Context, name string) workload {
 	GinkgoHelper()
 	pods, err := s.pods(ctx, name)
 	Expect(err).NotTo(HaveOccurred())
-	return running{s.deployment(ctx, name), s.service(ctx, name), uids(pods)}
+	return workload{s.deployment(ctx, name), s.service(ctx, name), uids(pods)}
 }
 
 // expectOrphans asserts that a program runs on as before, without an owner, after the garbage collector had its say.
-func (s *space) expectOrphans(ctx context.Context, name string, before running) {
+func (s *testNamespace) expectOrphans(ctx context.Context, name string, before workload) {
 	GinkgoHelper()
 	Expect(s.exists(ctx, name, &v1alpha1.Application{})).To(BeFalse())
-	s.expectCollected(ctx)
-	now := s.running(ctx, name)
+	s.awaitGarbageCollector(ctx)
+	now := s.workload(ctx, name)
 	Expect(now.deployment.UID).To(Equal(before.deployment.UID))
 	Expect(now.deployment.Spec).To(Equal(before.deployment.Spec))
 	Expect(now.deployment.Generation).To(Equal(before.deployment.Generation))
@@ -53,7 +53,7 @@ func (s *space) expectOrphans(ctx context.Context, name string, before running) 
 
 // expectCollected waits until the garbage collector has removed an object whose owner is gone: it has then seen all
 // that happened before as well.
-func (s *space) expectCollected(ctx context.Context) {
+func (s *testNamespace) awaitGarbageCollector(ctx context.Context) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, userManager, s.name, `{apiVersion: v1, kind: ConfigMap, metadata: {name: lost, ownerReferences: [
 		{apiVersion: v1, kind: ConfigMap, name: gone, uid: 11111111-2222-3333-4444-555555555555}]}}`)).To(Succeed())
@@ -61,71 +61,71 @@ func (s *space) expectCollected(ctx context.Context) {
 }
 
 // consent lets an Application of the name adopt both objects of it.
-func (s *space) consent(ctx context.Context, name string) {
+func (s *testNamespace) consent(ctx context.Context, name string) {
 	GinkgoHelper()
 	s.kubectl(ctx, "annotate", "deployment/"+name, "service/"+name, v1alpha1.AnnotationAdopt+"="+name)
 }
 
 var _ = Describe("Orphaning", func() {
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 	})
 
 	It("keeps the pods running, and a new Application adopts the children without restarting a pod", func(ctx context.Context) {
-		s.apply(ctx, "web", orphaned)
+		s.apply(ctx, "web", orphanSpec)
 		s.expectReady(ctx, "web")
-		before := s.running(ctx, "web")
+		before := s.workload(ctx, "web")
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		s.expectOrphans(ctx, "web", before)
 
 		By("adopting the children with a new Application")
-		s.apply(ctx, "web", collect)
+		s.apply(ctx, "web", deleteSpec)
 		s.expectCondition(ctx, "web", v1alpha1.ConditionSynced, "False "+v1alpha1.ReasonResourceExists)
 		s.consent(ctx, "web")
 		app := s.expectReady(ctx, "web")
-		now := s.running(ctx, "web")
+		now := s.workload(ctx, "web")
 		Expect(now.pods).To(ConsistOf(before.pods))
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(1))
 		Expect(now.deployment.OwnerReferences).To(HaveExactElements(HaveField("UID", app.UID)))
 		s.expectOwnership(ctx, app)
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 
 		By("deleting the new Application, whose policy is Delete")
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeFalse())
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &corev1.Service{}).Should(BeFalse())
 		w.catchUp(ctx, s)
-		w.expectOneLife("web")
+		w.expectNeverReplaced("web")
 	})
 
 	It("works when the Application is deleted while the operator is down", func(ctx context.Context) {
-		s.apply(ctx, "web", orphaned)
+		s.apply(ctx, "web", orphanSpec)
 		s.expectReady(ctx, "web")
-		before := s.running(ctx, "web")
+		before := s.workload(ctx, "web")
 		stopOperator()
 		s.kubectl(ctx, "delete", webApplication, "--wait=false")
-		s.expectCollected(ctx)
-		Expect(s.running(ctx, "web").pods).To(ConsistOf(before.pods), "the finalizer should keep the garbage collector from deleting the pods")
+		s.awaitGarbageCollector(ctx)
+		Expect(s.workload(ctx, "web").pods).To(ConsistOf(before.pods), "the finalizer should keep the garbage collector from deleting the pods")
 		startOperator(ctx)
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &v1alpha1.Application{}).Should(BeFalse())
 		s.expectOrphans(ctx, "web", before)
-		w.expectOneLife("web")
+		w.expectNeverReplaced("web")
 	})
 
 	It("also happens with kubectl delete --cascade=orphan, under either deletionPolicy", func(ctx context.Context) {
-		for name, spec := range map[string]string{"kept": orphaned, "collected": collect} {
+		for name, spec := range map[string]string{"kept": orphanSpec, "collected": deleteSpec} {
 			By("deleting an Application whose children would be " + name)
 			s.apply(ctx, name, spec)
 			s.expectReady(ctx, name)
-			before := s.running(ctx, name)
+			before := s.workload(ctx, name)
 			s.kubectl(ctx, "delete", "applications.application.mycompany.io/"+name, "--cascade=orphan", "--timeout=3m")
-			s.expectCollected(ctx)
-			now := s.running(ctx, name)
+			s.awaitGarbageCollector(ctx)
+			now := s.workload(ctx, name)
 			Expect(now.pods).To(ConsistOf(before.pods))
 			Expect(now.deployment.OwnerReferences).To(BeEmpty())
 			Expect(now.service.OwnerReferences).To(BeEmpty())
@@ -136,14 +136,14 @@ var _ = Describe("Orphaning", func() {
 			s.expectCondition(ctx, name, v1alpha1.ConditionSynced, "False "+v1alpha1.ReasonResourceExists)
 			s.consent(ctx, name)
 			s.expectReady(ctx, name)
-			Expect(s.running(ctx, name).pods).To(ConsistOf(before.pods))
+			Expect(s.workload(ctx, name).pods).To(ConsistOf(before.pods))
 			Expect(s.replicaSets(ctx, name)).To(HaveLen(1))
-			w.expectOneLife(name)
+			w.expectNeverReplaced(name)
 		}
 	})
 
 	It("fails under kubectl delete --cascade=foreground, and an Event reports the lost children", func(ctx context.Context) {
-		s.apply(ctx, "web", orphaned)
+		s.apply(ctx, "web", orphanSpec)
 		s.expectReady(ctx, "web")
 		By("deleting in the foreground while the operator is down, so that the garbage collector acts first")
 		stopOperator()
@@ -157,11 +157,11 @@ var _ = Describe("Orphaning", func() {
 		Eventually(func() string {
 			return s.kubectl(ctx, "get", "events", "--field-selector=type=Warning,reason="+v1alpha1.ReasonChildrenLost, "--output=jsonpath={.items[*].message}")
 		}).WithContext(ctx).Should(And(ContainSubstring("Deployment web and Service web"), ContainSubstring("--cascade=orphan")))
-		w.expectOneLife("web")
+		w.expectNeverReplaced("web")
 	})
 
 	It("depends only on the deletionPolicy at the time of the deletion", func(ctx context.Context) {
-		for _, spec := range []string{orphaned, collect, orphaned, collect} {
+		for _, spec := range []string{orphanSpec, deleteSpec, orphanSpec, deleteSpec} {
 			s.apply(ctx, "web", spec)
 			s.expectReady(ctx, "web")
 		}
@@ -169,11 +169,11 @@ var _ = Describe("Orphaning", func() {
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeFalse())
 
-		s.apply(ctx, "web", collect)
+		s.apply(ctx, "web", deleteSpec)
 		s.expectReady(ctx, "web")
-		s.apply(ctx, "web", orphaned)
+		s.apply(ctx, "web", orphanSpec)
 		Eventually(func() []string { return s.application(ctx, "web").Finalizers }).WithContext(ctx).Should(HaveExactElements(v1alpha1.Finalizer))
-		before := s.running(ctx, "web")
+		before := s.workload(ctx, "web")
 		s.kubectl(ctx, "delete", webApplication, "--timeout=3m")
 		s.expectOrphans(ctx, "web", before)
 	})

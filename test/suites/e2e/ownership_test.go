@@ -15,7 +15,7 @@ import (
 )
 
 // expectOwnership asserts that the operator owns just the fields that the Application wants: no more, no less.
-func (s *space) expectOwnership(ctx context.Context, app *v1alpha1.Application) {
+func (s *testNamespace) expectOwnership(ctx context.Context, app *v1alpha1.Application) {
 	GinkgoHelper()
 	deployment, err := desired.Deployment(app)
 	Expect(err).NotTo(HaveOccurred())

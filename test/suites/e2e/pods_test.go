@@ -13,7 +13,7 @@ import (
 
 var _ = Describe("The status of an Application whose pods fail", func() {
 	It("names the cause during and after a rollout, without becoming Stalled", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		for _, name := range []string{"tag", "crash"} {
 			s.apply(ctx, name, "image: '"+goodImage+"', replicas: 3")
 			s.expectReady(ctx, name)

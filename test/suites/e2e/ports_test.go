@@ -17,7 +17,7 @@ import (
 )
 
 var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Context, history []portedits.State) {
-	s := newSpace(ctx)
+	s := newTestNamespace(ctx)
 	s.apply(ctx, "web", history[0].Spec())
 	s.expectReady(ctx, "web")
 	gaps := s.watchEndpoints(ctx)
@@ -53,7 +53,7 @@ var _ = DescribeTable("The Service keeps its endpoints", func(ctx context.Contex
 )
 
 var _ = It("A Service whose apply is rejected after a successful dry run still targets the new pods", func(ctx context.Context) {
-	s := newSpace(ctx)
+	s := newTestNamespace(ctx)
 	s.apply(ctx, "web", "image: registry.example/web:1, replicas: 3, port: 8080, expose: NodePort")
 	s.expectReady(ctx, "web")
 	const renamed = "image: registry.example/web:2, replicas: 3, port: 9090, portName: http, expose: NodePort"
@@ -75,7 +75,7 @@ var _ = It("A Service whose apply is rejected after a successful dry run still t
 
 // watchEndpoints returns a function that ends the watch, and lists the versions of EndpointSlices after which the operator's port had no
 // ready endpoint.
-func (s *space) watchEndpoints(ctx context.Context) func() []string {
+func (s *testNamespace) watchEndpoints(ctx context.Context) func() []string {
 	GinkgoHelper()
 	w, err := watcher.Watch(ctx, &discoveryv1.EndpointSliceList{}, client.InNamespace(s.name))
 	Expect(err).NotTo(HaveOccurred())

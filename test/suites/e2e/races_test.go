@@ -26,13 +26,13 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 	)
 
 	It("creates no child for a deleted Application, whenever the deletion happens", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		images := &imagesByOwner{}
 		// misled are Applications whose Deployment is replaced amid its rollout. A ReplicaSet of the new one has the name of one that is
 		// just deleted. kube-controller-manager, if it was about to write the status of that, gets a conflict, reads the ReplicaSet anew by
 		// its name, and writes the old numbers to the new one. The Deployment then counts as rolled out until its own pods are counted.
-		var misled [lanes][]types.UID
+		var misreported [lanes][]types.UID
 
 		By(fmt.Sprintf("replacing %d Applications %d times each, with a new image every time", lanes, rounds))
 		var running sync.WaitGroup
@@ -53,7 +53,7 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 						Eventually(s.ownsDeployment).WithContext(ctx).WithArguments(app).WithPolling(5 * time.Millisecond).Should(BeTrue())
 					case 2:
 						// Right before the operator's next work, whose object is just going, too.
-						misled[lane] = append(misled[lane], app.UID)
+						misreported[lane] = append(misreported[lane], app.UID)
 						s.expectReady(ctx, name)
 						deployment := s.deployment(ctx, name)
 						s.apply(ctx, name, fmt.Sprintf("image: %q, port: %d, expose: ClusterIP", image, 81+round))
@@ -76,11 +76,11 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 			}
 			Eventually(s.pods).WithContext(ctx).WithArguments(name).Should(
 				HaveExactElements(HaveField("Spec.Containers", HaveExactElements(HaveField("Image", app.Spec.Image)))))
-			w.expectTruth(ctx, s, name, misled[lane]...)
+			w.expectAccurateStatus(ctx, s, name, misreported[lane]...)
 		}
 
 		By("checking every write in the audit log")
-		expectNoPosthumousChildren(begin, s)
+		expectNoChildrenAfterDeletion(begin, s)
 		for _, e := range operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.WithCode(200, 201)) {
 			owners := decode[child](e.ResponseBody()).owners()
 			Expect(owners).To(HaveLen(1), e.String())
@@ -93,10 +93,10 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 // going. The API server cannot make that one step, so what counts is when the operator looked at the Application for
 // the last time before it sent the create. For a new Application it looks at its cache: what it makes a moment too late the
 // garbage collector removes, as the end shows.
-func expectNoPosthumousChildren(since cluster.Mark, s *space) {
+func expectNoChildrenAfterDeletion(since cluster.Mark, s *testNamespace) {
 	GinkgoHelper()
 	gone := map[types.UID]time.Time{}
-	for _, e := range requestsOfAnyone(since, cluster.InNamespace(s.name), cluster.WithVerb("delete"), cluster.OnResource("applications"), cluster.WithCode(200)) {
+	for _, e := range allRequests(since, cluster.InNamespace(s.name), cluster.WithVerb("delete"), cluster.OnResource("applications"), cluster.WithCode(200)) {
 		uid := decode[struct {
 			Preconditions struct{ UID types.UID }
 		}](e.RequestBody()).Preconditions.UID
@@ -105,7 +105,7 @@ func expectNoPosthumousChildren(since cluster.Mark, s *space) {
 	}
 	Expect(gone).NotTo(BeEmpty(), "the audit log should contain deletions")
 
-	looks := requestsOfAnyone(since, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
+	reads := allRequests(since, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
 	created := operatorWrites(since, cluster.InNamespace(s.name), cluster.WithCode(201))
 	Expect(created).NotTo(BeEmpty(), "the audit log should contain the creation of children")
 	had := map[string]bool{} // children that an Application had already
@@ -114,7 +114,7 @@ func expectNoPosthumousChildren(since cluster.Mark, s *space) {
 			child := fmt.Sprint(owner, e.ObjectRef.Resource)
 			end, isGone := gone[owner]
 			if had[child] && isGone && end.Before(e.RequestReceivedTimestamp.Time) {
-				Expect(lastLook(looks, created, e)).To(BeTemporally("<", end), "%s was deleted at %s: %s", owner, end, e)
+				Expect(lastRead(reads, created, e)).To(BeTemporally("<", end), "%s was deleted at %s: %s", owner, end, e)
 			}
 			had[child] = true
 		}
@@ -123,12 +123,12 @@ func expectNoPosthumousChildren(since cluster.Mark, s *space) {
 
 // lastLook returns when the operator last asked for the Application of a child before it created that child. What it saw
 // before it created a former child of the name does not count.
-func lastLook(looks, created cluster.Events, create cluster.Event) time.Time {
+func lastRead(reads, created cluster.Events, create cluster.Event) time.Time {
 	GinkgoHelper()
 	former := lastBefore(create, created, func(e cluster.Event) bool { return e.ObjectRef.Resource == create.ObjectRef.Resource })
-	look := lastBefore(create, looks, func(cluster.Event) bool { return true })
-	Expect(look.After(former)).To(BeTrue(), "the child was created without reading the Application first: %s", create)
-	return look
+	read := lastBefore(create, reads, func(cluster.Event) bool { return true })
+	Expect(read.After(former)).To(BeTrue(), "the child was created without reading the Application first: %s", create)
+	return read
 }
 
 // lastBefore returns when the last of these requests that was answered before another about the same name was sent.
@@ -142,7 +142,7 @@ func lastBefore(other cluster.Event, requests cluster.Events, matches func(clust
 }
 
 // ownsDeployment reports whether the Deployment of an Application's name is its own.
-func (s *space) ownsDeployment(ctx context.Context, app *v1alpha1.Application) (bool, error) {
+func (s *testNamespace) ownsDeployment(ctx context.Context, app *v1alpha1.Application) (bool, error) {
 	deployment := &appsv1.Deployment{}
 	err := env.Client.Get(ctx, client.ObjectKeyFromObject(app), deployment)
 	return metav1.IsControlledBy(deployment, app), client.IgnoreNotFound(err)

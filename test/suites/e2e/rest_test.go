@@ -22,10 +22,10 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 		// watches may end by themselves, each every five minutes or so, and be started again.
 		watches = 10
 	)
-	var s *space
+	var s *testNamespace
 
 	BeforeAll(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		since := mark()
 		By("creating several healthy Applications")
 		for n := range applications {
@@ -55,18 +55,18 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 	})
 
 	It("writes nothing after a restart", func(ctx context.Context) {
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		since := mark()
 		restartOperator(ctx, "--max-backoff="+maxBackoff.String())
 		Expect(operatorRequests(since, cluster.Writes())).To(BeEmpty(), "there should be no write, not even an Event")
 	})
 
 	It("sends no requests other than watches", func(ctx context.Context) {
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		since := mark()
 		Consistently(func() cluster.Events { return operatorRequests(since) }).
 			WithContext(ctx).WithTimeout(idle).WithPolling(time.Second).Should(BeEmpty())
-		watched := requestsOfAnyone(since, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("watch"))
+		watched := allRequests(since, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("watch"))
 		Expect(len(watched)).To(BeNumerically("<=", watches), watched.String())
 	})
 
@@ -75,10 +75,10 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 
 // silence is longer than the operator puts anything off without a failure: an Application has to wait two seconds for its turn if one
 // of its namespace took as long before.
-const silence = 2500 * time.Millisecond
+const quietPeriod = 2500 * time.Millisecond
 
 // expectRest waits until the operator has had nothing to ask for that long.
-func expectRest(ctx context.Context) {
+func waitForQuiet(ctx context.Context) {
 	GinkgoHelper()
 	expectNothingQueued(ctx)
 	last := begin
@@ -87,5 +87,5 @@ func expectRest(ctx context.Context) {
 		last = mark()
 		g.Expect(operatorRequests(since)).To(BeEmpty())
 		g.Expect(env.Queued(ctx)).To(BeZero(), "the operator's queue should be empty")
-	}).WithContext(ctx).WithPolling(silence).Should(Succeed())
+	}).WithContext(ctx).WithPolling(quietPeriod).Should(Succeed())
 }

@@ -63,8 +63,8 @@ func lines(rights []harness.Right) string {
 
 // The operator is granted nothing that no process needed.
 var _ = ReportAfterSuite("least privilege", func(report Report) {
-	played := report.SuiteConfig
-	if len(played.FocusStrings)+len(played.SkipStrings)+len(played.FocusFiles)+len(played.SkipFiles) > 0 || played.LabelFilter != "" || !report.SuiteSucceeded {
+	config := report.SuiteConfig
+	if len(config.FocusStrings)+len(config.SkipStrings)+len(config.FocusFiles)+len(config.SkipFiles) > 0 || config.LabelFilter != "" || !report.SuiteSucceeded {
 		return // a part of the suite needs a part of the rights
 	}
 	processes, without := 0, map[string]int{}
@@ -79,7 +79,7 @@ var _ = ReportAfterSuite("least privilege", func(report Report) {
 			}
 		}
 	}
-	Expect(processes).To(Equal(played.ParallelTotal))
+	Expect(processes).To(Equal(config.ParallelTotal))
 	maps.DeleteFunc(without, func(_ string, count int) bool { return count < processes })
 	Expect(slices.Collect(maps.Keys(without))).To(ConsistOf(strings.Split(lines(provedElsewhere), "\n")), "only the permissions in provedElsewhere should be unused")
 })
@@ -104,7 +104,7 @@ var _ = Describe("The shipped roles", func() {
 	})
 
 	It("add Applications to the view, edit and admin roles of a namespace", func(ctx context.Context) {
-		s, other := newSpace(ctx), newSpace(ctx)
+		s, other := newTestNamespace(ctx), newTestNamespace(ctx)
 		for _, role := range []string{"view", "edit", "admin"} {
 			Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
 				ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: role},

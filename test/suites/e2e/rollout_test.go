@@ -20,11 +20,11 @@ const progressing = "False " + v1alpha1.ReasonProgressing
 
 var _ = Describe("A rollout", func() {
 	var (
-		s *space
-		w *witness
+		s *testNamespace
+		w *recorder
 	)
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 		w = s.watch()
 	})
 
@@ -51,9 +51,9 @@ var _ = Describe("A rollout", func() {
 			g.Expect(status.DeploymentStatus).To(HaveValue(Equal(s.deployment(ctx, "web").Status)))
 			g.Expect(ptr.Deref(status.ServiceStatus, corev1.ServiceStatus{})).To(Equal(s.service(ctx, "web").Status))
 		}).WithContext(ctx).Should(Succeed())
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(progressing, rolledOut))
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(progressing, rolledOut))
 		Expect(w.phases(ctx, s, "web")).To(HaveExactElements(v1alpha1.PhasePending, v1alpha1.PhaseRunning))
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 		Eventually(s.events).WithContext(ctx).WithArguments("web").Should(ConsistOf("Normal RolledOut"))
 	})
 
@@ -67,7 +67,7 @@ var _ = Describe("A rollout", func() {
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, progressing)
 		s.kubectl(ctx, "rollout", "resume", "deployment/web")
 		s.expectReady(ctx, "web")
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 	})
 
 	It("of a new image creates one ReplicaSet, and the Application is Ready only when the rollout is complete", func(ctx context.Context) {
@@ -88,10 +88,10 @@ var _ = Describe("A rollout", func() {
 		after := s.expectReady(ctx, "web")
 		Expect(after.Generation).To(Equal(before.Generation + 1))
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2))
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionReady)).To(HaveExactElements(
 			progressing, rolledOut, progressing, rolledOut))
-		Expect(w.course(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
-		w.expectTruth(ctx, s, "web")
+		Expect(w.conditionHistory(ctx, s, "web", v1alpha1.ConditionSynced)).To(HaveExactElements("True Synced"))
+		w.expectAccurateStatus(ctx, s, "web")
 	})
 
 	It("of a new port number keeps the cluster IP and moves the endpoints to the new port", func(ctx context.Context) {
@@ -111,7 +111,7 @@ var _ = Describe("A rollout", func() {
 		Expect(s.deployment(ctx, "web").Spec.Template.Spec.Containers[0].Ports).To(HaveExactElements(HaveField("ContainerPort", int32(9090))))
 		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(9090, 9090, 9090))
 		Expect(s.replicaSets(ctx, "web")).To(HaveLen(2))
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 	})
 
 	It("of a renamed port with a broken image keeps the endpoints when the Service targets the port by number", func(ctx context.Context) {
@@ -121,7 +121,7 @@ var _ = Describe("A rollout", func() {
 		s.apply(ctx, "web", "image: '"+brokenImage+"', replicas: 2, port: 8080, expose: ClusterIP, portName: http"+byNumber)
 		Eventually(func() intstr.IntOrString { return s.service(ctx, "web").Spec.Ports[0].TargetPort }).Should(Equal(intstr.FromInt32(8080)))
 		Eventually(func() int { return len(s.replicaSets(ctx, "web")) }).Should(Equal(2))
-		expectRest(ctx)
+		waitForQuiet(ctx)
 		Eventually(s.readyEndpoints).WithContext(ctx).WithArguments("web").Should(HaveExactElements(8080, 8080))
 
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 8080, expose: ClusterIP, portName: http"+byNumber)
@@ -135,11 +135,11 @@ var _ = Describe("A rollout", func() {
 	It("is not reported as Ready until the new pods have been ready for minReadySeconds", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 2")
 		s.expectReady(ctx, "web")
-		expectRest(ctx) // nothing claims what the next change makes untrue
+		waitForQuiet(ctx) // nothing claims what the next change makes untrue
 		s.applyAsPlatform(ctx, "web", "minReadySeconds: 2")
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
 		s.expectReady(ctx, "web")
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 		Expect(s.deployment(ctx, "web").Spec.MinReadySeconds).To(BeEquivalentTo(2), "the other manager's field should be kept")
 	})
 
@@ -159,14 +159,14 @@ var _ = Describe("A rollout", func() {
 			}).WithContext(ctx).Should(Succeed())
 		}
 		s.expectReady(ctx, "web")
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 		Expect(operatorWrites(begin, cluster.InNamespace(s.name), cluster.OnResource("deployments"), cluster.Except(cluster.WithCode(409)))).
 			To(HaveLen(len(specs)), "there should be one apply per change, apart from lost races")
 	})
 })
 
 // readyEndpoints returns the port of each endpoint of a Service that takes traffic.
-func (s *space) readyEndpoints(ctx context.Context, service string) ([]int, error) {
+func (s *testNamespace) readyEndpoints(ctx context.Context, service string) ([]int, error) {
 	slices := &discoveryv1.EndpointSliceList{}
 	err := env.Client.List(ctx, slices, client.InNamespace(s.name), client.MatchingLabels{discoveryv1.LabelServiceName: service})
 	var ports []int

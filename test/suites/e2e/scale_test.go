@@ -14,7 +14,7 @@ const autoscaler = "kube-controller-manager"
 
 var _ = Describe("An Application with replicas: 0", func() {
 	It("owns the count, runs no pods and is Ready", func(ctx context.Context) {
-		s := newSpace(ctx)
+		s := newTestNamespace(ctx)
 		w := s.watch()
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 2, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
@@ -33,6 +33,6 @@ var _ = Describe("An Application with replicas: 0", func() {
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
 		s.expectReady(ctx, "web")
 		Expect(s.pods(ctx, "web")).To(HaveLen(1))
-		w.expectTruth(ctx, s, "web")
+		w.expectAccurateStatus(ctx, s, "web")
 	})
 })

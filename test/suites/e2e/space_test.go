@@ -24,11 +24,11 @@ import (
 const userManager = "user"
 
 // space is a namespace in which a story happens.
-type space struct {
+type testNamespace struct {
 	name string
 }
 
-func newSpace(ctx context.Context) *space {
+func newTestNamespace(ctx context.Context) *testNamespace {
 	GinkgoHelper()
 	name, err := env.CreateNamespace(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -37,14 +37,14 @@ func newSpace(ctx context.Context) *space {
 			return env.Client.DeleteAllOf(ctx, &v1alpha1.Application{}, client.InNamespace(name))
 		}).WithContext(ctx).Should(Succeed())
 	})
-	s := &space{name: name}
+	s := &testNamespace{name: name}
 	// Pods are refused without it, and that stays in their ReplicaSet's status.
 	Eventually(s.exists).WithContext(ctx).WithArguments("default", &corev1.ServiceAccount{}).Should(BeTrue())
 	return s
 }
 
 // apply applies an Application with this spec, as its user.
-func (s *space) apply(ctx context.Context, name, spec string) {
+func (s *testNamespace) apply(ctx context.Context, name, spec string) {
 	GinkgoHelper()
 	manifest := fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {name: %s}\nspec: {%s}\n",
 		v1alpha1.SchemeGroupVersion, v1alpha1.Kind, name, spec)
@@ -52,7 +52,7 @@ func (s *space) apply(ctx context.Context, name, spec string) {
 }
 
 // applyAsPlatform waits for a Deployment and sets a field of its spec, as somebody who cares about nothing else of it.
-func (s *space) applyAsPlatform(ctx context.Context, deployment, spec string) {
+func (s *testNamespace) applyAsPlatform(ctx context.Context, deployment, spec string) {
 	GinkgoHelper()
 	Eventually(s.exists).WithContext(ctx).WithArguments(deployment, &appsv1.Deployment{}).Should(BeTrue())
 	Expect(env.ApplyYAML(ctx, "platform", s.name, fmt.Sprintf(
@@ -60,50 +60,50 @@ func (s *space) applyAsPlatform(ctx context.Context, deployment, spec string) {
 }
 
 // delete deletes an Application, and only the one that is meant.
-func (s *space) delete(ctx context.Context, app *v1alpha1.Application) {
+func (s *testNamespace) delete(ctx context.Context, app *v1alpha1.Application) {
 	GinkgoHelper()
 	Expect(env.Client.Delete(ctx, app, client.Preconditions{UID: &app.UID})).To(Succeed())
 }
 
-func (s *space) kubectl(ctx context.Context, args ...string) string {
+func (s *testNamespace) kubectl(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	output, err := env.Kubectl(ctx, append([]string{"--namespace=" + s.name}, args...)...)
 	Expect(err).NotTo(HaveOccurred())
 	return output
 }
 
-func (s *space) key(name string) client.ObjectKey {
+func (s *testNamespace) key(name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: s.name, Name: name}
 }
 
-func (s *space) application(ctx context.Context, name string) *v1alpha1.Application {
+func (s *testNamespace) application(ctx context.Context, name string) *v1alpha1.Application {
 	GinkgoHelper()
 	return get(ctx, s, name, &v1alpha1.Application{})
 }
 
-func (s *space) deployment(ctx context.Context, name string) *appsv1.Deployment {
+func (s *testNamespace) deployment(ctx context.Context, name string) *appsv1.Deployment {
 	GinkgoHelper()
 	return get(ctx, s, name, &appsv1.Deployment{})
 }
 
-func (s *space) service(ctx context.Context, name string) *corev1.Service {
+func (s *testNamespace) service(ctx context.Context, name string) *corev1.Service {
 	GinkgoHelper()
 	return get(ctx, s, name, &corev1.Service{})
 }
 
-func get[T client.Object](ctx context.Context, s *space, name string, into T) T {
+func get[T client.Object](ctx context.Context, s *testNamespace, name string, into T) T {
 	GinkgoHelper()
 	Expect(env.Client.Get(ctx, s.key(name), into)).To(Succeed())
 	return into
 }
 
-func (s *space) exists(ctx context.Context, name string, object client.Object) (bool, error) {
+func (s *testNamespace) exists(ctx context.Context, name string, object client.Object) (bool, error) {
 	err := env.Client.Get(ctx, s.key(name), object)
 	return err == nil, client.IgnoreNotFound(err)
 }
 
 // pods lists the pods that an Application selects, those on their way out left out.
-func (s *space) pods(ctx context.Context, name string) ([]corev1.Pod, error) {
+func (s *testNamespace) pods(ctx context.Context, name string) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
 	err := env.Client.List(ctx, list, client.InNamespace(s.name), client.MatchingLabels(v1alpha1.SelectorLabels(name)))
 	var staying []corev1.Pod
@@ -116,7 +116,7 @@ func (s *space) pods(ctx context.Context, name string) ([]corev1.Pod, error) {
 }
 
 // replicaSets lists the ReplicaSets of an Application, those scaled to zero as well.
-func (s *space) replicaSets(ctx context.Context, name string) []appsv1.ReplicaSet {
+func (s *testNamespace) replicaSets(ctx context.Context, name string) []appsv1.ReplicaSet {
 	GinkgoHelper()
 	list := &appsv1.ReplicaSetList{}
 	Expect(env.Client.List(ctx, list, client.InNamespace(s.name), client.MatchingLabels(v1alpha1.SelectorLabels(name)))).To(Succeed())
@@ -124,7 +124,7 @@ func (s *space) replicaSets(ctx context.Context, name string) []appsv1.ReplicaSe
 }
 
 // events returns the reasons of the operator's Events about an Application, the first Event first.
-func (s *space) events(ctx context.Context, name string) ([]string, error) {
+func (s *testNamespace) events(ctx context.Context, name string) ([]string, error) {
 	list := &eventsv1.EventList{}
 	err := env.Client.List(ctx, list, client.InNamespace(s.name))
 	var reasons []string
@@ -138,7 +138,7 @@ func (s *space) events(ctx context.Context, name string) ([]string, error) {
 
 // condition returns "STATUS REASON" of a condition, "absent" without it, and "outdated" as long as the status does not
 // speak of the newest spec.
-func (s *space) condition(ctx context.Context, name, conditionType string) (string, error) {
+func (s *testNamespace) condition(ctx context.Context, name, conditionType string) (string, error) {
 	app := &v1alpha1.Application{}
 	if err := env.Client.Get(ctx, s.key(name), app); err != nil {
 		return "", err
@@ -163,7 +163,7 @@ func conditionOf(app *v1alpha1.Application, conditionType string) string {
 const rolledOut = "True " + v1alpha1.ReasonRolledOut
 
 // expectReady waits until the newest spec is Ready, and checks that the rest of the status fits.
-func (s *space) expectReady(ctx context.Context, name string) *v1alpha1.Application {
+func (s *testNamespace) expectReady(ctx context.Context, name string) *v1alpha1.Application {
 	GinkgoHelper()
 	var app *v1alpha1.Application
 	// All that follows is about the very version that says Ready.
@@ -179,13 +179,13 @@ func (s *space) expectReady(ctx context.Context, name string) *v1alpha1.Applicat
 	return app
 }
 
-func (s *space) expectCondition(ctx context.Context, name, conditionType, want string) {
+func (s *testNamespace) expectCondition(ctx context.Context, name, conditionType, want string) {
 	GinkgoHelper()
 	Eventually(s.condition).WithContext(ctx).WithArguments(name, conditionType).Should(Equal(want))
 }
 
 // forceReconciles makes the operator look at an Application again and again, by a label that means nothing to it.
-func (s *space) forceReconciles(ctx context.Context, name string, times int) {
+func (s *testNamespace) forceReconciles(ctx context.Context, name string, times int) {
 	GinkgoHelper()
 	for n := range times {
 		before, err := reconciles(ctx)
@@ -197,7 +197,7 @@ func (s *space) forceReconciles(ctx context.Context, name string, times int) {
 }
 
 // label sets a label of an Application; without a value it removes it.
-func (s *space) label(ctx context.Context, name, key, value string) {
+func (s *testNamespace) label(ctx context.Context, name, key, value string) {
 	GinkgoHelper()
 	if value == "" {
 		value = "null"

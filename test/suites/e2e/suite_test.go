@@ -17,7 +17,7 @@ import (
 )
 
 // glance is the polling interval of this suite.
-const glance = 100 * time.Millisecond
+const pollingInterval = 100 * time.Millisecond
 
 var (
 	env *harness.Environment
@@ -30,8 +30,8 @@ var (
 func TestEndToEnd(t *testing.T) { suite.Run(t, "End to end") }
 
 var _ = BeforeSuite(func(ctx context.Context) {
-	SetDefaultEventuallyPollingInterval(glance)
-	SetDefaultConsistentlyPollingInterval(glance)
+	SetDefaultEventuallyPollingInterval(pollingInterval)
+	SetDefaultConsistentlyPollingInterval(pollingInterval)
 
 	env = suite.Start(ctx, harness.Options{Controllers: true, Shipped: true, APIServerArgs: []string{suite.EnforceOwnerReferences}})
 	var err error
@@ -47,7 +47,7 @@ var _ = BeforeEach(func() {
 // These invariants hold for every spec.
 var _ = AfterEach(func() {
 	Expect(env.OperatorFailure()).To(Succeed())
-	expectPoliteWrites(begin)
+	expectWellBehavedWrites(begin)
 })
 
 // AfterSuite also checks the requests that were sent between specs.
@@ -57,6 +57,6 @@ var _ = AfterSuite(func(ctx SpecContext) {
 	}
 	Expect(env.OperatorFailure()).To(Succeed())
 	Expect(env.StopOperator()).To(Succeed(), "the operator should exit gracefully")
-	expectPoliteWrites(cluster.Mark{})
+	expectWellBehavedWrites(cluster.Mark{})
 	expectLeastPrivilege(ctx)
 })

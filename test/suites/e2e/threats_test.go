@@ -17,7 +17,7 @@ import (
 
 // What deploy/docs/security.md says of somebody who may create Applications, and nothing else.
 var _ = Describe("An author of Applications", func() {
-	var s *space
+	var s *testNamespace
 
 	// create creates an Application as somebody who has no other right.
 	create := func(ctx context.Context, name string) {
@@ -43,23 +43,23 @@ var _ = Describe("An author of Applications", func() {
 	}
 
 	// awaitRefusal waits until the API server refuses pods for what was just set up. Its admission hears of that a little later.
-	awaitRefusal := func(ctx context.Context, words string) {
+	awaitPodRejection := func(ctx context.Context, text string) {
 		GinkgoHelper()
 		pod := &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "refused"},
 			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
 		}
 		Eventually(func() error { return env.Client.Create(ctx, pod.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
-			Should(MatchError(ContainSubstring(words)))
+			Should(MatchError(ContainSubstring(text)))
 	}
 
 	BeforeEach(func(ctx context.Context) {
-		s = newSpace(ctx)
+		s = newTestNamespace(ctx)
 	})
 
 	It("cannot bypass the namespace's Pod Security level", func(ctx context.Context) {
 		Expect(env.MergeYAML(ctx, "platform", s.namespace(), "{metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}}")).To(Succeed())
-		awaitRefusal(ctx, "violates PodSecurity")
+		awaitPodRejection(ctx, "violates PodSecurity")
 		create(ctx, "web")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
 		Expect(s.application(ctx, "web").Status.DeploymentStatus.Conditions).To(ContainElement(HaveField("Message", ContainSubstring("violates PodSecurity"))))
@@ -71,7 +71,7 @@ var _ = Describe("An author of Applications", func() {
 			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "none"},
 			Spec:       corev1.ResourceQuotaSpec{Hard: corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}},
 		})).To(Succeed())
-		awaitRefusal(ctx, "exceeded quota: none")
+		awaitPodRejection(ctx, "exceeded quota: none")
 		create(ctx, "web")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
 		Expect(s.application(ctx, "web").Status.Message).To(Equal("Deployment web cannot create its pods: exceeded quota: none, requested: pods=1, limited: pods=0"))

@@ -18,7 +18,7 @@ import (
 
 // expectTruth asserts that no version of an Application ever claimed more than was true when it was written, and that
 // no condition flapped. It passes over Applications with the uids in except.
-func (w *witness) expectTruth(ctx context.Context, s *space, name string, except ...types.UID) {
+func (w *recorder) expectAccurateStatus(ctx context.Context, s *testNamespace, name string, except ...types.UID) {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
 	versions := slices.DeleteFunc(history[*v1alpha1.Application](w.applications, name), func(app *v1alpha1.Application) bool {
@@ -32,13 +32,13 @@ func (w *witness) expectTruth(ctx context.Context, s *space, name string, except
 			Expect(kstatus(app)).NotTo(Equal(statusCurrent), describe(app))
 		}
 		if i > 0 {
-			expectSteadyTimes(versions[i-1], app)
+			expectStableTransitionTimes(versions[i-1], app)
 		}
 	}
 }
 
 // expectRolledOut asserts that an Application's Deployment and pods served its spec when this version was written.
-func (w *witness) expectRolledOut(app *v1alpha1.Application) {
+func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 	GinkgoHelper()
 	Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning), describe(app))
 	deployment, ok := w.deployments.at(app.ResourceVersion)[app.Name].(*appsv1.Deployment)
@@ -74,7 +74,7 @@ func (w *witness) expectRolledOut(app *v1alpha1.Application) {
 }
 
 // expectSteadyTimes asserts that a condition's time moves just when its status does.
-func expectSteadyTimes(before, after *v1alpha1.Application) {
+func expectStableTransitionTimes(before, after *v1alpha1.Application) {
 	GinkgoHelper()
 	if before.UID != after.UID {
 		return
@@ -88,7 +88,7 @@ func expectSteadyTimes(before, after *v1alpha1.Application) {
 }
 
 // course returns how a condition went from version to version, each step once.
-func (w *witness) course(ctx context.Context, s *space, name, conditionType string) []string {
+func (w *recorder) conditionHistory(ctx context.Context, s *testNamespace, name, conditionType string) []string {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
 	var steps []string
@@ -101,7 +101,7 @@ func (w *witness) course(ctx context.Context, s *space, name, conditionType stri
 }
 
 // phases returns how the phase went.
-func (w *witness) phases(ctx context.Context, s *space, name string) []v1alpha1.ApplicationPhase {
+func (w *recorder) phases(ctx context.Context, s *testNamespace, name string) []v1alpha1.ApplicationPhase {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
 	var steps []v1alpha1.ApplicationPhase

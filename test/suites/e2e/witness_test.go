@@ -22,26 +22,26 @@ import (
 
 // witness sees every version of the Applications of a namespace and of what becomes of them. Resource versions order
 // what it saw across kinds: they come from one store.
-type witness struct {
-	applications, deployments, services, pods *record
+type recorder struct {
+	applications, deployments, services, pods *versionLog
 }
 
 // record holds every version of the objects of a kind, in their order.
-type record struct {
+type versionLog struct {
 	list client.ObjectList
 
 	mu       sync.Mutex
-	versions []sighting
+	versions []objectVersion
 }
 
 // sighting is one version of an object. A deletion has the version at which it happened.
-type sighting struct {
+type objectVersion struct {
 	object  client.Object
 	deleted bool
 }
 
 // watch lets a witness see all that happens in the space from now on.
-func (s *space) watch() *witness {
+func (s *testNamespace) watch() *recorder {
 	GinkgoHelper()
 	// The watches end with the spec.
 	ctx, cancel := context.WithCancel(context.Background())
@@ -50,25 +50,25 @@ func (s *space) watch() *witness {
 		cancel()
 		running.Wait()
 	})
-	w := &witness{
-		applications: &record{list: &v1alpha1.ApplicationList{}},
-		deployments:  &record{list: &appsv1.DeploymentList{}},
-		services:     &record{list: &corev1.ServiceList{}},
-		pods:         &record{list: &corev1.PodList{}},
+	w := &recorder{
+		applications: &versionLog{list: &v1alpha1.ApplicationList{}},
+		deployments:  &versionLog{list: &appsv1.DeploymentList{}},
+		services:     &versionLog{list: &corev1.ServiceList{}},
+		pods:         &versionLog{list: &corev1.PodList{}},
 	}
-	for _, r := range []*record{w.applications, w.deployments, w.services, w.pods} {
+	for _, r := range []*versionLog{w.applications, w.deployments, w.services, w.pods} {
 		events := r.start(ctx, s)
 		running.Go(func() { r.run(events) })
 	}
 	return w
 }
 
-func (r *record) start(ctx context.Context, s *space) watch.Interface {
+func (r *versionLog) start(ctx context.Context, s *testNamespace) watch.Interface {
 	GinkgoHelper()
 	list := r.list.DeepCopyObject().(client.ObjectList)
 	Expect(watcher.List(ctx, list, client.InNamespace(s.name))).To(Succeed())
 	Expect(apimeta.EachListItem(list, func(object runtime.Object) error {
-		r.versions = append(r.versions, sighting{object: object.(client.Object)})
+		r.versions = append(r.versions, objectVersion{object: object.(client.Object)})
 		return nil
 	})).To(Succeed())
 	events, err := watcher.Watch(ctx, list, client.InNamespace(s.name),
@@ -77,28 +77,28 @@ func (r *record) start(ctx context.Context, s *space) watch.Interface {
 	return events
 }
 
-func (r *record) run(events watch.Interface) {
+func (r *versionLog) run(events watch.Interface) {
 	for event := range events.ResultChan() {
 		object, ok := event.Object.(client.Object)
 		if !ok {
 			continue
 		}
 		r.mu.Lock()
-		r.versions = append(r.versions, sighting{object: object, deleted: event.Type == watch.Deleted})
+		r.versions = append(r.versions, objectVersion{object: object, deleted: event.Type == watch.Deleted})
 		r.mu.Unlock()
 	}
 }
 
-func (r *record) all() []sighting {
+func (r *versionLog) all() []objectVersion {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clip(r.versions)
 }
 
 // catchUp waits until the witness has seen all that is in the space now.
-func (w *witness) catchUp(ctx context.Context, s *space) {
+func (w *recorder) catchUp(ctx context.Context, s *testNamespace) {
 	GinkgoHelper()
-	for _, r := range []*record{w.applications, w.deployments, w.services, w.pods} {
+	for _, r := range []*versionLog{w.applications, w.deployments, w.services, w.pods} {
 		list := r.list.DeepCopyObject().(client.ObjectList)
 		Expect(watcher.List(ctx, list, client.InNamespace(s.name))).To(Succeed())
 		Expect(apimeta.EachListItem(list, func(object runtime.Object) error {
@@ -108,7 +108,7 @@ func (w *witness) catchUp(ctx context.Context, s *space) {
 	}
 }
 
-func (r *record) saw(object client.Object) bool {
+func (r *versionLog) saw(object client.Object) bool {
 	for _, seen := range r.all() {
 		if seen.object.GetUID() == object.GetUID() && !newer(object.GetResourceVersion(), seen.object.GetResourceVersion()) {
 			return true
@@ -118,7 +118,7 @@ func (r *record) saw(object client.Object) bool {
 }
 
 // history returns all versions of the objects of this name, deletions left out.
-func history[T client.Object](r *record, name string) []T {
+func history[T client.Object](r *versionLog, name string) []T {
 	var versions []T
 	for _, seen := range r.all() {
 		if seen.object.GetName() == name && !seen.deleted {
@@ -129,7 +129,7 @@ func history[T client.Object](r *record, name string) []T {
 }
 
 // at returns the objects as they were at a resource version, by name.
-func (r *record) at(resourceVersion string) map[string]client.Object {
+func (r *versionLog) at(resourceVersion string) map[string]client.Object {
 	objects := map[string]client.Object{}
 	for _, seen := range r.all() {
 		switch object := seen.object; {
@@ -150,12 +150,12 @@ func newer(a, b string) bool {
 }
 
 // lives returns the UIDs of all objects that have had this name.
-func (r *record) lives(name string) []types.UID {
-	var lives []types.UID
+func (r *versionLog) uidsOf(name string) []types.UID {
+	var found []types.UID
 	for _, object := range r.all() {
-		if uid := object.object.GetUID(); object.object.GetName() == name && !slices.Contains(lives, uid) {
-			lives = append(lives, uid)
+		if uid := object.object.GetUID(); object.object.GetName() == name && !slices.Contains(found, uid) {
+			found = append(found, uid)
 		}
 	}
-	return lives
+	return found
 }
