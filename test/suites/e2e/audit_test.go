@@ -13,13 +13,13 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// mark is the present end of the audit log.
+// mark returns the current end of the audit log.
 func mark() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
 
-// operatorRequests are the operator's requests since m, those of an operator at rest left out.
+// operatorRequests returns the operator's requests since m, excluding those that an idle operator also sends.
 func operatorRequests(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	events, err := env.OperatorRequests(m, filters...)
@@ -27,7 +27,7 @@ func operatorRequests(m cluster.Mark, filters ...cluster.Filter) cluster.Events 
 	return events
 }
 
-// operatorWrites are the operator's writes since m, Events left out.
+// operatorWrites returns the operator's writes since m, excluding Events.
 func operatorWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	events, err := env.OperatorWrites(m, filters...)
@@ -35,7 +35,7 @@ func operatorWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return events
 }
 
-// requestsOfAnyone are all requests since m.
+// allRequests returns the completed requests of all users since m.
 func allRequests(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	events, err := env.Audit().Since(m, append(filters, cluster.Complete())...)
@@ -43,7 +43,8 @@ func allRequests(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return events
 }
 
-// expectPoliteWrites adds to suite.ExpectValidWrites that the API server answered each write and accepted each status.
+// expectWellBehavedWrites extends suite.ExpectValidWrites: every write must have a response, and the API server must
+// have accepted every status as valid.
 func expectWellBehavedWrites(since cluster.Mark) {
 	GinkgoHelper()
 	// If the operator is killed, the API server may receive an incomplete request.
@@ -57,12 +58,13 @@ func expectWellBehavedWrites(since cluster.Mark) {
 		To(BeEmpty(), "every status should fit the CRD's schema")
 }
 
-// meantForAnother selects what was refused since an object of the name had come that is another one.
+// hasUIDMismatch reports whether a request was rejected because its object had been replaced by another of the same
+// name.
 func hasUIDMismatch(e cluster.Event) bool {
 	return strings.Contains(e.ResponseStatus.Message, "metadata.uid")
 }
 
-// child reads the parts of a child that tell whom it belongs to, from a body in the audit log.
+// child holds the identity and the owners of a child, decoded from a request or response body in the audit log.
 type child struct {
 	Metadata struct {
 		UID             types.UID               `json:"uid"`

@@ -12,13 +12,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// goodImage and brokenImage differ in whether their pods become ready.
+// Pods with goodImage become ready; pods with brokenImage never do.
 const (
 	goodImage   = "registry.example/web:1"
 	brokenImage = "registry.example/" + cluster.BrokenImage + ":2"
 )
 
-// deadlineExceeded is what Ready says once the Deployment has given up, stalled what Stalled says.
+// The results of conditionOf for Ready and Stalled once the Deployment has exceeded its progress deadline.
 const (
 	deadlineExceeded = "False " + v1alpha1.ReasonProgressDeadlineExceeded
 	stalled          = "True " + v1alpha1.ReasonProgressDeadlineExceeded

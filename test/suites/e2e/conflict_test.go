@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// restartedAt is the annotation by which kubectl restarts a roll-out.
+// restartedAt is the pod template annotation that kubectl rollout restart sets.
 const restartedAt = "kubectl.kubernetes.io/restartedAt"
 
 var _ = Describe("Running kubectl rollout on the Deployment", func() {
@@ -82,7 +82,7 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 		take.Env = like.Env
 		output, err := take.CombinedOutput()
 		Expect(err).NotTo(HaveOccurred(), string(output))
-		waitForQuiet(ctx) // it has heard of that
+		waitForQuiet(ctx) // so that the operator has seen the take
 
 		s.apply(ctx, "web", "image: 'registry.example/web:3'")
 		s.expectReady(ctx, "web")
@@ -90,8 +90,8 @@ var _ = Describe("Running kubectl rollout on the Deployment", func() {
 	})
 })
 
-// expectConflict waits until an Application tells of exactly this contested field of its Deployment, in every way that
-// people and tools read.
+// expectConflict waits until an Application reports exactly this conflict on its Deployment, in its conditions, in
+// status.conflicts, in the message and through kstatus.
 func (s *testNamespace) expectConflict(ctx context.Context, name, field, manager, subresource string) {
 	GinkgoHelper()
 	for conditionType, want := range map[string]string{
@@ -115,7 +115,8 @@ func (s *testNamespace) expectConflict(ctx context.Context, name, field, manager
 	Expect(kstatus(app)).To(Equal(statusFailed))
 }
 
-// expectSteadyTimes asserts that the time of each condition moved just when its status did.
+// expectStableTransitionTimes asserts that, across all recorded versions of an Application, a condition's
+// lastTransitionTime changed only when its status did.
 func (w *recorder) expectStableTransitionTimes(ctx context.Context, s *testNamespace, name string) {
 	GinkgoHelper()
 	w.catchUp(ctx, s)

@@ -54,7 +54,7 @@ var _ = Describe("An operator crash", func() {
 	})
 })
 
-// changeAll changes all Applications of a crowd at once: each change adds, changes and removes fields.
+// changeAll edits the given number of Applications concurrently. Each change number adds, modifies and removes fields.
 func (s *testNamespace) changeAll(ctx context.Context, applications, change int) {
 	GinkgoHelper()
 	var running sync.WaitGroup

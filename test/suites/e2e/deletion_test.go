@@ -14,14 +14,15 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// webApplication names the Application for kubectl, by its group: others have a kind of this name, too.
+// webApplication is the kubectl argument for the Application web. It includes the group, because other projects also
+// define a kind Application.
 const webApplication = "applications.application.mycompany.io/web"
 
 var _ = Describe("Deleting an Application", func() {
 	var (
 		s *testNamespace
 		w *recorder
-		// deleted is the point from which on nothing may be written for the Application.
+		// deleted marks the start of the deletion, after which the operator may write only the Application's status.
 		deleted cluster.Mark
 	)
 	BeforeEach(func(ctx context.Context) {
@@ -110,7 +111,7 @@ var _ = Describe("Deleting a child", func() {
 	})
 })
 
-// expectOneLife asserts that no child of an Application was ever replaced.
+// expectNeverReplaced asserts that only one Deployment and one Service ever had this name.
 func (w *recorder) expectNeverReplaced(name string) {
 	GinkgoHelper()
 	Expect(w.deployments.uidsOf(name)).To(HaveLen(1), "the Deployment should never be replaced")

@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// startAutoscaler runs the HorizontalPodAutoscaler's controller, until the spec ends. Without metrics it still keeps what
-// it scales between the least and the largest number of replicas.
+// startAutoscaler runs the HorizontalPodAutoscaler controller until the test ends. Even without metrics, the controller
+// keeps its targets between minReplicas and maxReplicas.
 func startAutoscaler() {
 	GinkgoHelper()
 	kubeconfig, err := env.KubeconfigFor("system:kube-controller-manager")
@@ -37,19 +37,21 @@ func startAutoscaler() {
 	})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() {
-		_ = process.Kill() // its end is all that counts
+		_ = process.Kill() // only the exit matters, which the next line waits for
 		<-process.Done()
 	})
 }
 
-// autoscale keeps what is named between two numbers of replicas.
+// autoscale applies a HorizontalPodAutoscaler for the object web. The target holds its apiVersion and kind in YAML flow
+// style.
 func (s *testNamespace) autoscale(ctx context.Context, target string, minReplicas, maxReplicas int) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, userManager, s.name, fmt.Sprintf(`{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web},
 		spec: {scaleTargetRef: {%s, name: web}, minReplicas: %d, maxReplicas: %d}}`, target, minReplicas, maxReplicas))).To(Succeed())
 }
 
-// counts returns the numbers of replicas that the Deployment of a name ever had, each as often as it was reached.
+// replicaHistory returns the successive values of the named Deployment's .spec.replicas, without consecutive
+// duplicates.
 func (w *recorder) replicaHistory(ctx context.Context, s *testNamespace, name string) []int32 {
 	GinkgoHelper()
 	w.catchUp(ctx, s)

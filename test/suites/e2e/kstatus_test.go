@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// What tools such as Flux and kpt take an Application for.
+// The statuses that kstatus computes for tools such as Flux and kpt.
 const (
 	statusTerminating = "Terminating"
 	statusInProgress  = "InProgress"

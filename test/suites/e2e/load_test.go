@@ -15,19 +15,21 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// metricsAPI serves what autoscalers read of the resources that pods use. In other clusters, metrics-server does.
+// metricsAPI is a CRD that stands in for metrics-server, so that tests can write the pod metrics that autoscalers read.
 const metricsAPI = `{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: pods.metrics.k8s.io,
 	annotations: {api-approved.kubernetes.io: "unapproved, for tests"}}, spec: {group: metrics.k8s.io, scope: Namespaced,
 	names: {plural: pods, singular: pod, kind: PodMetrics, listKind: PodMetricsList}, versions: [{name: v1beta1, served: true, storage: true,
 	schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}`
 
-// use reports that each pod of an Application uses this much memory, and nothing of pods that are gone.
+// reportMemory sets the memory usage metric of each pod of an Application, and deletes the metrics of pods that are
+// gone.
 func (s *testNamespace) reportMemory(ctx context.Context, name, memory string) error {
 	pods, err := s.pods(ctx, name)
 	if err != nil {
 		return err
 	}
-	// The autoscaler may look at any moment. It guesses what pods without metrics use, so the others go last.
+	// The autoscaler may read the metrics at any time, and estimates missing ones. So write the new metrics before
+	// deleting the stale ones.
 	present := map[string]bool{}
 	for _, pod := range pods {
 		present[pod.Name] = true

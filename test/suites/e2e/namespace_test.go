@@ -21,10 +21,11 @@ import (
 var _ = Describe("A namespace that is being deleted", func() {
 	const (
 		applications = 8
-		// An Application is looked at when either child ends, when its status is written, and when another Application ends. Each time the
-		// operator may try to create both.
+		// tries bounds the rejected writes per Application. An Application is reconciled when either child is deleted,
+		// when its status is written, and when another Application is deleted. Each reconcile may try to create both
+		// children.
 		tries = 10
-		// held is longer than the next retries would take.
+		// noRetryPeriod is longer than the first few back-off delays.
 		noRetryPeriod = 12 * time.Second
 	)
 
@@ -96,7 +97,7 @@ func (s *testNamespace) namespace() *corev1.Namespace {
 	return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.name}}
 }
 
-// items counts the objects of a kind in the space.
+// items counts the objects of the list's kind in the namespace.
 func (s *testNamespace) items(ctx context.Context, list client.ObjectList) (int, error) {
 	err := env.Client.List(ctx, list, client.InNamespace(s.name))
 	return apimeta.LenList(list), err

@@ -17,7 +17,8 @@ func startOperatorWith(ctx context.Context, flags ...string) {
 	Expect(env.StartOperator(ctx, append([]string{"--write-burst=10000"}, flags...)...)).To(Succeed())
 }
 
-// stopOperator stops the operator gracefully. If the spec does not start it again, it runs again for others.
+// stopOperator stops the operator gracefully. If the test does not restart the operator, a cleanup does so for later
+// tests.
 func stopOperator() {
 	GinkgoHelper()
 	DeferCleanup(func(ctx context.Context) {
@@ -28,8 +29,8 @@ func stopOperator() {
 	Expect(env.StopOperator()).To(Succeed())
 }
 
-// restartOperator stops the operator gracefully and starts it again, with more flags if there are any, then waits until it has looked at
-// everything.
+// restartOperator stops the operator gracefully, starts it with the additional flags, and waits until it has reconciled
+// every Application.
 func restartOperator(ctx context.Context, flags ...string) {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
@@ -48,7 +49,7 @@ func expectNothingQueued(ctx context.Context) {
 	Eventually(env.Queued).WithContext(ctx).Should(BeZero())
 }
 
-// reconciles is how often the running operator has reconciled so far.
+// reconciles returns the number of reconciles that the running operator has completed.
 func reconciles(ctx context.Context) (float64, error) {
 	return env.Reconciles(ctx)
 }

@@ -53,7 +53,7 @@ var _ = DescribeTable("spec.disruptionBudget", func(ctx context.Context, replica
 	Eventually(func() int32 { return get(ctx, s, "web", &policyv1.PodDisruptionBudget{}).Status.CurrentHealthy }).WithContext(ctx).Should(BeEquivalentTo(replicas))
 	pods, err := s.pods(ctx, "web")
 	Expect(err).NotTo(HaveOccurred())
-	// Without room for a replacement, an evicted pod stays missing.
+	// A quota of zero pods prevents the replacement of evicted pods.
 	Expect(env.ApplyYAML(ctx, userManager, s.name, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: none}, spec: {hard: {pods: 0}}}")).To(Succeed())
 	Eventually(s.kubectl).WithContext(ctx).WithArguments("get", "quota/none", "--output=jsonpath={.status.hard.pods}").Should(Equal("0"))
 	for i := range pods {

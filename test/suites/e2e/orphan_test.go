@@ -18,7 +18,7 @@ const (
 	deleteSpec = "image: '" + goodImage + "', replicas: 2, port: 80, expose: NodePort"
 )
 
-// running is what must not change of a program that goes on without its Application.
+// workload is the state that must not change when an Application's children are orphaned.
 type workload struct {
 	deployment *appsv1.Deployment
 	service    *corev1.Service
@@ -32,7 +32,7 @@ func (s *testNamespace) workload(ctx context.Context, name string) workload {
 	return workload{s.deployment(ctx, name), s.service(ctx, name), uids(pods)}
 }
 
-// expectOrphans asserts that a program runs on as before, without an owner, after the garbage collector had its say.
+// expectOrphans waits for the garbage collector, and asserts that the workload is unchanged and has no owner.
 func (s *testNamespace) expectOrphans(ctx context.Context, name string, before workload) {
 	GinkgoHelper()
 	Expect(s.exists(ctx, name, &v1alpha1.Application{})).To(BeFalse())
@@ -51,8 +51,8 @@ func (s *testNamespace) expectOrphans(ctx context.Context, name string, before w
 	}
 }
 
-// expectCollected waits until the garbage collector has removed an object whose owner is gone: it has then seen all
-// that happened before as well.
+// awaitGarbageCollector creates an object whose owner does not exist, and waits until it is deleted. By then, the
+// garbage collector has also processed all earlier changes.
 func (s *testNamespace) awaitGarbageCollector(ctx context.Context) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, userManager, s.name, `{apiVersion: v1, kind: ConfigMap, metadata: {name: lost, ownerReferences: [
@@ -60,7 +60,7 @@ func (s *testNamespace) awaitGarbageCollector(ctx context.Context) {
 	Eventually(s.exists).WithContext(ctx).WithArguments("lost", &corev1.ConfigMap{}).Should(BeFalse())
 }
 
-// consent lets an Application of the name adopt both objects of it.
+// consent adds the adopt annotation to the Deployment and the Service of the given name.
 func (s *testNamespace) consent(ctx context.Context, name string) {
 	GinkgoHelper()
 	s.kubectl(ctx, "annotate", "deployment/"+name, "service/"+name, v1alpha1.AnnotationAdopt+"="+name)

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// expectOwnership asserts that the operator owns just the fields that the Application wants: no more, no less.
+// expectOwnership asserts that the operator owns exactly the desired fields of the Deployment and the Service.
 func (s *testNamespace) expectOwnership(ctx context.Context, app *v1alpha1.Application) {
 	GinkgoHelper()
 	deployment, err := desired.Deployment(app)

@@ -73,8 +73,8 @@ var _ = It("A Service whose apply is rejected after a successful dry run still t
 	s.expectReady(ctx, "web")
 })
 
-// watchEndpoints returns a function that ends the watch, and lists the versions of EndpointSlices after which the operator's port had no
-// ready endpoint.
+// watchEndpoints watches the EndpointSlices in the namespace. The returned function stops the watch, and returns the
+// resource versions at which the operator's port had no ready endpoint.
 func (s *testNamespace) watchEndpoints(ctx context.Context) func() []string {
 	GinkgoHelper()
 	w, err := watcher.Watch(ctx, &discoveryv1.EndpointSliceList{}, client.InNamespace(s.name))

@@ -29,9 +29,10 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 		s := newTestNamespace(ctx)
 		w := s.watch()
 		images := &imagesByOwner{}
-		// misled are Applications whose Deployment is replaced amid its rollout. A ReplicaSet of the new one has the name of one that is
-		// just deleted. kube-controller-manager, if it was about to write the status of that, gets a conflict, reads the ReplicaSet anew by
-		// its name, and writes the old numbers to the new one. The Deployment then counts as rolled out until its own pods are counted.
+		// misreported holds the Applications whose Deployment is replaced during its rollout. Their status cannot be
+		// checked, because of a race in kube-controller-manager: the new ReplicaSet has the name of the deleted one, so
+		// a pending status update gets a conflict, re-reads the ReplicaSet by name, and writes the old counts to the
+		// new one. The Deployment then appears rolled out until its own pods are counted.
 		var misreported [lanes][]types.UID
 
 		By(fmt.Sprintf("replacing %d Applications %d times each, with a new image every time", lanes, rounds))
@@ -49,10 +50,11 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 					case 0:
 						s.expectReady(ctx, name)
 					case 1:
-						// Right in the operator's work.
+						// Delete the Application in the middle of its first reconcile.
 						Eventually(s.ownsDeployment).WithContext(ctx).WithArguments(app).WithPolling(5 * time.Millisecond).Should(BeTrue())
 					case 2:
-						// Right before the operator's next work, whose object is just going, too.
+						// Delete the Application just before the next reconcile, while its Deployment is being deleted
+						// too.
 						misreported[lane] = append(misreported[lane], app.UID)
 						s.expectReady(ctx, name)
 						deployment := s.deployment(ctx, name)
@@ -89,10 +91,10 @@ var _ = Describe("Rapidly deleting and re-creating Applications", func() {
 	})
 })
 
-// expectNoPosthumousChildren asserts from the audit log that no child was created for an Application that was gone or
-// going. The API server cannot make that one step, so what counts is when the operator looked at the Application for
-// the last time before it sent the create. For a new Application it looks at its cache: what it makes a moment too late the
-// garbage collector removes, as the end shows.
+// expectNoChildrenAfterDeletion asserts from the audit log that no child was re-created for a deleted Application.
+// Reading the Application and creating the child cannot be atomic, so the check uses the time of the operator's last
+// read before the creation. The first creation of a child is exempt, because it relies on the cache; the garbage
+// collector removes such a child if it comes too late.
 func expectNoChildrenAfterDeletion(since cluster.Mark, s *testNamespace) {
 	GinkgoHelper()
 	gone := map[types.UID]time.Time{}
@@ -108,7 +110,7 @@ func expectNoChildrenAfterDeletion(since cluster.Mark, s *testNamespace) {
 	reads := allRequests(since, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
 	created := operatorWrites(since, cluster.InNamespace(s.name), cluster.WithCode(201))
 	Expect(created).NotTo(BeEmpty(), "the audit log should contain the creation of children")
-	had := map[string]bool{} // children that an Application had already
+	had := map[string]bool{} // the children that each Application has already had
 	for _, e := range created {
 		for _, owner := range decode[child](e.RequestBody()).owners() {
 			child := fmt.Sprint(owner, e.ObjectRef.Resource)
@@ -121,8 +123,8 @@ func expectNoChildrenAfterDeletion(since cluster.Mark, s *testNamespace) {
 	}
 }
 
-// lastLook returns when the operator last asked for the Application of a child before it created that child. What it saw
-// before it created a former child of the name does not count.
+// lastRead returns when the operator last read the Application before the request create. It asserts that this read
+// came after the previous creation of a child of the same kind and name.
 func lastRead(reads, created cluster.Events, create cluster.Event) time.Time {
 	GinkgoHelper()
 	former := lastBefore(create, created, func(e cluster.Event) bool { return e.ObjectRef.Resource == create.ObjectRef.Resource })
@@ -131,7 +133,8 @@ func lastRead(reads, created cluster.Events, create cluster.Event) time.Time {
 	return read
 }
 
-// lastBefore returns when the last of these requests that was answered before another about the same name was sent.
+// lastBefore finds the last matching request that is for the same name as other and completed before other was
+// received. It returns the time at which that request was received, or the zero time.
 func lastBefore(other cluster.Event, requests cluster.Events, matches func(cluster.Event) bool) time.Time {
 	for _, e := range slices.Backward(requests) {
 		if e.ObjectRef.Name == other.ObjectRef.Name && matches(e) && e.StageTimestamp.Before(&other.RequestReceivedTimestamp) {
@@ -141,14 +144,14 @@ func lastBefore(other cluster.Event, requests cluster.Events, matches func(clust
 	return time.Time{}
 }
 
-// ownsDeployment reports whether the Deployment of an Application's name is its own.
+// ownsDeployment reports whether app controls the Deployment of its name.
 func (s *testNamespace) ownsDeployment(ctx context.Context, app *v1alpha1.Application) (bool, error) {
 	deployment := &appsv1.Deployment{}
 	err := env.Client.Get(ctx, client.ObjectKeyFromObject(app), deployment)
 	return metav1.IsControlledBy(deployment, app), client.IgnoreNotFound(err)
 }
 
-// imagesByOwner tells which image each Application was created with.
+// imagesByOwner maps the UID of each Application to the image that it was created with.
 type imagesByOwner struct {
 	sync.Map
 }

@@ -16,10 +16,10 @@ import (
 var _ = Describe("An operator with no pending changes", Ordered, func() {
 	const (
 		applications = 10
-		// idle is some times longer than the longest pause between two tries of what fails.
+		// idle is several times the maximum back-off, so that any retry would be seen.
 		idle       = 15 * time.Second
 		maxBackoff = 4 * time.Second
-		// watches may end by themselves, each every five minutes or so, and be started again.
+		// watches bounds the watch requests. Each watch times out about every five minutes and is restarted.
 		watches = 10
 	)
 	var s *testNamespace
@@ -45,8 +45,8 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 		for n := range applications {
 			s.expectReady(ctx, fmt.Sprint("web-", n))
 		}
-		s.kubectl(ctx, "rollout", "status", "deployment/contested") // a second pod is on its way
-		written := cluster.WithCode(200, 201)                       // the operator may hear late of what is taken, and be refused
+		s.kubectl(ctx, "rollout", "status", "deployment/contested") // waits for the second pod
+		written := cluster.WithCode(200, 201)                       // with a stale cache, an apply to the taken name may be rejected
 		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).To(HaveLen(applications), "each Service should be applied once")
 		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).To(HaveLen(applications+2), "each Deployment should be applied once")
 		s.expectCondition(ctx, "contested", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonFieldConflict)
@@ -73,11 +73,11 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 	AfterAll(func(ctx context.Context) { restartOperator(ctx) })
 })
 
-// silence is longer than the operator puts anything off without a failure: an Application has to wait two seconds for its turn if one
-// of its namespace took as long before.
+// quietPeriod is longer than any delay that the operator adds without a failure. The longest is two seconds, which an
+// Application waits if another one in its namespace took that long to reconcile.
 const quietPeriod = 2500 * time.Millisecond
 
-// expectRest waits until the operator has had nothing to ask for that long.
+// waitForQuiet waits until the operator has sent no request for quietPeriod.
 func waitForQuiet(ctx context.Context) {
 	GinkgoHelper()
 	expectNothingQueued(ctx)

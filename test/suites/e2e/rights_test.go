@@ -17,34 +17,36 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// provedElsewhere are rights that this suite does not need.
+// provedElsewhere lists the operator's permissions that this suite never uses. Other suites show that they are needed.
 var provedElsewhere = []harness.Right{
-	// An API server that enforces OwnerReferencesPermissionEnforcement asks for these when an owner reference is set or
-	// taken. The suite integration proves for each that the operator fails without it.
+	// The admission plugin OwnerReferencesPermissionEnforcement requires these to set or remove an owner reference. The
+	// integration suite shows that the operator fails without each of them.
 	{Verb: "update", Resource: "applications.application.mycompany.io/finalizers"},
 	{Verb: "delete", Resource: "deployments.apps"},
-	// A Service goes when spec.expose does. The suite integration has it.
+	// Needed when spec.expose is removed. Covered by the integration suite.
 	{Verb: "delete", Resource: "services"},
-	// These children are read past the cache only in a pause and for Orphan. The suite integration has both.
+	// These children are read from the API server only during a pause and for orphaning. Covered by the integration
+	// suite.
 	{Verb: "get", Resource: "horizontalpodautoscalers.autoscaling"},
 	{Verb: "get", Resource: "poddisruptionbudgets.policy"},
-	// An Event that repeats about an unchanged Application. The suite upgrade has one.
+	// Needed when an Event repeats for an unchanged Application. Covered by the upgrade suite.
 	{Verb: "patch", Resource: "events.events.k8s.io"},
-	// Replicas compete for a Lease and tell who leads. The suite production has them.
+	// Needed for leader election and its Events. Covered by the production suite.
 	{Verb: "create", Resource: "leases.coordination.k8s.io"},
 	{Verb: "get", Resource: "leases.coordination.k8s.io"},
 	{Verb: "update", Resource: "leases.coordination.k8s.io"},
 	{Verb: "create", Resource: "events"},
-	// Whoever wants to see the metrics is asked for. The suite production has it.
+	// Needed to authenticate and authorize clients of the metrics endpoint. Covered by the production suite.
 	{Verb: "create", Resource: "tokenreviews.authentication.k8s.io"},
 	{Verb: "create", Resource: "subjectaccessreviews.authorization.k8s.io"},
 }
 
-// unneeded names the entry of the report by which each process of the suite tells what its own specs did not need.
+// unneeded is the name of the report entry in which each parallel test process lists the permissions that it did not
+// use.
 const unneeded = "unneeded rights"
 
-// expectLeastPrivilege asserts, of all that this process played, that the operator was denied nothing, and reports what it
-// was granted and did not need.
+// expectLeastPrivilege asserts that no request of the operator was denied in this test process, and adds the unused
+// permissions to the report.
 func expectLeastPrivilege(ctx context.Context) {
 	GinkgoHelper()
 	Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())
@@ -61,11 +63,11 @@ func lines(rights []harness.Right) string {
 	return strings.Join(all, "\n")
 }
 
-// The operator is granted nothing that no process needed.
+// Every permission of the operator must be used by some test process, or be listed in provedElsewhere.
 var _ = ReportAfterSuite("least privilege", func(report Report) {
 	config := report.SuiteConfig
 	if len(config.FocusStrings)+len(config.SkipStrings)+len(config.FocusFiles)+len(config.SkipFiles) > 0 || config.LabelFilter != "" || !report.SuiteSucceeded {
-		return // a part of the suite needs a part of the rights
+		return // a partial run uses only some of the permissions
 	}
 	processes, without := 0, map[string]int{}
 	for _, spec := range report.SpecReports {
@@ -126,7 +128,7 @@ var _ = Describe("The shipped roles", func() {
 				right := harness.Right{Verb: verb, Resource: v1alpha1.Resource + "." + v1alpha1.GroupName + granted.subresource}
 				for _, role := range []string{"view", "edit", "admin"} {
 					expected := strings.Contains(granted.to, role)
-					// The controller that aggregates roles takes a moment.
+					// Role aggregation takes effect with a delay.
 					Eventually(may).WithContext(ctx).WithArguments(s.name+":"+role, s.name, right).Should(Equal(expected), "%s by %s", right, role)
 					Expect(may(ctx, s.name+":"+role, other.name, right)).To(BeFalse(), "%s by %s elsewhere", right, role)
 				}
@@ -135,7 +137,7 @@ var _ = Describe("The shipped roles", func() {
 	})
 })
 
-// may asks the API server's authorizer.
+// may asks the API server's authorizer whether a user has a permission. An empty namespace means all namespaces.
 func may(ctx context.Context, user, namespace string, right harness.Right) (bool, error) {
 	resource, subresource, _ := strings.Cut(right.Resource, "/")
 	resource, group, _ := strings.Cut(resource, ".")

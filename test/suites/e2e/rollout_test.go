@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// progressing is what Ready says on its way.
+// progressing is the result of conditionOf for Ready during a rollout.
 const progressing = "False " + v1alpha1.ReasonProgressing
 
 var _ = Describe("A rollout", func() {
@@ -135,7 +135,7 @@ var _ = Describe("A rollout", func() {
 	It("is not reported as Ready until the new pods have been ready for minReadySeconds", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: 'registry.example/web:1', replicas: 2")
 		s.expectReady(ctx, "web")
-		waitForQuiet(ctx) // nothing claims what the next change makes untrue
+		waitForQuiet(ctx) // so that no pending status write reports Ready after the next change
 		s.applyAsPlatform(ctx, "web", "minReadySeconds: 2")
 		s.apply(ctx, "web", "image: 'registry.example/web:2', replicas: 2")
 		s.expectReady(ctx, "web")
@@ -152,7 +152,7 @@ var _ = Describe("A rollout", func() {
 		}
 		for _, spec := range specs {
 			s.apply(ctx, "web", spec)
-			// Only that the operator began, so that changes meet rollouts half done.
+			// Wait only until the operator has seen the spec, so that the next change interrupts the rollout.
 			Eventually(func(g Gomega) {
 				app := s.application(ctx, "web")
 				g.Expect(app.Status.ObservedGeneration).To(Equal(app.Generation))
@@ -165,7 +165,7 @@ var _ = Describe("A rollout", func() {
 	})
 })
 
-// readyEndpoints returns the port of each endpoint of a Service that takes traffic.
+// readyEndpoints returns the port of each ready endpoint of a Service.
 func (s *testNamespace) readyEndpoints(ctx context.Context, service string) ([]int, error) {
 	slices := &discoveryv1.EndpointSliceList{}
 	err := env.Client.List(ctx, slices, client.InNamespace(s.name), client.MatchingLabels{discoveryv1.LabelServiceName: service})

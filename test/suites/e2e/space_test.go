@@ -20,10 +20,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// userManager is the field manager of the people who write Applications.
+// userManager is the field manager with which tests apply Applications.
 const userManager = "user"
 
-// space is a namespace in which a story happens.
+// testNamespace is the namespace of one test. Its methods read and write the objects in that namespace.
 type testNamespace struct {
 	name string
 }
@@ -32,18 +32,18 @@ func newTestNamespace(ctx context.Context) *testNamespace {
 	GinkgoHelper()
 	name, err := env.CreateNamespace(ctx)
 	Expect(err).NotTo(HaveOccurred())
-	DeferCleanup(func(ctx context.Context) { // or what goes on there would disturb specs that want silence
-		Eventually(func() error { // a policy against it is in force for a moment after its end
+	DeferCleanup(func(ctx context.Context) { // leftover Applications would disturb tests that expect no requests
+		Eventually(func() error { // a deleted policy that forbids deletions stays in effect briefly
 			return env.Client.DeleteAllOf(ctx, &v1alpha1.Application{}, client.InNamespace(name))
 		}).WithContext(ctx).Should(Succeed())
 	})
 	s := &testNamespace{name: name}
-	// Pods are refused without it, and that stays in their ReplicaSet's status.
+	// Pods are rejected until the default ServiceAccount exists, and the error would linger in the ReplicaSet's status.
 	Eventually(s.exists).WithContext(ctx).WithArguments("default", &corev1.ServiceAccount{}).Should(BeTrue())
 	return s
 }
 
-// apply applies an Application with this spec, as its user.
+// apply applies an Application as userManager. The spec is in YAML flow style, without the outer braces.
 func (s *testNamespace) apply(ctx context.Context, name, spec string) {
 	GinkgoHelper()
 	manifest := fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {name: %s}\nspec: {%s}\n",
@@ -51,7 +51,7 @@ func (s *testNamespace) apply(ctx context.Context, name, spec string) {
 	Expect(env.ApplyYAML(ctx, userManager, s.name, manifest)).To(Succeed())
 }
 
-// applyAsPlatform waits for a Deployment and sets a field of its spec, as somebody who cares about nothing else of it.
+// applyAsPlatform waits until a Deployment exists, and applies only the given spec fields as the manager "platform".
 func (s *testNamespace) applyAsPlatform(ctx context.Context, deployment, spec string) {
 	GinkgoHelper()
 	Eventually(s.exists).WithContext(ctx).WithArguments(deployment, &appsv1.Deployment{}).Should(BeTrue())
@@ -59,7 +59,7 @@ func (s *testNamespace) applyAsPlatform(ctx context.Context, deployment, spec st
 		"{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: {%s}}", deployment, spec))).To(Succeed())
 }
 
-// delete deletes an Application, and only the one that is meant.
+// delete deletes an Application with a UID precondition, so that a successor of the same name is safe.
 func (s *testNamespace) delete(ctx context.Context, app *v1alpha1.Application) {
 	GinkgoHelper()
 	Expect(env.Client.Delete(ctx, app, client.Preconditions{UID: &app.UID})).To(Succeed())
@@ -102,7 +102,7 @@ func (s *testNamespace) exists(ctx context.Context, name string, object client.O
 	return err == nil, client.IgnoreNotFound(err)
 }
 
-// pods lists the pods that an Application selects, those on their way out left out.
+// pods lists the pods of an Application, excluding terminating ones.
 func (s *testNamespace) pods(ctx context.Context, name string) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
 	err := env.Client.List(ctx, list, client.InNamespace(s.name), client.MatchingLabels(v1alpha1.SelectorLabels(name)))
@@ -115,7 +115,7 @@ func (s *testNamespace) pods(ctx context.Context, name string) ([]corev1.Pod, er
 	return staying, err
 }
 
-// replicaSets lists the ReplicaSets of an Application, those scaled to zero as well.
+// replicaSets lists the ReplicaSets of an Application, including those scaled to zero.
 func (s *testNamespace) replicaSets(ctx context.Context, name string) []appsv1.ReplicaSet {
 	GinkgoHelper()
 	list := &appsv1.ReplicaSetList{}
@@ -123,7 +123,7 @@ func (s *testNamespace) replicaSets(ctx context.Context, name string) []appsv1.R
 	return list.Items
 }
 
-// events returns the reasons of the operator's Events about an Application, the first Event first.
+// events returns "TYPE REASON" for each Event about an Application, oldest first.
 func (s *testNamespace) events(ctx context.Context, name string) ([]string, error) {
 	list := &eventsv1.EventList{}
 	err := env.Client.List(ctx, list, client.InNamespace(s.name))
@@ -136,8 +136,8 @@ func (s *testNamespace) events(ctx context.Context, name string) ([]string, erro
 	return reasons, err
 }
 
-// condition returns "STATUS REASON" of a condition, "absent" without it, and "outdated" as long as the status does not
-// speak of the newest spec.
+// condition returns "STATUS REASON" for a condition of an Application. It returns "absent" if the condition is missing,
+// and "outdated" if the status is not for the current generation.
 func (s *testNamespace) condition(ctx context.Context, name, conditionType string) (string, error) {
 	app := &v1alpha1.Application{}
 	if err := env.Client.Get(ctx, s.key(name), app); err != nil {
@@ -162,11 +162,12 @@ func conditionOf(app *v1alpha1.Application, conditionType string) string {
 
 const rolledOut = "True " + v1alpha1.ReasonRolledOut
 
-// expectReady waits until the newest spec is Ready, and checks that the rest of the status fits.
+// expectReady waits until the current generation is Ready, and checks that the rest of the status is consistent with
+// that.
 func (s *testNamespace) expectReady(ctx context.Context, name string) *v1alpha1.Application {
 	GinkgoHelper()
 	var app *v1alpha1.Application
-	// All that follows is about the very version that says Ready.
+	// The assertions below check the same version of the Application that reported Ready.
 	Eventually(func() string {
 		app = s.application(ctx, name)
 		return conditionOf(app, v1alpha1.ConditionReady)
@@ -184,7 +185,7 @@ func (s *testNamespace) expectCondition(ctx context.Context, name, conditionType
 	Eventually(s.condition).WithContext(ctx).WithArguments(name, conditionType).Should(Equal(want))
 }
 
-// forceReconciles makes the operator look at an Application again and again, by a label that means nothing to it.
+// forceReconciles triggers the given number of reconciles by changing a label that the operator ignores.
 func (s *testNamespace) forceReconciles(ctx context.Context, name string, times int) {
 	GinkgoHelper()
 	for n := range times {
@@ -196,7 +197,7 @@ func (s *testNamespace) forceReconciles(ctx context.Context, name string, times 
 	}
 }
 
-// label sets a label of an Application; without a value it removes it.
+// label sets a label on an Application. An empty value removes the label.
 func (s *testNamespace) label(ctx context.Context, name, key, value string) {
 	GinkgoHelper()
 	if value == "" {
@@ -206,7 +207,7 @@ func (s *testNamespace) label(ctx context.Context, name, key, value string) {
 	Expect(env.MergeYAML(ctx, userManager, app, fmt.Sprintf("metadata: {labels: {%s: %s}}", key, value))).To(Succeed())
 }
 
-// uids returns who these pods are, to tell later whether they were restarted.
+// uids returns the UIDs of the pods. Comparing them later shows whether any pod was replaced.
 func uids(pods []corev1.Pod) []types.UID {
 	var list []types.UID
 	for _, pod := range pods {
@@ -215,7 +216,7 @@ func uids(pods []corev1.Pod) []types.UID {
 	return list
 }
 
-// managersOf returns the managers of a field, each with its operation and subresource.
+// managersOf returns "MANAGER OPERATION [SUBRESOURCE]" for each owner of a field.
 func managersOf(object client.Object, field ...any) []string {
 	GinkgoHelper()
 	managed, err := managedfields.Parse(object.GetManagedFields())

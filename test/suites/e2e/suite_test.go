@@ -1,5 +1,5 @@
-// Package e2e runs the operator against a full control plane, where Deployments roll out, owners take their children
-// with them and namespaces end. Each spec tells one story in a namespace of its own; all share one cluster.
+// Package e2e tests the operator against a full control plane, with the Deployment controller, the garbage collector
+// and the namespace controller. All tests share one cluster, and each has its own namespace.
 package e2e
 
 import (
@@ -16,14 +16,14 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// glance is the polling interval of this suite.
+// pollingInterval is the default for Eventually and Consistently in this suite.
 const pollingInterval = 100 * time.Millisecond
 
 var (
 	env *harness.Environment
 	// watcher is the administrator's client, which can also watch.
 	watcher client.WithWatch
-	// begin is where the audit log of the running spec begins.
+	// begin is the position in the audit log at which the current test started.
 	begin cluster.Mark
 )
 

@@ -15,11 +15,12 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// What deploy/docs/security.md says of somebody who may create Applications, and nothing else.
+// These tests check the guarantees in deploy/docs/security.md about a user whose only permission is to create
+// Applications.
 var _ = Describe("An author of Applications", func() {
 	var s *testNamespace
 
-	// create creates an Application as somebody who has no other right.
+	// create creates an Application as a user who has no other permission.
 	create := func(ctx context.Context, name string) {
 		GinkgoHelper()
 		author := "author-of-" + s.name
@@ -38,11 +39,12 @@ var _ = Describe("An author of Applications", func() {
 			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: name},
 			Spec:       v1alpha1.ApplicationSpec{Image: goodImage},
 		}
-		// The authorizer hears of a role a little later.
+		// The authorizer sees a new role with a delay.
 		Eventually(func() error { return c.Create(ctx, app.DeepCopy()) }).WithContext(ctx).Should(Succeed())
 	}
 
-	// awaitRefusal waits until the API server refuses pods for what was just set up. Its admission hears of that a little later.
+	// awaitPodRejection waits until the API server rejects pods with an error that contains text. Admission sees a new
+	// quota or namespace label with a delay.
 	awaitPodRejection := func(ctx context.Context, text string) {
 		GinkgoHelper()
 		pod := &corev1.Pod{

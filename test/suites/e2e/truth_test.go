@@ -16,8 +16,9 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// expectTruth asserts that no version of an Application ever claimed more than was true when it was written, and that
-// no condition flapped. It passes over Applications with the uids in except.
+// expectAccurateStatus asserts that no recorded version of an Application reported Ready before its rollout was
+// complete, and that transition times changed only with a condition's status. It skips Applications whose UID is in
+// except.
 func (w *recorder) expectAccurateStatus(ctx context.Context, s *testNamespace, name string, except ...types.UID) {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
@@ -37,7 +38,8 @@ func (w *recorder) expectAccurateStatus(ctx context.Context, s *testNamespace, n
 	}
 }
 
-// expectRolledOut asserts that an Application's Deployment and pods served its spec when this version was written.
+// expectRolledOut asserts that the Deployment and the pods matched the spec when this version of the Application was
+// written.
 func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 	GinkgoHelper()
 	Expect(app.Status.Phase).To(Equal(v1alpha1.PhaseRunning), describe(app))
@@ -55,7 +57,7 @@ func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 	}
 	status := deployment.Status
 	Expect(status.ObservedGeneration).To(Equal(deployment.Generation), "Ready, but the Deployment's status is outdated: %s", describe(app))
-	// As to kubectl rollout status, pods that are too many after a scale do not matter.
+	// As in kubectl rollout status, surplus pods after a scale-down are allowed.
 	Expect([]int32{status.Replicas, status.UpdatedReplicas, status.AvailableReplicas}).To(HaveEach(And(BeNumerically(">=", replicas), Equal(status.Replicas))),
 		"Ready, but the Deployment is not rolled out: %s", describe(app))
 
@@ -73,7 +75,8 @@ func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 	Expect(serving).To(BeNumerically(">=", replicas), "Ready, but not all pods serve: %s; the pods: %q; the Deployment: %+v", describe(app), seen, deployment.ObjectMeta)
 }
 
-// expectSteadyTimes asserts that a condition's time moves just when its status does.
+// expectStableTransitionTimes asserts that a condition with the same status in both versions has the same
+// lastTransitionTime.
 func expectStableTransitionTimes(before, after *v1alpha1.Application) {
 	GinkgoHelper()
 	if before.UID != after.UID {
@@ -87,7 +90,8 @@ func expectStableTransitionTimes(before, after *v1alpha1.Application) {
 	}
 }
 
-// course returns how a condition went from version to version, each step once.
+// conditionHistory returns the successive results of conditionOf for a condition, without "outdated" and consecutive
+// duplicates.
 func (w *recorder) conditionHistory(ctx context.Context, s *testNamespace, name, conditionType string) []string {
 	GinkgoHelper()
 	w.catchUp(ctx, s)
@@ -100,7 +104,7 @@ func (w *recorder) conditionHistory(ctx context.Context, s *testNamespace, name,
 	return slices.Compact(steps)
 }
 
-// phases returns how the phase went.
+// phases returns the successive phases of an Application, without consecutive duplicates.
 func (w *recorder) phases(ctx context.Context, s *testNamespace, name string) []v1alpha1.ApplicationPhase {
 	GinkgoHelper()
 	w.catchUp(ctx, s)

@@ -20,13 +20,13 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// witness sees every version of the Applications of a namespace and of what becomes of them. Resource versions order
-// what it saw across kinds: they come from one store.
+// recorder records every version of the Applications, Deployments, Services and pods in a namespace. Resource versions
+// order these versions across kinds, because all kinds are stored in one etcd.
 type recorder struct {
 	applications, deployments, services, pods *versionLog
 }
 
-// record holds every version of the objects of a kind, in their order.
+// versionLog holds every observed version of the objects of one kind, in order.
 type versionLog struct {
 	list client.ObjectList
 
@@ -34,16 +34,17 @@ type versionLog struct {
 	versions []objectVersion
 }
 
-// sighting is one version of an object. A deletion has the version at which it happened.
+// objectVersion is one observed version of an object. For a deletion, the object has the resource version of the
+// deletion.
 type objectVersion struct {
 	object  client.Object
 	deleted bool
 }
 
-// watch lets a witness see all that happens in the space from now on.
+// watch starts a recorder for the namespace.
 func (s *testNamespace) watch() *recorder {
 	GinkgoHelper()
-	// The watches end with the spec.
+	// The watches stop when the test ends.
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	DeferCleanup(func() {
@@ -95,7 +96,7 @@ func (r *versionLog) all() []objectVersion {
 	return slices.Clip(r.versions)
 }
 
-// catchUp waits until the witness has seen all that is in the space now.
+// catchUp waits until the recorder has seen the current version of every object in the namespace.
 func (w *recorder) catchUp(ctx context.Context, s *testNamespace) {
 	GinkgoHelper()
 	for _, r := range []*versionLog{w.applications, w.deployments, w.services, w.pods} {
@@ -117,7 +118,7 @@ func (r *versionLog) saw(object client.Object) bool {
 	return false
 }
 
-// history returns all versions of the objects of this name, deletions left out.
+// history returns all recorded versions of the objects with this name, excluding deletions.
 func history[T client.Object](r *versionLog, name string) []T {
 	var versions []T
 	for _, seen := range r.all() {
@@ -149,7 +150,7 @@ func newer(a, b string) bool {
 	return err == nil && order > 0
 }
 
-// lives returns the UIDs of all objects that have had this name.
+// uidsOf returns the UIDs of all recorded objects with this name.
 func (r *versionLog) uidsOf(name string) []types.UID {
 	var found []types.UID
 	for _, object := range r.all() {
