@@ -31,7 +31,7 @@ var _ = Describe("The chart", func() {
 			helm := buildHelm(ctx)
 			for _, flags := range [][]string{nil, {allComponents}} {
 				Expect(helm.template(ctx, reused, flags...)).To(Equal(helm.template(ctx, chart, append(flags, "--values="+r.values())...)),
-					"each value that the release lacks has its default")
+					"each value that the release lacks should get its default")
 			}
 		})
 	}

@@ -29,14 +29,14 @@ var _ = Describe("The commands of a released manual", Ordered, ContinueOnFailure
 	for _, r := range releases() {
 		m, err := r.manual()
 		if err != nil || len(m.sequences) == 0 {
-			It("are recorded for "+string(r), func() {
+			It("are recorded for release "+string(r), func() {
 				Expect(err).NotTo(HaveOccurred(), "write the command sequences of the release's manual, as test/README.md describes")
 				Fail(r.commands() + " has no sequence")
 			})
 			continue
 		}
 		for _, s := range m.sequences {
-			It("work as in "+string(r)+": "+s.title, func(ctx SpecContext) {
+			It("still work as in release "+string(r)+": "+s.title, func(ctx SpecContext) {
 				t := newTerminal(ctx, m.files)
 				DeferCleanup(suite.DeleteWorkloads, env, t.namespace) // some commands look at all namespaces
 				for _, c := range s.commands {

@@ -11,8 +11,8 @@ import (
 )
 
 // Whoever upgrades by Helm, or forgets the CRD, has this: Helm never updates a CRD.
-var _ = Describe("R16: a new operator under the CRD of an earlier release", func() {
-	It("says so in an Event, goes on with the children, and reports once the CRD is applied", func(ctx SpecContext) {
+var _ = Describe("A new operator under the CRD of an earlier release", func() {
+	It("reports the outdated CRD in an Event, and writes the full status once the CRD is updated", func(ctx SpecContext) {
 		start(ctx, harness.Options{Manifests: firstRelease.manifests()})
 		namespace, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
@@ -20,13 +20,13 @@ var _ = Describe("R16: a new operator under the CRD of an earlier release", func
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, "web", "registry.example/web:1"))).To(Succeed())
 		Eventually(read).WithContext(ctx).WithArguments(namespace, "web").Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
 
-		By("contesting a field: what there is to say of it takes a field of the status that the old CRD lacks")
+		By("causing a conflict, whose report needs a status field that the old CRD lacks")
 		_, err = env.Kubectl(ctx, "scale", "deployment/web", "--replicas=5", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "web", v1alpha1.ReasonDefinitionOutdated).Should(ContainElement(And(
 			ContainSubstring("is older than this operator, and lacks .status."), ContainSubstring("kubectl apply --server-side -k deploy/crd"))))
 
-		By("doing what it says")
+		By("applying the new CRD, as the Event advises")
 		_, err = env.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join("..", "..", "..", "deploy", "crd"))
 		Expect(err).NotTo(HaveOccurred())
 		Eventually(read).WithContext(ctx).WithArguments(namespace, "web").Should(HaveField("Status.ConflictCount", BeEquivalentTo(1)))

@@ -25,7 +25,7 @@ import (
 
 // Once a CRD has dropped a version, nobody can apply to an object whose managedFields still name it
 // (kubernetes/kubernetes#111937).
-var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
+var _ = Describe("When the CRD drops an API version, the operator", Ordered, func() {
 	const (
 		older = "v1alpha0"
 		newer = "v1alpha1"
@@ -55,7 +55,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		var err error
 		namespace, err = env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		By("serving two versions, and writing at the older")
+		By("serving two versions, and applying Applications at the older one")
 		changeVersions(ctx, func(versions []apiextensionsv1.CustomResourceDefinitionVersion) []apiextensionsv1.CustomResourceDefinitionVersion {
 			added := versions[0].DeepCopy()
 			added.Name, added.Storage = older, false
@@ -68,7 +68,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 	})
 
-	It("is no loss to whoever moved before: the operator does by itself", func(ctx SpecContext) {
+	It("has already moved its own managedFields entries to the new version, so applies keep working", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "moved", "registry.example/web:1"))).To(Succeed())
 		env.KillOperator() // of an earlier attempt
 		Expect(env.StartOperator(ctx)).To(Succeed())
@@ -77,7 +77,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 				HaveKeyWithValue(v1alpha1.FieldManagerFinalizer, v1alpha1.GroupName+"/"+newer),
 				HaveKeyWithValue(v1alpha1.FieldManagerStatus, v1alpha1.GroupName+"/"+newer)), name)
 		}
-		Expect(versionsOf(ctx, namespace, "forgotten")).To(HaveKeyWithValue("gitops", v1alpha1.GroupName+"/"+older), "of others it does not touch the record")
+		Expect(versionsOf(ctx, namespace, "forgotten")).To(HaveKeyWithValue("gitops", v1alpha1.GroupName+"/"+older), "the operator should not modify other managers' entries")
 
 		By("dropping the older version")
 		changeVersions(ctx, func(versions []apiextensionsv1.CustomResourceDefinitionVersion) []apiextensionsv1.CustomResourceDefinitionVersion {
@@ -94,7 +94,7 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		}).WithContext(ctx).Should(BeZero())
 	})
 
-	It("does not hold up a deletion", func(ctx SpecContext) {
+	It("still completes the deletion of an Application that was written at the dropped version", func(ctx SpecContext) {
 		app, err := read(ctx, namespace, "deleted")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(env.Client.Delete(ctx, app)).To(Succeed())
@@ -105,32 +105,32 @@ var _ = Describe("FR-44: a version that the CRD drops", Ordered, func() {
 		Expect(orphan.OwnerReferences).To(BeEmpty())
 	})
 
-	It("is named where it was forgotten, once, and overcome by what the message says", func(ctx SpecContext) {
+	It("names the managers that still use the dropped version in one Event, whose command repairs their entries", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "forgotten", "registry.example/web:2"))).
-			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")), "the API server has mended it: this can go")
+			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")), "if the API server now accepts this apply, remove the workaround")
 
-		By("giving the operator something to report")
+		By("causing a conflict, so that the operator must write the status")
 		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody}]}}}}")).To(Succeed())
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
 			ContainSubstring("The API server rejects every apply to Application forgotten"),
 			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
 		Expect(env.OperatorLog()).To(ContainSubstring("a version that managedFields name was dropped"))
 
-		By("counting the attempts")
+		By("counting the status applies")
 		begin := now()
 		statusApplies := func() (cluster.Events, error) {
 			return env.OperatorWrites(begin, cluster.OnResource("applications/status"), cluster.Named("forgotten"))
 		}
 		Consistently(statusApplies).WithTimeout(quiet).Should(WithTransform(func(tried cluster.Events) int { return len(tried) },
-			BeNumerically("<=", 5)), "one for each change, and few retries")
+			BeNumerically("<=", 5)), "there should be one apply per change, and few retries")
 
-		By("having more to report: the Event counts on, and there is no second one")
+		By("changing the Deployment again, which increments the Event's count instead of creating another Event")
 		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody-else}]}}}}")).To(Succeed())
 		Eventually(occurrences).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).
 			Should(ConsistOf(BeNumerically(">=", 2)))
 		Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())
 
-		By("correcting all entries with the command of the Event")
+		By("repairing all entries with the command in the Event")
 		said, err := notes(ctx, namespace, "forgotten", v1alpha1.ReasonVersionDropped)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(said).To(HaveLen(1))

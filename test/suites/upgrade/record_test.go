@@ -28,7 +28,7 @@ var _ = Describe("Recording a release", func() {
 	It("stores its manifests, its chart values and the objects that its operator wrote", func(ctx SpecContext) {
 		r, deploy := release(os.Getenv(envRelease)), filepath.Join(os.Getenv(envSource), "deploy")
 		if r == "" {
-			Skip("only when " + envRelease + " names the release")
+			Skip("runs only when " + envRelease + " names a release")
 		}
 		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.recordManifests(ctx, deploy)})
 		Expect(env.StartOperator(ctx)).To(Succeed())
@@ -55,7 +55,7 @@ var _ = Describe("Recording a release", func() {
 		}
 		eventuallySettled(ctx)
 
-		By("playing the history of each scenario")
+		By("applying the edit and the kubectl commands of each scenario")
 		for name, s := range all {
 			Expect(applyScenario(ctx, name, s.lastSpec())).To(Succeed(), name)
 			runKubectl(ctx, s.Kubectl)

@@ -96,13 +96,13 @@ func eventuallyAll(ctx context.Context, description string, meets func(*workload
 
 func eventuallyRolledOut(ctx context.Context) {
 	GinkgoHelper()
-	eventuallyAll(ctx, "the Deployments roll out", (*workload).isRolledOut)
+	eventuallyAll(ctx, "all Deployments should roll out", (*workload).isRolledOut)
 }
 
 // eventuallySettled waits until every Application has the status of its generation, and neither pods nor the operator are busy.
 func eventuallySettled(ctx context.Context) {
 	GinkgoHelper()
-	eventuallyAll(ctx, "the operator reports", func(w *workload) bool { return w.app.Status.ObservedGeneration == w.app.Generation })
+	eventuallyAll(ctx, "every status should be up to date", func(w *workload) bool { return w.app.Status.ObservedGeneration == w.app.Generation })
 	eventuallyRolledOut(ctx)
 	eventuallyAtRest(ctx)
 }

@@ -23,7 +23,7 @@ var _ = Describe("An upgrade", func() {
 			before := install(ctx, r)
 			begin := now()
 
-			By("applying today's manifests and failing over between two replicas, while other Applications change")
+			By("applying the current manifests and failing over between two replicas, while other Applications change")
 			busy := work(ctx)
 			applyManifests(ctx, "default")
 			flags := []string{"--leader-elect", "--leader-election-namespace=" + harness.OperatorNamespace}
@@ -61,8 +61,8 @@ func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
 	start(ctx, harness.Options{Controllers: true, Manifests: r.manifests()})
 	r.restore(ctx)
 	workloads := snapshot(ctx)
-	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: "shop", Name: "web"}), "a sample")
-	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: scenarioNamespace, Name: "minimal"}), "a scenario")
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: "shop", Name: "web"}), "the recording should contain the samples")
+	Expect(workloads).To(HaveKey(client.ObjectKey{Namespace: scenarioNamespace, Name: "minimal"}), "the recording should contain the scenarios")
 	return workloads
 }
 
@@ -150,7 +150,7 @@ func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*work
 	output, err := apply.CombinedOutput()
 	Expect(err).NotTo(HaveOccurred(), string(output))
 
-	eventuallyAll(ctx, "the new image runs", func(w *workload) bool {
+	eventuallyAll(ctx, "the new image should run", func(w *workload) bool {
 		if workloads[client.ObjectKeyFromObject(w.app)] == nil {
 			return true
 		}
