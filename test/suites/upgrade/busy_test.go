@@ -21,7 +21,7 @@ type busyUsers struct {
 	images    [3]string
 }
 
-func work(ctx context.Context) *busyUsers {
+func startBusyUsers(ctx context.Context) *busyUsers {
 	GinkgoHelper()
 	namespace, err := env.CreateNamespace(ctx)
 	Expect(err).NotTo(HaveOccurred())
@@ -48,7 +48,7 @@ func work(ctx context.Context) *busyUsers {
 }
 
 // end ends the work, and expects that all of it was done.
-func (u *busyUsers) end(ctx context.Context) {
+func (u *busyUsers) stopAndVerify(ctx context.Context) {
 	GinkgoHelper()
 	u.stop()
 	u.running.Wait()

@@ -33,7 +33,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 	var namespace string
 
 	// written applies an Application as a GitOps tool does, and its finalizer and status as an operator of that time does.
-	written := func(ctx context.Context, version, name, image string) error {
+	applyAtVersion := func(ctx context.Context, version, name, image string) error {
 		if err := env.ApplyYAML(ctx, "gitops", namespace, manifest(version, name, image)); err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 			return append(versions, *added)
 		})
 		for _, name := range []string{"moved", "forgotten", "deleted"} {
-			Eventually(written).WithContext(ctx).WithArguments(older, name, "registry.example/web:1").Should(Succeed())
+			Eventually(applyAtVersion).WithContext(ctx).WithArguments(older, name, "registry.example/web:1").Should(Succeed())
 		}
 		_, err = env.Kubectl(ctx, "annotate", "--namespace="+namespace, fmt.Sprintf("%s.%s.%s/forgotten", v1alpha1.Resource, older, v1alpha1.GroupName), "note=mine")
 		Expect(err).NotTo(HaveOccurred())
@@ -117,7 +117,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(env.OperatorLog()).To(ContainSubstring("a version that managedFields name was dropped"))
 
 		By("counting the status applies")
-		begin := now()
+		begin := auditMark()
 		statusApplies := func() (cluster.Events, error) {
 			return env.OperatorWrites(begin, cluster.OnResource("applications/status"), cluster.Named("forgotten"))
 		}
@@ -131,15 +131,15 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())
 
 		By("repairing all entries with the command in the Event")
-		said, err := notes(ctx, namespace, "forgotten", v1alpha1.ReasonVersionDropped)
+		printed, err := notes(ctx, namespace, "forgotten", v1alpha1.ReasonVersionDropped)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(said).To(HaveLen(1))
-		command := regexp.MustCompile(`kubectl get .*`).FindString(said[0])
+		Expect(printed).To(HaveLen(1))
+		command := regexp.MustCompile(`kubectl get .*`).FindString(printed[0])
 		readme, err := os.ReadFile("../../../deploy/docs/upgrade.md")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(strings.Join(strings.Fields(string(readme)), " ")).To(ContainSubstring(
 			strings.NewReplacer("appl forgotten", "appl web", "--namespace "+namespace, "--namespace shop").Replace(command)))
-		run(ctx, command)
+		runShell(ctx, command)
 		Eventually(read).WithContext(ctx).WithArguments(namespace, "forgotten").Should(
 			HaveField("Status.Conflicts", ConsistOf(HaveField("Manager", "platform"))))
 		Expect(versionsOf(ctx, namespace, "forgotten")).To(And(
@@ -149,14 +149,14 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 })
 
 // run runs a line of a shell as the administrator.
-func run(ctx context.Context, line string) {
+func runShell(ctx context.Context, line string) {
 	GinkgoHelper()
 	kubectl, err := env.KubectlCommand(ctx)
 	Expect(err).NotTo(HaveOccurred())
 	shell := exec.CommandContext(ctx, "sh", "-ec", line)
 	shell.Env = slices.Concat(kubectl.Env, []string{"PATH=" + filepath.Dir(kubectl.Path) + ":" + os.Getenv("PATH")})
-	said, err := shell.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), "%s: %s", line, said)
+	printed, err := shell.CombinedOutput()
+	Expect(err).NotTo(HaveOccurred(), "%s: %s", line, printed)
 }
 
 func manifest(version, name, image string) string {
@@ -191,22 +191,22 @@ func versionsOf(ctx context.Context, namespace, name string) (map[string]string,
 
 // notes returns what the Events with a reason say about an Application.
 func notes(ctx context.Context, namespace, name, reason string) ([]string, error) {
-	told, err := eventsAbout(ctx, namespace, name, reason)
+	events, err := eventsAbout(ctx, namespace, name, reason)
 	var notes []string
-	for i := range told {
-		notes = append(notes, told[i].Note)
+	for i := range events {
+		notes = append(notes, events[i].Note)
 	}
 	return notes, err
 }
 
 // occurrences returns how often each of these Events has occurred.
 func occurrences(ctx context.Context, namespace, name, reason string) ([]int, error) {
-	told, err := eventsAbout(ctx, namespace, name, reason)
+	events, err := eventsAbout(ctx, namespace, name, reason)
 	var counts []int
-	for i := range told {
+	for i := range events {
 		count := 1
-		if told[i].Series != nil {
-			count = int(told[i].Series.Count)
+		if events[i].Series != nil {
+			count = int(events[i].Series.Count)
 		}
 		counts = append(counts, count)
 	}

@@ -32,7 +32,7 @@ func start(ctx context.Context, o harness.Options) {
 }
 
 // now marks the end of the audit log.
-func now() cluster.Mark {
+func auditMark() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
@@ -43,7 +43,7 @@ func eventuallyAtRest(ctx context.Context) {
 	last := cluster.Mark{}
 	Eventually(func() (cluster.Events, error) {
 		since := last
-		last = now()
+		last = auditMark()
 		return env.OperatorWrites(since)
 	}).WithContext(ctx).WithPolling(quiet).Should(BeEmpty())
 }

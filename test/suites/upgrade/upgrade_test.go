@@ -21,10 +21,10 @@ var _ = Describe("An upgrade", func() {
 	for _, r := range releases() {
 		It("from "+string(r)+" keeps every Application running, and the next release rolls out", func(ctx SpecContext) {
 			before := install(ctx, r)
-			begin := now()
+			begin := auditMark()
 
 			By("applying the current manifests and failing over between two replicas, while other Applications change")
-			busy := work(ctx)
+			busy := startBusyUsers(ctx)
 			applyManifests(ctx, "default")
 			flags := []string{"--leader-elect", "--leader-election-namespace=" + harness.OperatorNamespace}
 			first, err := env.StartReplica(ctx, "replica-1", flags...)
@@ -33,7 +33,7 @@ var _ = Describe("An upgrade", func() {
 			second, err := env.StartReplica(ctx, "replica-2", flags...)
 			Expect(err).NotTo(HaveOccurred())
 			Expect(first.Stop()).To(Succeed())
-			busy.end(ctx)
+			busy.stopAndVerify(ctx)
 			expectAllSeen(ctx)
 
 			expectUnchanged(ctx, r, before, begin)
@@ -44,7 +44,7 @@ var _ = Describe("An upgrade", func() {
 
 	It("of only the CRD and the operator works under the roles of "+string(rolesRelease), func(ctx SpecContext) {
 		before := install(ctx, rolesRelease)
-		begin := now()
+		begin := auditMark()
 		applyManifests(ctx, "crd")
 		Expect(env.StartOperator(ctx, "--leader-elect", "--leader-election-namespace="+harness.OperatorNamespace)).To(Succeed())
 		expectAllSeen(ctx)
