@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// busyUsers change Applications of their own all the time.
+// busyUsers simulates users who keep changing the images of their Applications during an upgrade.
 type busyUsers struct {
 	namespace string
 	stop      context.CancelFunc
@@ -47,7 +47,7 @@ func startBusyUsers(ctx context.Context) *busyUsers {
 	return users
 }
 
-// end ends the work, and expects that all of it was done.
+// stopAndVerify stops the edits, and waits until each Deployment has the last image that was applied.
 func (u *busyUsers) stopAndVerify(ctx context.Context) {
 	GinkgoHelper()
 	u.stop()

@@ -18,7 +18,7 @@ var chart = filepath.Join(repository, "deploy", "chart")
 
 var _ = Describe("The chart", func() {
 	for _, r := range releases() {
-		if r == firstRelease { // it had no chart
+		if r == firstRelease { // the first release had no chart
 			continue
 		}
 		It("renders with the values of "+string(r)+" in place of its own, as helm upgrade --reuse-values does", func(ctx SpecContext) {
@@ -42,7 +42,7 @@ var _ = Describe("The chart", func() {
 	})
 })
 
-// helmBinary is the path of Helm.
+// helmBinary is the path of the helm executable.
 type helmBinary string
 
 func buildHelm(ctx context.Context) helmBinary {

@@ -38,7 +38,7 @@ var _ = Describe("The commands of a released manual", Ordered, ContinueOnFailure
 		for _, s := range m.sequences {
 			It("still work as in release "+string(r)+": "+s.title, func(ctx SpecContext) {
 				t := newTerminal(ctx, m.files)
-				DeferCleanup(suite.DeleteWorkloads, env, t.namespace) // some commands look at all namespaces
+				DeferCleanup(suite.DeleteWorkloads, env, t.namespace) // some commands list all namespaces
 				for _, c := range s.commands {
 					t.expect(ctx, c)
 				}
@@ -96,7 +96,7 @@ func (r release) manual() (m manual, err error) {
 	return m, nil
 }
 
-// terminal runs commands in a directory of its own. Its namespace is the default of kubectl, and the variable NAMESPACE.
+// terminal runs shell commands in a temporary directory. Its namespace is kubectl's default, and is also in $NAMESPACE.
 type terminal struct{ namespace, dir string }
 
 func newTerminal(ctx context.Context, files []txtar.File) terminal {
@@ -131,7 +131,7 @@ func (t terminal) expect(ctx context.Context, c command) {
 	Expect(shell.ProcessState.ExitCode()).To(Equal(c.exit), "exit code of: %s\n%s%v", c.script, printed, err)
 }
 
-// usePlugin puts today's plugin on the PATH.
+// usePlugin builds the current plugin and puts it on the PATH.
 func usePlugin(ctx context.Context) {
 	GinkgoHelper()
 	plugin, err := harness.BuildPlugin(ctx)

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// Whoever upgrades by Helm, or forgets the CRD, has this: Helm never updates a CRD.
+// This happens when an upgrade omits the CRD, for example because Helm never updates CRDs.
 var _ = Describe("A new operator under the CRD of an earlier release", func() {
 	It("reports the outdated CRD in an Event, and writes the full status once the CRD is updated", func(ctx SpecContext) {
 		start(ctx, harness.Options{Manifests: firstRelease.manifests()})

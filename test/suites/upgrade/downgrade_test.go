@@ -20,7 +20,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// envOlderOperator names a binary of 0c0e5e89. A checkout may lack the history to build one, so by default the spec sends its requests.
+// envOlderOperator is the environment variable for the path of the operator binary of release 0c0e5e89. A checkout may
+// lack the Git history to build that binary, so by default the test simulates its requests.
 const envOlderOperator = "OLDER_OPERATOR"
 
 var _ = Describe("After a downgrade to an operator without optional children", func() {
@@ -63,7 +64,8 @@ func documentedDeletion() string {
 	return found[0]
 }
 
-// finalizeAsOlderOperator orphans the only child that 0c0e5e89 knows of, the Deployment, and removes the finalizer.
+// finalizeAsOlderOperator simulates release 0c0e5e89: it orphans the Deployment, which is the only child here that the
+// release recognizes, and removes the finalizer.
 func finalizeAsOlderOperator(ctx context.Context, namespace string) {
 	GinkgoHelper()
 	Expect(env.MergeYAML(ctx, v1alpha1.FieldManager, child(namespace, "web"), "metadata: {ownerReferences: null}")).To(Succeed())
@@ -78,7 +80,7 @@ func finalizeAsOlderOperator(ctx context.Context, namespace string) {
 	}).WithContext(ctx).Should(Succeed())
 }
 
-// existingChildren returns the existing children of the Application web.
+// existingChildren returns the children of the Application web that currently exist.
 func existingChildren(ctx context.Context, namespace string) (existing []client.Object) {
 	GinkgoHelper()
 	web := metav1.ObjectMeta{Namespace: namespace, Name: "web"}

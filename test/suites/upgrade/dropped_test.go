@@ -23,8 +23,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// Once a CRD has dropped a version, nobody can apply to an object whose managedFields still name it
-// (kubernetes/kubernetes#111937).
+// Once a CRD drops an API version, every apply fails for objects whose managedFields still refer to that version
+// (https://github.com/kubernetes/kubernetes/issues/111937).
 var _ = Describe("When the CRD drops an API version, the operator", Ordered, func() {
 	const (
 		older = "v1alpha0"
@@ -32,7 +32,8 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 	)
 	var namespace string
 
-	// written applies an Application as a GitOps tool does, and its finalizer and status as an operator of that time does.
+	// applyAtVersion applies an Application as a GitOps tool, and its finalizer and status as the operator, all at one
+	// API version.
 	applyAtVersion := func(ctx context.Context, version, name, image string) error {
 		if err := env.ApplyYAML(ctx, "gitops", namespace, manifest(version, name, image)); err != nil {
 			return err
@@ -70,7 +71,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 
 	It("has already moved its own managedFields entries to the new version, so applies keep working", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "moved", "registry.example/web:1"))).To(Succeed())
-		env.KillOperator() // of an earlier attempt
+		env.KillOperator() // in case an earlier attempt left one running
 		Expect(env.StartOperator(ctx)).To(Succeed())
 		for _, name := range []string{"moved", "forgotten", "deleted"} {
 			Eventually(versionsOf).WithContext(ctx).WithArguments(namespace, name).Should(And(
@@ -84,7 +85,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 			return versions[:1]
 		})
 		Eventually(func(ctx context.Context) error {
-			// As long as it is still served, a write would bring the version back into the record.
+			// Use a dry run: while the version is still served, a real write would put it back into managedFields.
 			return env.ApplyYAML(ctx, "gitops", namespace, manifest(older, "moved", "registry.example/web:1"), client.DryRunAll)
 		}).WithContext(ctx).Should(MatchError(apierrors.IsNotFound, "is not served"))
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "moved", "registry.example/web:2"))).To(Succeed())
@@ -148,7 +149,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 	})
 })
 
-// run runs a line of a shell as the administrator.
+// runShell runs a shell command line with the administrator's kubeconfig.
 func runShell(ctx context.Context, line string) {
 	GinkgoHelper()
 	kubectl, err := env.KubectlCommand(ctx)
@@ -164,7 +165,7 @@ func manifest(version, name, image string) string {
 		v1alpha1.GroupName, version, v1alpha1.Kind, name, image)
 }
 
-// changeVersions changes the versions of the CustomResourceDefinition.
+// changeVersions replaces spec.versions of the Application CRD with the result of change.
 func changeVersions(ctx context.Context, change func([]apiextensionsv1.CustomResourceDefinitionVersion) []apiextensionsv1.CustomResourceDefinitionVersion) {
 	GinkgoHelper()
 	Expect(apiextensionsv1.AddToScheme(env.Client.Scheme())).To(Succeed())
@@ -179,7 +180,7 @@ func read(ctx context.Context, namespace, name string) (*v1alpha1.Application, e
 	return app, env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, app)
 }
 
-// versionsOf returns the version at which each manager wrote an Application last.
+// versionsOf returns the API version of each manager's entry in an Application's managedFields.
 func versionsOf(ctx context.Context, namespace, name string) (map[string]string, error) {
 	app, err := read(ctx, namespace, name)
 	versions := map[string]string{}
@@ -189,7 +190,7 @@ func versionsOf(ctx context.Context, namespace, name string) (map[string]string,
 	return versions, err
 }
 
-// notes returns what the Events with a reason say about an Application.
+// notes returns the notes of an Application's Events that have the given reason.
 func notes(ctx context.Context, namespace, name, reason string) ([]string, error) {
 	events, err := eventsAbout(ctx, namespace, name, reason)
 	var notes []string
@@ -199,7 +200,7 @@ func notes(ctx context.Context, namespace, name, reason string) ([]string, error
 	return notes, err
 }
 
-// occurrences returns how often each of these Events has occurred.
+// occurrences returns the series count of each of an Application's Events that has the given reason.
 func occurrences(ctx context.Context, namespace, name, reason string) ([]int, error) {
 	events, err := eventsAbout(ctx, namespace, name, reason)
 	var counts []int

@@ -32,7 +32,7 @@ var _ = Describe("Recording a release", func() {
 		}
 		start(ctx, harness.Options{Controllers: true, Binary: os.Getenv(envOperator), Manifests: r.recordManifests(ctx, deploy)})
 		Expect(env.StartOperator(ctx)).To(Succeed())
-		if r != firstRelease { // it had no chart
+		if r != firstRelease { // the first release had no chart
 			values, err := os.ReadFile(filepath.Join(deploy, "chart", "values.yaml"))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(os.WriteFile(r.values(), values, 0o644)).To(Succeed())

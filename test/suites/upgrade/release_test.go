@@ -29,7 +29,7 @@ type release string
 
 const (
 	firstRelease release = "2a943c5"
-	// rolesRelease has the oldest roles under which the operator must work.
+	// rolesRelease is the oldest release whose roles the current operator must work with.
 	rolesRelease release = "0c0e5e89"
 )
 

@@ -29,15 +29,17 @@ type scenario struct {
 	Args int `json:"args,omitempty"`
 	// NotIn lists the releases whose CRD lacks a field of the spec.
 	NotIn []release `json:"notIn,omitempty"`
-	// Edit replaces the spec, and Kubectl lists the commands that run, after the release has reconciled the Application.
+	// After the release has reconciled the Application, Edit replaces its spec and the commands in Kubectl run.
 	Edit    specFields `json:"edit,omitempty"`
 	Kubectl []string   `json:"kubectl,omitempty"`
 
-	// ClaimsMore is set if today's operator owns a field that the first release left out. That costs an apply, and changes no value.
+	// ClaimsMore is set if the current operator owns a field that the first release omitted. The upgrade then causes an
+	// apply that changes no value.
 	ClaimsMore bool `json:"claimsMore,omitempty"`
-	// Warning is a part of the message of Synced after the upgrade.
+	// Warning is a substring of the Synced message after the upgrade.
 	Warning string `json:"warning,omitempty"`
-	// NotReady is the reason of an Application that is documented to stop being Ready.
+	// NotReady is the expected reason of the Ready condition, for an Application that is documented to stop being
+	// Ready.
 	NotReady string `json:"notReady,omitempty"`
 	// Remedy lists the kubectl commands that run between the upgrade and the next release.
 	Remedy []string `json:"remedy,omitempty"`

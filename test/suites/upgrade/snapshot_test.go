@@ -99,7 +99,8 @@ func eventuallyRolledOut(ctx context.Context) {
 	eventuallyAll(ctx, "all Deployments should roll out", (*workload).isRolledOut)
 }
 
-// eventuallySettled waits until every Application has the status of its generation, and neither pods nor the operator are busy.
+// eventuallySettled waits until every Application's status is for its current generation, all rollouts are complete,
+// and the operator is idle.
 func eventuallySettled(ctx context.Context) {
 	GinkgoHelper()
 	eventuallyAll(ctx, "every status should be up to date", func(w *workload) bool { return w.app.Status.ObservedGeneration == w.app.Generation })

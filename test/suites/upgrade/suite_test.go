@@ -1,5 +1,5 @@
-// Package upgrade proves what a new release may rely on, and what users may rely on: the children that an earlier release
-// wrote are left as they are, and what a change of the CRD leaves behind is named.
+// Package upgrade tests upgrades from the recorded releases: their children stay unchanged, their documented commands
+// and chart values keep working, and problems caused by a CRD change are reported.
 package upgrade
 
 import (
@@ -17,27 +17,27 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// quiet is longer than the first few retries of a failed reconcile would take.
+// quiet is longer than the first few back-off delays of a failed reconcile.
 const quiet = 3 * time.Second
 
 var env *harness.Environment
 
 func TestUpgrade(t *testing.T) { suite.Run(t, "Upgrade") }
 
-// start starts a cluster for the stories of a container.
+// start starts a cluster and stores it in env.
 func start(ctx context.Context, o harness.Options) {
 	GinkgoHelper()
 	o.Shipped = true
 	env = suite.Start(ctx, o)
 }
 
-// now marks the end of the audit log.
+// auditMark returns the current end of the audit log.
 func auditMark() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
 
-// eventuallyAtRest waits until the operator has written nothing for a while.
+// eventuallyAtRest waits until the operator has written nothing for the duration quiet.
 func eventuallyAtRest(ctx context.Context) {
 	GinkgoHelper()
 	last := cluster.Mark{}
@@ -48,7 +48,7 @@ func eventuallyAtRest(ctx context.Context) {
 	}).WithContext(ctx).WithPolling(quiet).Should(BeEmpty())
 }
 
-// child names the Deployment of an Application without having read it.
+// child returns an empty Deployment with the Application's name, for use in a get or a patch.
 func child(namespace, name string) *appsv1.Deployment {
 	return &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 }

@@ -54,7 +54,7 @@ var _ = Describe("An upgrade", func() {
 	})
 })
 
-// install starts a cluster as a release left it, and returns its workloads.
+// install starts a cluster with a release's manifests and recorded objects, and returns the workloads.
 func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
 	GinkgoHelper()
 	By("restoring the objects of " + string(r))
@@ -66,7 +66,7 @@ func install(ctx context.Context, r release) map[client.ObjectKey]*workload {
 	return workloads
 }
 
-// applyManifests applies a folder of deploy over the old manifests, without force and without warnings.
+// applyManifests applies a directory under deploy over the old manifests. A conflict or a warning fails the test.
 func applyManifests(ctx context.Context, folder string) {
 	GinkgoHelper()
 	_, err := env.Kubectl(ctx, "apply", "--server-side", "--warnings-as-errors", "--kustomize", filepath.Join("..", "..", "..", "deploy", folder))
@@ -118,7 +118,8 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 	}
 }
 
-// expectNextRelease applies a new image to every Application in the way in which it was created, and waits until it runs.
+// expectNextRelease applies a new image to every Application, client-side or server-side as it was created, and waits
+// until the image runs.
 func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*workload) {
 	GinkgoHelper()
 	By("releasing a new image")
@@ -158,7 +159,7 @@ func expectNextRelease(ctx context.Context, workloads map[client.ObjectKey]*work
 	})
 }
 
-// scenarioOf returns the scenario of an Application. A sample has the empty one.
+// scenarioOf returns the scenario of an Application, or the zero scenario for a sample.
 func scenarioOf(all map[string]scenario, key client.ObjectKey) scenario {
 	if key.Namespace != scenarioNamespace {
 		return scenario{}
@@ -166,9 +167,9 @@ func scenarioOf(all map[string]scenario, key client.ObjectKey) scenario {
 	return all[key.Name]
 }
 
-// expectAllSeen waits until the leading operator has looked at every Application there was before. It takes them in
-// their order, so it has begun with all of these once it has done one that came later, and ended with them once it rests
-// or has done another.
+// expectAllSeen waits until the leading operator has reconciled every existing Application. The queue is ordered, so
+// all existing Applications have been started once a newly created one is reconciled, and finished once a second one
+// is.
 func expectAllSeen(ctx context.Context) {
 	GinkgoHelper()
 	namespace, err := env.CreateNamespace(ctx)
