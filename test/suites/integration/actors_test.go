@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Every story is about one Application of this name, written by this field manager.
+// Most specs use one Application named web, which the field manager author applies.
 const (
 	web    = "web"
 	author = "author"
@@ -27,7 +27,7 @@ const (
 
 func key() client.ObjectKey { return client.ObjectKey{Namespace: namespace, Name: web} }
 
-// get reads the object of the story that has the wanted type.
+// get reads the object of type T that is named web in the test namespace.
 func get[T any, P interface {
 	*T
 	client.Object
@@ -37,14 +37,14 @@ func get[T any, P interface {
 	return object, err
 }
 
-// application, deployment and service read what is there now. They suit Eventually.
+// application, deployment and service read the live objects. They can be passed to Eventually.
 func application(ctx context.Context) (*v1alpha1.Application, error) {
 	return get[v1alpha1.Application](ctx)
 }
 func deployment(ctx context.Context) (*appsv1.Deployment, error) { return get[appsv1.Deployment](ctx) }
 func service(ctx context.Context) (*corev1.Service, error)       { return get[corev1.Service](ctx) }
 
-// the returns what must be there.
+// mustGet calls read and fails the test on an error.
 func mustGet[T client.Object](ctx context.Context, read func(context.Context) (T, error)) T {
 	GinkgoHelper()
 	object, err := read(ctx)
@@ -52,7 +52,7 @@ func mustGet[T client.Object](ctx context.Context, read func(context.Context) (T
 	return object
 }
 
-// stub names an object of the story without having read it.
+// stub sets the test namespace and the name web on an empty object, so that the object can be patched or deleted.
 func stub[T client.Object](object T) T {
 	object.SetNamespace(namespace)
 	object.SetName(web)
@@ -67,32 +67,32 @@ func manifest(spec string) string {
 	return fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", web, spec)
 }
 
-// write applies the Application with that spec, in YAML's flow style.
+// write applies the Application with the given spec, which is in YAML flow style.
 func write(ctx context.Context, spec string) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, author, namespace, manifest(spec))).To(Succeed())
 }
 
-// given writes the Application and waits until the operator reports that all is as the spec wants it.
+// given applies the Application and waits until the operator reports it as synced.
 func given(ctx context.Context, spec string) {
 	GinkgoHelper()
 	write(ctx, spec)
 	eventuallySynced(ctx)
 }
 
-// touch wakes the operator without changing anything that it cares about.
+// touch triggers a reconcile by setting a label on the Application. The label does not affect the children.
 func touch(ctx context.Context, value string) {
 	GinkgoHelper()
 	Expect(env.MergeYAML(ctx, "toucher", applicationStub(), fmt.Sprintf("{metadata: {labels: {touched: %q}}}", value))).To(Succeed())
 }
 
-// edit changes an object as kubectl edit does: managedFields record an Update.
+// edit changes an object as kubectl edit does: the manager gets an Update entry in managedFields.
 func edit(ctx context.Context, manager string, object client.Object, patch string) {
 	GinkgoHelper()
 	Expect(env.StrategicMergeYAML(ctx, manager, object, patch)).To(Succeed())
 }
 
-// applyDeployment and applyService apply a part of a child by Server-Side Apply, as another field manager does.
+// applyDeployment and applyService apply part of a child as another field manager. See childManifest for rest.
 func applyDeployment(ctx context.Context, manager, rest string, options ...client.ApplyOption) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, manager, namespace, deploymentManifest(rest), options...)).To(Succeed())
@@ -105,8 +105,8 @@ func applyService(ctx context.Context, manager, rest string, options ...client.A
 
 func deploymentManifest(rest string) string { return childManifest("apps/v1", "Deployment", rest) }
 
-// childManifest completes a child's manifest: the rest goes on in its metadata. Without the rest it claims nothing, so
-// that applying it releases everything.
+// childManifest returns the manifest of a child. The YAML in rest is appended right after metadata.name, so it can add
+// metadata as well as a spec. Applying the manifest with an empty rest releases all of the manager's fields.
 func childManifest(apiVersion, kind, rest string) string {
 	return fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata:\n  name: %s\n%s", apiVersion, kind, web, rest)
 }
@@ -118,7 +118,7 @@ func scale(ctx context.Context, manager string, replicas int32) {
 	Expect(env.Client.SubResource("scale").Update(ctx, deploymentStub(), client.WithSubResourceBody(body), client.FieldOwner(manager))).To(Succeed())
 }
 
-// rollOut does what the Deployment controller and the kubelets would do in the end.
+// rollOut sets the Deployment's status to a completed rollout. This suite runs no Deployment controller or kubelet.
 func rollOut(ctx context.Context) {
 	GinkgoHelper()
 	Expect(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
@@ -140,7 +140,7 @@ func rollOut(ctx context.Context) {
 	})).To(Succeed(), "the status update should succeed after retrying conflicts with the operator's applies")
 }
 
-// kubectl runs kubectl in the spec's namespace.
+// kubectl runs kubectl in the test namespace and returns its output. An error fails the test.
 func kubectl(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	output, err := env.Kubectl(ctx, append([]string{"--namespace=" + namespace}, args...)...)
@@ -148,12 +148,12 @@ func kubectl(ctx context.Context, args ...string) string {
 	return output
 }
 
-// whileOperatorIsDown does something between a graceful stop and the next start.
+// whileOperatorIsDown stops the operator gracefully, calls do, and starts the operator again.
 func whileOperatorIsDown(ctx context.Context, do func()) {
 	GinkgoHelper()
 	By("stopping the operator")
 	Expect(env.StopOperator()).To(Succeed())
-	defer func() { // also if do fails: other stories need it
+	defer func() { // also if do fails, because later specs need the operator
 		GinkgoHelper()
 		By("starting the operator")
 		Expect(env.StartOperator(ctx, operatorFlags...)).To(Succeed())
@@ -161,7 +161,7 @@ func whileOperatorIsDown(ctx context.Context, do func()) {
 	do()
 }
 
-// writeFile writes a file for kubectl, which goes with the spec, and returns its path.
+// writeFile writes content to a temporary file for kubectl and returns its path.
 func writeFile(content string) string {
 	GinkgoHelper()
 	path := filepath.Join(GinkgoT().TempDir(), "object.yaml")
@@ -169,7 +169,8 @@ func writeFile(content string) string {
 	return path
 }
 
-// probeDeployment is what somebody else might create, to see what the API server makes of it.
+// probeDeployment returns an unrelated Deployment. Creating it in a dry run shows whether a webhook, policy or quota
+// has taken effect.
 func probeDeployment() *appsv1.Deployment {
 	labels := map[string]string{"probe": "probe"}
 	return &appsv1.Deployment{

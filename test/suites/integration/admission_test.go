@@ -134,7 +134,7 @@ var _ = Describe("Admission control of the children", func() {
 			return probe.Spec.Template.Spec.Containers[0].Image, err
 		}).Should(HavePrefix("mirror.example/"))
 
-		// The status does not claim that the live image is the spec's.
+		// The status must report that the live image differs from the spec.
 		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(`containers[name="app"].image`))
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(mutated)
@@ -149,7 +149,7 @@ var _ = Describe("Admission control of the children", func() {
 		mark := auditMark()
 		for i := range 20 {
 			touch(ctx, strconv.Itoa(i))
-			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations are part of the generation
+			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations would change the generation
 		}
 		waitForQuiet()
 		Expect(appliesTo("deployments", mark)).To(BeZero())
@@ -389,8 +389,8 @@ var _ = Describe("Admission control of the children", func() {
 	})
 })
 
-// pinImages registers a webhook that pins the tags of images to the digest that was pushed last, which is @sha256:a at first. It goes with
-// the spec.
+// pinImages registers a webhook that appends a digest to image tags until the test ends. The digest is @sha256:a until
+// push sets another one.
 func pinImages(ctx context.Context) (webhook *harness.Webhook, push func(digest string)) {
 	GinkgoHelper()
 	var digest atomic.Value
@@ -405,19 +405,19 @@ func pinImages(ctx context.Context) (webhook *harness.Webhook, push func(digest 
 	return webhook, push
 }
 
-// probedImage returns what admission makes of an image.
+// probedImage returns the image of probeDeployment after mutating admission.
 func probedImage(ctx context.Context) (string, error) {
 	probe := probeDeployment()
 	err := env.Client.Create(ctx, probe, client.DryRunAll)
 	return probe.Spec.Template.Spec.Containers[0].Image, err
 }
 
-// liveImage returns the image of the Deployment.
+// liveImage returns the image of the live Deployment's first container.
 func liveImage(ctx context.Context) string {
 	return mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image
 }
 
-// rewriteDeployments registers a webhook that changes the Deployments of the spec's namespace. It goes with the spec.
+// rewriteDeployments registers a mutating webhook for the Deployments in the test namespace until the test ends.
 func rewriteDeployments(ctx context.Context, change func(*appsv1.Deployment)) *harness.Webhook {
 	GinkgoHelper()
 	webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
@@ -436,8 +436,8 @@ func rewriteDeployments(ctx context.Context, change func(*appsv1.Deployment)) *h
 	return webhook
 }
 
-// addPolicy adds an admission policy, of kind Validating or Mutating, for the Deployments of the spec's namespace. It
-// goes with the spec.
+// addPolicy adds an admission policy for the Deployments in the test namespace until the test ends. The kind is
+// "Validating" or "Mutating".
 func addPolicy(ctx context.Context, kind, spec string) (name string) {
 	GinkgoHelper()
 	if kind == "Mutating" {
@@ -468,14 +468,15 @@ spec:
 	return name
 }
 
-// createQuota creates a quota named few that allows nothing of a resource, and returns what changes its limit.
+// createQuota creates a ResourceQuota named few with a limit of 0 for a resource. The returned function changes the
+// limit.
 func createQuota(ctx context.Context, of corev1.ResourceName) (set func(limit string)) {
 	GinkgoHelper()
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
 	Expect(env.Client.Create(ctx, quota)).To(Succeed())
 	set = func(limit string) {
 		GinkgoHelper()
-		// The quota controller, if there were one, would fill the status.
+		// No quota controller runs in this suite, so the test fills in the status.
 		hard := corev1.ResourceList{of: resource.MustParse(limit)}
 		quota.Spec.Hard = hard
 		Expect(env.Client.Update(ctx, quota)).To(Succeed())
@@ -486,8 +487,8 @@ func createQuota(ctx context.Context, of corev1.ResourceName) (set func(limit st
 	return set
 }
 
-// eventuallyDryRun waits until a Deployment that somebody else would create meets with what the matcher wants: quotas
-// and policies take effect a little later.
+// eventuallyDryRun waits until the error from a dry-run creation of probeDeployment satisfies the matcher. Quotas and
+// policies take effect with a delay.
 func eventuallyDryRun(ctx context.Context, matcher types.GomegaMatcher) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) error { return env.Client.Create(ctx, probeDeployment(), client.DryRunAll) }).Should(matcher)

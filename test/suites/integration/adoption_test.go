@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// fittingSpec is that of a Deployment made by hand which an Application could take over.
+// adoptableSpec is the spec of a hand-made Deployment whose selector and container name match the operator's defaults.
 const adoptableSpec = `
 spec:
   replicas: 2
@@ -21,12 +21,12 @@ spec:
     metadata: {labels: {app: web, owner: application-operator}}
     spec: {containers: [{name: app, image: "registry.example/web:1"}]}`
 
-// consent is the annotation, as a part of a manifest's metadata.
+// consent returns the metadata line that allows the named Application to adopt an object.
 func consent(name string) string {
 	return fmt.Sprintf("  annotations: {%s: %q}", v1alpha1.AnnotationAdopt, name)
 }
 
-// consentTo sets the annotation on an object that exists, as kubectl annotate does.
+// consentTo adds the adopt annotation for the named Application to an existing object, such as "deployment/web".
 func consentTo(ctx context.Context, name, object string) {
 	GinkgoHelper()
 	kubectl(ctx, "annotate", "--overwrite", object, v1alpha1.AnnotationAdopt+"="+name)

@@ -20,16 +20,16 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// fewRejections is how often one object may answer 409 within a story: races happen, hot loops don't.
+// maxRejections limits the field conflicts (409) per object in one test. A race causes a few; a hot loop causes more.
 const maxRejections = 5
 
-// now marks the end of the audit log.
+// auditMark returns the current end of the audit log.
 func auditMark() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
 
-// writesSince returns the operator's writes in the spec's namespace, Events left out.
+// writesSince returns the operator's writes in the test namespace, excluding Events.
 func writesSince(mark cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	writes, err := env.OperatorWrites(mark, append(filters, cluster.InNamespace(namespace))...)
@@ -37,7 +37,7 @@ func writesSince(mark cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return writes
 }
 
-// eventWritesSince counts the operator's writes of Events in the spec's namespace.
+// eventWritesSince counts the operator's writes of Events in the test namespace.
 func eventWritesSince(mark cluster.Mark) int {
 	GinkgoHelper()
 	writes, err := env.OperatorRequests(mark, cluster.Writes(), cluster.OnResource("events"), cluster.InNamespace(namespace))
@@ -45,7 +45,7 @@ func eventWritesSince(mark cluster.Mark) int {
 	return len(writes)
 }
 
-// appliesTo counts the operator's applies of a resource.
+// appliesTo counts the operator's patches of a resource since mark, excluding those that withoutLostRace omits.
 func appliesTo(resource string, mark cluster.Mark) int {
 	GinkgoHelper()
 	return len(withoutLostRace(writesSince(mark, cluster.WithVerb("patch"), cluster.OnResource(resource))))
@@ -69,7 +69,7 @@ func withoutLostRace(writes cluster.Events) cluster.Events {
 	})
 }
 
-// openWatches counts the operator's watches of a resource that are limited to the spec's namespace.
+// openWatches counts the operator's open watches of a resource that are scoped to the test namespace.
 func openWatches(resource string) (open int) {
 	GinkgoHelper()
 	watches, err := env.Audit().Since(begin, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("watch"),
@@ -85,7 +85,8 @@ func openWatches(resource string) (open int) {
 	return open
 }
 
-// expectWellBehavedWrites adds to suite.ExpectValidWrites the checks that need this suite's small, known set of specs.
+// expectWellBehavedWrites extends suite.ExpectValidWrites with checks that hold only for this suite's Applications:
+// applies contain no empty values and leave an Apply entry, and conflicts cause no hot loop.
 func expectWellBehavedWrites(mark cluster.Mark) {
 	GinkgoHelper()
 	rejections := map[string]int{}
@@ -116,24 +117,26 @@ func expectApplyEntry(apply cluster.Event) {
 	}
 	response := &unstructured.Unstructured{}
 	Expect(json.Unmarshal([]byte(apply.ResponseBody()), &response.Object)).To(Succeed())
-	// The other managers release their fields with an empty apply, which removes their entry.
+	// The operator's other managers release their fields with an empty apply, which removes their entry.
 	if manager := apply.FieldManager(); manager == v1alpha1.FieldManager || manager == v1alpha1.FieldManagerStatus {
 		Expect(response.GetManagedFields()).To(
 			ContainElement(And(HaveField("Manager", manager), HaveField("Operation", metav1.ManagedFieldsOperationApply))), apply.String())
 	}
 }
 
-// onPurpose are the fields of which a spec of this suite wants the empty value, in a partial object.
+// intentionallyEmpty lists the fields that some test sets to an empty value in a partial object.
 var intentionallyEmpty = []string{"annotations", "args", "emptyDir", "nodeSelector", "securityContext", "tolerations"}
 
-// expectNoEmptyValues claims that an apply carries no value that stands for nothing: each would be owned.
+// expectNoEmptyValues asserts that an apply contains no null, empty map or empty list. The operator would own each of
+// them.
 func expectNoEmptyValues(body map[string]any, patch cluster.Event) {
 	GinkgoHelper()
 	if patch.ObjectRef.Resource == v1alpha1.Resource {
-		return // the status mirrors what the children report
+		return // the status copies the children's status, including empty values
 	}
 	version := (&unstructured.Unstructured{Object: body}).GetResourceVersion()
-	isUpdate := version != "" && version != "1" // it repeats what is there, in order to remove it; a creation has version 1
+	// An apply to an existing child may repeat an empty live value in order to remove it. A creation has version 1.
+	isUpdate := version != "" && version != "1"
 	walk("", body, func(path string, value any) {
 		name := path[strings.LastIndex(path, ".")+1:]
 		if slices.Contains(intentionallyEmpty, name) || isUpdate && name == "resources" {
@@ -151,7 +154,7 @@ func expectNoEmptyValues(body map[string]any, patch cluster.Event) {
 	})
 }
 
-// walk calls visit for each value below an object of a JSON document.
+// walk calls visit for a decoded JSON value and, recursively, for each value inside it.
 func walk(path string, value any, visit func(path string, value any)) {
 	visit(path, value)
 	switch v := value.(type) {

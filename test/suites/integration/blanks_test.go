@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// blanks is a spec as a template renders it from nothing.
+// nullSpec is a spec whose optional fields are all null, as a Helm template renders them from missing values.
 const nullSpec = `image: registry.example/web:1
   imagePullPolicy:
   command:

@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// The API server reads an apply as YAML, though it is JSON.
+// The API server parses the body of an apply as YAML, even if the body is JSON.
 var _ = Describe("Characters that YAML forbids or normalizes", func() {
 	It("reach the Deployment unchanged when they appear in a variable's value", func(ctx SpecContext) {
 		variables := []corev1.EnvVar{

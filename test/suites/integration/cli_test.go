@@ -62,14 +62,14 @@ var _ = Describe("The operator binary", func() {
 		given(ctx, exposedSpec)
 		for i := range 3 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", i+2))
-			whileOperatorIsDown(ctx, func() {}) // StopOperator fails unless the code is 0
+			whileOperatorIsDown(ctx, func() {}) // StopOperator fails unless the exit code is 0
 		}
 		eventuallySynced(ctx)
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:4"))
 	})
 })
 
-// run starts the command beside the suite's operator.
+// runOperator starts a second operator process beside the suite's operator.
 func runOperator(ctx context.Context, args ...string) *gexec.Session {
 	GinkgoHelper()
 	args = append([]string{"--metrics-bind-address=0", "--health-probe-bind-address=0"}, args...)
@@ -79,7 +79,7 @@ func runOperator(ctx context.Context, args ...string) *gexec.Session {
 	return session
 }
 
-// expectOneLine waits for the end with code 1 and a single line on standard error.
+// expectOneLineError asserts that the process exits with 1 and prints only one line, on standard error.
 func expectOneLineError(session *gexec.Session, line types.GomegaMatcher) {
 	GinkgoHelper()
 	Eventually(session).Should(gexec.Exit(1))
@@ -89,7 +89,7 @@ func expectOneLineError(session *gexec.Session, line types.GomegaMatcher) {
 	Expect(session.Out.Contents()).To(BeEmpty())
 }
 
-// writeKubeconfig writes a kubeconfig that leads to a server which may not exist.
+// writeKubeconfig writes a kubeconfig for the server URL, which need not be reachable, and returns its path.
 func writeKubeconfig(server string) string {
 	return writeFile(fmt.Sprintf(`
 apiVersion: v1
@@ -103,7 +103,7 @@ func mayList(ctx context.Context, in string) (bool, error) {
 	return operatorMay(ctx, in, "list", "apps", "deployments")
 }
 
-// bindLocally gives the operator its role in the spec's namespace alone, until the spec ends.
+// bindLocally restricts the operator's role to the test namespace until the test ends.
 func bindLocally(ctx context.Context) {
 	GinkgoHelper()
 	everywhere := &rbacv1.ClusterRoleBinding{}

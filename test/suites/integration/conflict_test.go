@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// otherImage is a Deployment's image as another manager claims it.
+// otherImage is a Deployment spec with which another manager claims a different image.
 const otherImage = `
 spec:
   selector: {matchLabels: {app: web, owner: application-operator}}

@@ -81,7 +81,7 @@ var _ = Describe("A manual change to a child", func() {
 			Expect(env.MergeYAML(ctx, "backup", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
 		})
 		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
-		waitForQuiet() // the operator hears of Applications and of children in no fixed order
+		waitForQuiet() // watch events for Applications and children arrive in no fixed order
 		mark := auditMark()
 		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
 		edit(ctx, "kubectl-edit", serviceStub(), "{metadata: {labels: {app: null}}}")
@@ -111,7 +111,8 @@ var _ = Describe("A manual change to a child", func() {
 	})
 })
 
-// theKind returns an object to be read by an entry of a table, which is made before there is a namespace.
+// childStub returns an empty child of the kind for a table entry. Entries are built before the test namespace exists,
+// so the test must call stub on the object again.
 func childStub(kind string) client.Object {
 	if kind == "Service" {
 		return serviceStub()

@@ -88,7 +88,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		for i, try := range tries {
 			Expect(try.ObjectRef.Resource).To(Equal("deployments"), try.String())
 			if i > 0 {
-				// A fifth of each delay may be left out by chance.
+				// Jitter can shorten each delay by up to a fifth.
 				earliest := tries[i-1].RequestReceivedTimestamp.Add(maxBackoff * 4 / 5)
 				Expect(try.RequestReceivedTimestamp.Time).To(BeTemporally(">=", earliest), tries.String())
 			}
@@ -97,7 +97,8 @@ var _ = Describe("A namespace that is being deleted", func() {
 	})
 })
 
-// beInvalid matches an Application of which the API server refuses a child in these words.
+// beInvalid matches an Application whose child of the given kind the API server rejects with an error that contains
+// text.
 func beInvalid(kind, text string) types.GomegaMatcher {
 	message := And(ContainSubstring("The API server rejects "+kind+" web"), ContainSubstring(text))
 	return And(

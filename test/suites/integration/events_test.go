@@ -98,7 +98,7 @@ var _ = Describe("Events", func() {
 	})
 })
 
-// reasons lists the type and the reason of every Event about the Application. A repeated one fails the spec.
+// eventReasons returns "TYPE REASON" for every Event about the Application. A repeated Event fails the test.
 func eventReasons(ctx context.Context) ([]string, error) {
 	GinkgoHelper()
 	list := &eventsv1.EventList{}
@@ -108,7 +108,7 @@ func eventReasons(ctx context.Context) ([]string, error) {
 	var all []string
 	for _, event := range list.Items {
 		if event.Regarding.Kind == "Service" || event.Regarding.Kind == "Deployment" && event.Related.Kind == v1alpha1.Kind {
-			continue // the API server's own, about the addresses that it allocates, or the same once more on the child
+			continue // the API server's Events about IP allocation, and the operator's copies on a child
 		}
 		Expect(event.Regarding).To(And(HaveField("Kind", v1alpha1.Kind), HaveField("Name", web), HaveField("APIVersion", v1alpha1.SchemeGroupVersion.String())))
 		Expect(event.Series).To(BeNil(), "repeated: %s", event.Note)

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// forget takes a manager out of the record of a child, and changes nothing else.
+// dropManager removes a manager's entries from the managedFields of a child, and changes no value.
 func dropManager(ctx SpecContext, manager string, child client.Object) {
 	GinkgoHelper()
 	Expect(env.Client.Get(ctx, key(), child)).To(Succeed())
@@ -29,13 +29,14 @@ func dropManager(ctx SpecContext, manager string, child client.Object) {
 	Expect(env.Client.Update(ctx, child, client.FieldOwner("janitor"))).To(Succeed())
 }
 
-// exclusion is a change by somebody else of what the operator owns into something that excludes what the spec wants.
+// exclusion is a test case in which another manager sets a field that cannot coexist with a desired field.
 type exclusion struct {
-	// spec is the rest of the Application's spec.
+	// spec holds the Application's spec fields other than image and conflictPolicy.
 	spec string
-	// change makes it, undo takes it back.
+	// change makes the other manager's edit, and undo ends the resulting conflict.
 	change, undo func(ctx SpecContext)
-	// conflict is what is named, against is the field that it excludes, and advice is what the message says to do.
+	// conflict is the expected entry of status.conflicts, against is the desired field that it excludes, and advice is
+	// the expected remedy in the message.
 	conflict        v1alpha1.FieldConflict
 	against, advice string
 }
@@ -48,7 +49,7 @@ func byEditOfService(patch string) func(SpecContext) {
 	return func(ctx SpecContext) { edit(ctx, "kubectl-edit", serviceStub(), "{spec: "+patch+"}") }
 }
 
-// byForgetting lets go of the claim, and of nothing else.
+// byDroppingManager returns an undo function that removes the claims of kubectl-edit, and changes no value.
 func byDroppingManager(child func() client.Object) func(SpecContext) {
 	return func(ctx SpecContext) { dropManager(ctx, "kubectl-edit", child()) }
 }
@@ -191,7 +192,7 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 	)
 })
 
-// read reads the child that the change is about.
+// read returns the live child that has the conflict.
 func (e *exclusion) read(ctx SpecContext) client.Object {
 	GinkgoHelper()
 	var child client.Object = deploymentStub()
@@ -202,7 +203,7 @@ func (e *exclusion) read(ctx SpecContext) client.Object {
 	return child
 }
 
-// haveSpecOf matches an object of the same spec.
+// haveSpecOf matches a Deployment or Service whose spec equals that of other.
 func haveSpecOf(other client.Object) types.GomegaMatcher {
 	switch other := other.(type) {
 	case *appsv1.Deployment:

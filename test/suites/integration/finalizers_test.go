@@ -15,7 +15,7 @@ var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools ca
 		kubectl(ctx, "apply", "--server-side", "--field-manager=helm", "--filename="+writeFile(
 			"apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata:\n  name: web\n  finalizers:\nspec:\n  image: "+image+"\n  deletionPolicy: "+policy))
 	}
-	// survives deletes the Application, and expects that its Deployment does not go with it.
+	// expectOrphanedOnDelete deletes the Application and asserts that its Deployment remains, without an owner.
 	expectOrphanedOnDelete := func(ctx context.Context) {
 		GinkgoHelper()
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")

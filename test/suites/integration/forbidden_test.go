@@ -20,7 +20,7 @@ import (
 )
 
 var _ = Describe("An operator that lacks a permission", func() {
-	// heals waits until the missing right is back and all is well, without a touch of the Application.
+	// expectRecovery grants the missing permission and waits until the Application is synced, without editing it.
 	expectRecovery := func(ctx context.Context, grant func()) {
 		GinkgoHelper()
 		By("granting the permission")
@@ -90,7 +90,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 		grant := revoke(ctx, "get", "apps", "deployments")
-		write(ctx, "{image: registry.example/web:1, replicas: 2, paused: true}") // lest it puts the label back without a look
+		write(ctx, "{image: registry.example/web:1, replicas: 2, paused: true}") // or the operator would restore the label without a read
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonPaused))
 		kubectl(ctx, "label", "deployment/web", v1alpha1.LabelOwner+"-")
 		Eventually(ctx, application).Should(And(
@@ -135,7 +135,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 	)
 
 	It("keeps reconciling and logs the error when it cannot watch Services after an API server restart", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, port: 8080}") // the Service is created while nothing shows it
+		given(ctx, "{image: registry.example/web:1, port: 8080}") // no Service yet, so that it is created while its watch is down
 		grant := revoke(ctx, "watch", "", "services")
 		By("crashing the API server, which breaks all watches")
 		Expect(env.StopAPIServer()).To(Succeed())
@@ -163,7 +163,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 	})
 
 	It("reports Forbidden when it cannot set blockOwnerDeletion in an owner reference", func(ctx SpecContext) {
-		// The API server has OwnerReferencesPermissionEnforcement, see the suite.
+		// This suite enables the admission plugin OwnerReferencesPermissionEnforcement.
 		grant := revoke(ctx, "update", v1alpha1.GroupName, "applications/finalizers")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(beForbidden("Deployment", "cannot set blockOwnerDeletion"))
@@ -205,7 +205,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 	})
 })
 
-// beForbidden matches an Application of which a child may not be written.
+// beForbidden matches an Application whose child of the given kind cannot be written, with an error that contains text.
 func beForbidden(kind, text string) types.GomegaMatcher {
 	return beForbiddenTo("Writing", kind, text)
 }
@@ -219,7 +219,7 @@ func beForbiddenTo(verb, kind, text string) types.GomegaMatcher {
 	)
 }
 
-// revoke takes a right out of the operator's role, until grant is called or the spec ends.
+// revoke removes a permission from the operator's role until grant is called or the test ends.
 func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
 	GinkgoHelper()
 	By(fmt.Sprintf("revoking the permission to %s %s", verb, resource))
@@ -248,7 +248,8 @@ func revoke(ctx context.Context, verb, group, resource string) (grant func()) {
 	return func() { set(ctx, shipped, true) }
 }
 
-// operatorMay asks the API server's authorizer, which hears of a changed role a little later. "" stands for all namespaces.
+// operatorMay asks the API server's authorizer, which sees a role change with a delay. If in is empty, it asks about
+// all namespaces.
 func operatorMay(ctx context.Context, in, verb, group, resource string) (bool, error) {
 	resource, subresource, _ := strings.Cut(resource, "/")
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

@@ -126,7 +126,8 @@ var _ = Describe("An object that has a child's name but does not belong to the A
 	})
 })
 
-// beRefused matches an Application that waits for a person because an object of its child's name is not its own.
+// haveResourceExists matches an Application that is stalled because an object of the given kind has its child's name
+// but does not belong to it.
 func haveResourceExists(kind string, message ...types.GomegaMatcher) types.GomegaMatcher {
 	message = append(message, ContainSubstring(kind+" web"))
 	return And(
@@ -136,7 +137,7 @@ func haveResourceExists(kind string, message ...types.GomegaMatcher) types.Gomeg
 	)
 }
 
-// beControlledBy matches a child of just that Application.
+// beControlledBy matches an object whose controller reference has the UID of app.
 func beControlledBy(app *v1alpha1.Application) types.GomegaMatcher {
 	return WithTransform(func(child metav1.Object) bool { return metav1.IsControlledBy(child, app) }, BeTrue())
 }

@@ -20,17 +20,18 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// passage is what a gate does about a write of the operator. The write was made for an object that may have changed since:
-// what a passage writes itself is there before. It returns whether the write may go on.
+// interceptor is called for a pending write of the operator, and reports whether to admit it. Any change that the
+// interceptor makes is stored first, so the operator's write is then based on a stale object.
 type interceptor func(write *admissionv1.AdmissionRequest) bool
 
-// gate stops each write of the operator in the spec's namespace just before it is stored. It makes races happen at will.
+// gate is a validating webhook that pauses each write of the operator in the test namespace just before it is stored.
+// Tests use it to reproduce races deterministically.
 type gate struct {
 	interceptor atomic.Pointer[interceptor]
 	probed      atomic.Bool
 }
 
-// addGate puts up a gate that lets everything pass. It goes with the spec.
+// addGate registers a gate that initially admits every write. The gate is removed when the test ends.
 func addGate(ctx context.Context) *gate {
 	GinkgoHelper()
 	g := &gate{}
@@ -62,10 +63,11 @@ webhooks:
 	return g
 }
 
-// set changes what happens to the writes that come.
+// set replaces the interceptor for all later writes.
 func (g *gate) set(do interceptor) { g.interceptor.Store(&do) }
 
-// once lets do meet the first write that it is meant for, and everything else pass.
+// once calls do for the first write that matches, and admits all other writes. The result becomes true when do is
+// called.
 func (g *gate) once(matches func(write *admissionv1.AdmissionRequest) bool, do func() bool) (triggered *atomic.Bool) {
 	triggered = &atomic.Bool{}
 	g.set(func(write *admissionv1.AdmissionRequest) bool {
@@ -95,17 +97,17 @@ func (g *gate) serve(w http.ResponseWriter, r *http.Request) {
 	Expect(json.NewEncoder(w).Encode(review)).To(Succeed())
 }
 
-// applyOf selects the writes of a resource by a field manager.
+// applyOf returns a predicate for a field manager's writes to a resource, excluding subresources.
 func applyOf(resource, manager string) func(*admissionv1.AdmissionRequest) bool {
 	return func(write *admissionv1.AdmissionRequest) bool {
 		options := &metav1.PatchOptions{}
-		_ = json.Unmarshal(write.Options.Raw, options) // options of another kind name no manager
+		_ = json.Unmarshal(write.Options.Raw, options) // options that cannot be decoded leave the manager empty
 		return write.Resource.Resource == resource && write.SubResource == "" && options.FieldManager == manager
 	}
 }
 
-// crashAt ends the operator just before the n-th write that is meant is stored, and starts it anew after what happens
-// meanwhile.
+// crashAt calls cause, and kills the operator just before its n-th matching write is stored. It then calls the
+// functions in meanwhile and restarts the operator.
 func crashAt(ctx context.Context, g *gate, n int, matches func(*admissionv1.AdmissionRequest) bool, cause func(), meanwhile ...func()) {
 	GinkgoHelper()
 	dead, count := make(chan struct{}), 0
@@ -113,7 +115,7 @@ func crashAt(ctx context.Context, g *gate, n int, matches func(*admissionv1.Admi
 		if !matches(write) {
 			return true
 		}
-		count++ // the operator writes an object's children one after the other
+		count++ // needs no lock, because the operator writes an Application's children sequentially
 		if count != n {
 			return count < n
 		}
@@ -130,7 +132,7 @@ func crashAt(ctx context.Context, g *gate, n int, matches func(*admissionv1.Admi
 	Expect(env.StartOperator(ctx, operatorFlags...)).To(Succeed())
 }
 
-// statusApply selects the writes of an Application's status.
+// statusApply reports whether a write is to an Application's status.
 func statusApply(write *admissionv1.AdmissionRequest) bool {
 	return write.Resource.Resource == v1alpha1.Resource && write.SubResource == "status"
 }

@@ -20,7 +20,7 @@ const (
 	unscaledSpec = "{image: registry.example/web:1}"
 )
 
-// counter sees every number of something that the Deployment of the story ever has.
+// counter records every value that one numeric property of the test's Deployment takes, such as its replica count.
 type counter struct {
 	mu   sync.Mutex
 	seen []int32
@@ -32,7 +32,7 @@ func countReplicas(ctx context.Context) *counter {
 	return countOf(ctx, func(child *appsv1.Deployment) int32 { return ptr.Deref(child.Spec.Replicas, -1) })
 }
 
-// countOf begins to watch. It ends with the spec.
+// countOf watches the Deployment until the test ends, and records each change in the result of the function of.
 func countOf(ctx context.Context, of func(*appsv1.Deployment) int32) *counter {
 	GinkgoHelper()
 	watcher, err := client.NewWithWatch(env.Config(), client.Options{Scheme: env.Client.Scheme()})
@@ -64,7 +64,8 @@ func (c *counter) add(number int32, version string) {
 	c.last = version
 }
 
-// course returns the numbers so far, once everything up to now has been seen.
+// values waits until the watch has seen the current Deployment, and returns the recorded values without consecutive
+// duplicates.
 func (c *counter) values(ctx context.Context) []int32 {
 	GinkgoHelper()
 	Eventually(ctx, func(g Gomega, ctx context.Context) {
@@ -78,7 +79,7 @@ func (c *counter) values(ctx context.Context) []int32 {
 	return append([]int32(nil), c.seen...)
 }
 
-// eventuallyOwned waits until just these managers own the replicas of the Deployment.
+// eventuallyReplicasOwnedBy waits until exactly these managers own the Deployment's .spec.replicas.
 func eventuallyReplicasOwnedBy(ctx context.Context, managers ...string) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) ([]string, error) {
@@ -199,7 +200,7 @@ var _ = Describe("spec.replicas", func() {
 		given(ctx, scaledSpec)
 		given(ctx, unscaledSpec)
 		scale(ctx, "kube-controller-manager", 4)
-		catchUp() // a watch may begin with what is older
+		catchUp() // or the new watch could start at an older version
 		counted := countReplicas(ctx)
 		write(ctx, scaledSpec)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kube-controller-manager", byUpdate, "scale")))
@@ -280,7 +281,7 @@ var _ = Describe("spec.replicas", func() {
 	})
 })
 
-// managersOfApplies returns the field managers of requests, in their order.
+// managersOfApplies returns the field manager of each request, in order.
 func managersOfApplies(requests cluster.Events) []string {
 	var managers []string
 	for _, request := range requests {

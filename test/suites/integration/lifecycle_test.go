@@ -17,10 +17,10 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// conflictGauge is what the operator's metrics tell of contested fields, by "KIND MANAGER".
+// conflictGauge holds the values of the metric application_operator_field_conflicts, keyed by "KIND MANAGER".
 type conflictGauge map[string]float64
 
-// withMetrics starts the operator anew with a metrics endpoint, for this spec, and returns how to read the gauge.
+// withMetrics restarts the operator with a metrics endpoint until the test ends. The returned function reads the gauge.
 func withMetrics(ctx context.Context) func(context.Context) (conflictGauge, error) {
 	GinkgoHelper()
 	address, err := env.ReserveAddress()
@@ -56,7 +56,7 @@ func readGauge(ctx context.Context, url string) (conflictGauge, error) {
 	return gauge, nil
 }
 
-// notes returns the notes of the Events of a reason, the first one first.
+// eventNotes returns the notes of the Application's Events that have the given reason, oldest first.
 func eventNotes(ctx context.Context, reason string) ([]string, error) {
 	list := &eventsv1.EventList{}
 	if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
@@ -64,7 +64,7 @@ func eventNotes(ctx context.Context, reason string) ([]string, error) {
 	}
 	var all []string
 	for _, event := range list.Items {
-		if event.Reason == reason && event.Regarding.Kind == v1alpha1.Kind { // a contested child has one like it
+		if event.Reason == reason && event.Regarding.Kind == v1alpha1.Kind { // skips the copy on a conflicting child
 			all = append(all, event.Note)
 		}
 	}

@@ -91,7 +91,7 @@ var _ = Describe("A spec edit that could interrupt traffic", func() {
 var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rejected and changes no pod", func(ctx SpecContext, field string) {
 	account := strings.Split(harness.OperatorUser, ":")
 	spec := partialPod("{" + field + ": " + account[3] + "}")
-	given(ctx, spec) // in another namespace, the name means another account
+	given(ctx, spec) // in the test namespace, the same name refers to a different ServiceAccount
 
 	namespace = account[2]
 	given(ctx, "{image: registry.example/web:1}")

@@ -18,19 +18,20 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// The two ways to own a field.
+// The two operations that a managedFields entry can have.
 const (
 	byApply  = metav1.ManagedFieldsOperationApply
 	byUpdate = metav1.ManagedFieldsOperationUpdate
 )
 
-// Paths of fields that several stories fight about, as the API server writes them.
+// Paths of the fields that many tests cause conflicts on, in the API server's notation.
 const (
 	imageField    = `.spec.template.spec.containers[name="app"].image`
 	replicasField = ".spec.replicas"
 )
 
-// haveCondition matches an Application that reports the condition about its newest generation.
+// haveCondition matches an Application that has the condition for its current generation. The condition's message must
+// satisfy all matchers in message.
 func haveCondition(conditionType string, status metav1.ConditionStatus, reason string, message ...types.GomegaMatcher) types.GomegaMatcher {
 	return gcustom.MakeMatcher(func(app *v1alpha1.Application) (bool, error) {
 		condition := apimeta.FindStatusCondition(app.Status.Conditions, conditionType)
@@ -48,19 +49,20 @@ func haveCondition(conditionType string, status metav1.ConditionStatus, reason s
 		fmt.Sprintf("%s=%s/%s", conditionType, status, reason))
 }
 
-// beSynced matches an Application whose children are as its newest generation wants them.
+// beSynced matches an Application whose children match its current generation, with no conflicts.
 func beSynced() types.GomegaMatcher {
 	return And(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionTrue, v1alpha1.ReasonSynced), haveNoConflicts())
 }
 
-// notBeStalled matches an Application for which something will be tried. Tools such as Helm give up on a stalled one (R23).
+// notBeStalled matches an Application without the Stalled condition. Tools such as Helm stop waiting for a stalled
+// object.
 func notBeStalled() types.GomegaMatcher {
 	return HaveField("Status.Conditions", Not(ContainElement(HaveField("Type", v1alpha1.ConditionStalled))))
 }
 
 func haveNoConflicts() types.GomegaMatcher { return HaveField("Status.Conflicts", BeEmpty()) }
 
-// haveConflicts matches an Application that waits for a person because of exactly these fields, in this order.
+// haveConflicts matches an Application that is stalled by exactly these conflicts, in this order.
 func haveConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonFieldConflict),
@@ -70,7 +72,8 @@ func haveConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	)
 }
 
-// onDeployment and onService describe a conflict. The optional subresource is the one that the manager wrote through.
+// onDeployment and onService return an expected entry of status.conflicts. Pass subresource if the manager wrote the
+// field through one.
 func onDeployment(field, manager string, operation metav1.ManagedFieldsOperationType, subresource ...string) v1alpha1.FieldConflict {
 	return conflict("Deployment", "apps/v1", field, manager, operation, subresource)
 }
@@ -92,7 +95,7 @@ func eventuallySynced(ctx context.Context) {
 	Eventually(ctx, application).Should(beSynced())
 }
 
-// eventuallyGone waits until the API server does not find the object any more.
+// eventuallyGone waits until the API server returns NotFound for the object.
 func eventuallyGone(ctx context.Context, object client.Object) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) error {
@@ -100,7 +103,7 @@ func eventuallyGone(ctx context.Context, object client.Object) {
 	}).Should(MatchError(apierrors.IsNotFound, "is not found"))
 }
 
-// owned returns the leaves that a manager owns in an object by an operation, as paths.
+// owned returns the sorted paths of the leaf fields that a manager owns through the given operation and subresource.
 func owned(object client.Object, manager string, operation metav1.ManagedFieldsOperationType, subresource string) []string {
 	GinkgoHelper()
 	var paths []string
@@ -116,18 +119,18 @@ func owned(object client.Object, manager string, operation metav1.ManagedFieldsO
 	return paths
 }
 
-// ownedByOperator returns the leaves that the operator owns in a child.
+// ownedByOperator returns the sorted paths of the leaf fields that the operator's applies own in a child.
 func ownedByOperator(child client.Object) []string {
 	GinkgoHelper()
 	return owned(child, v1alpha1.FieldManager, byApply, "")
 }
 
-// lieWithin matches a path that is the given one or below it.
+// beWithin matches the given field path and every path below it.
 func beWithin(path string) types.GomegaMatcher {
 	return Or(Equal(path), HavePrefix(path+"."), HavePrefix(path+"["))
 }
 
-// snapshot is what must not move while an object is left alone.
+// snapshot returns an object's UID and resourceVersion. Equal snapshots prove that the object was not modified.
 func snapshot(object client.Object) []string {
 	return []string{string(object.GetUID()), object.GetResourceVersion()}
 }

@@ -16,17 +16,17 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// olderOperator is one that wrote the children by POST and PUT.
+// olderOperator simulates a legacy operator that wrote the children with POST and PUT instead of Server-Side Apply.
 type olderOperator struct {
-	// manager is its field manager.
+	// manager is the legacy operator's field manager.
 	manager string
-	// image is that of the Deployment at first, if not the one of most specs.
+	// image is the Deployment's initial image. It defaults to registry.example/web:1.
 	image string
-	// owner is the Application, for a child that it controls.
+	// owner, if set, is the Application that controls the children.
 	owner *v1alpha1.Application
 }
 
-// makes creates both children as an older operator did, and changes each once.
+// createChildren creates a Deployment and a Service as the legacy operator did, and updates each once.
 func (o *olderOperator) createChildren(ctx context.Context) {
 	GinkgoHelper()
 	reference := ""
@@ -56,7 +56,8 @@ spec:
 	Expect(env.Client.Update(ctx, service, client.FieldOwner(o.manager))).To(Succeed())
 }
 
-// isReplaced does something between the older operator and the next start of ours, with the given flags.
+// upgrade stops the operator, applies the spec, creates the legacy children, calls meanwhile, and starts the operator
+// with the given flags.
 func (o *olderOperator) upgrade(ctx context.Context, spec string, meanwhile func(), flags ...string) {
 	GinkgoHelper()
 	DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
@@ -68,7 +69,8 @@ func (o *olderOperator) upgrade(ctx context.Context, spec string, meanwhile func
 	Expect(env.StartOperator(ctx, append(flags, operatorFlags...)...)).To(Succeed())
 }
 
-// recordPatches returns the patches of who owns what of a resource.
+// managedFieldsPatches returns the operator's JSON patches of a resource since mark. It uses them to rewrite
+// managedFields.
 func managedFieldsPatches(resource string, mark cluster.Mark) cluster.Events {
 	GinkgoHelper()
 	return writesSince(mark, cluster.OnResource(resource), func(e cluster.Event) bool { return strings.HasPrefix(e.RequestBody(), "[") })

@@ -23,13 +23,15 @@ func autoscaler(ctx context.Context) (*autoscalingv2.HorizontalPodAutoscaler, er
 
 func route(ctx context.Context) (*gatewayv1.HTTPRoute, error) { return get[gatewayv1.HTTPRoute](ctx) }
 
-// optionalKind is a row of the table that every optional child passes.
+// optionalKind describes an optional child kind for expectFullChild.
 type optionalKind struct {
 	object client.Object
-	// first and second are two values of its field in the spec. edit changes field of the live object, and own is the spec of a user's object.
+	// first and second are two spec fragments that request the child. edit is a patch that sets the live object's field
+	// to the value in second. own is the spec of an object that a user created before the Application.
 	first, second, edit, field, own string
 }
 
+// expectFullChild asserts that an optional child supports adoption, re-creation, conflicts, pruning and orphaning.
 func expectFullChild(ctx SpecContext, k optionalKind) {
 	GinkgoHelper()
 	kind, err := env.Client.GroupVersionKindFor(k.object)
@@ -171,7 +173,7 @@ var _ = Describe("spec.route", func() {
 	})
 
 	It("supports adoption, re-creation, conflicts, pruning and orphaning of the HTTPRoute", func(ctx SpecContext) {
-		mayBeDenied = true // the authorizer takes a moment to see the right
+		mayBeDenied = true // the authorizer sees the new permission with a delay
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		grantRoutes(ctx)
 		expectFullChild(ctx, optionalKind{

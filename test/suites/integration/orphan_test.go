@@ -24,13 +24,13 @@ const (
 	deleteSpec = "{image: registry.example/web:1, replicas: 2, port: 8080, expose: NodePort}"
 )
 
-// haveFinalizer matches an Application that waits for the operator when it is deleted.
+// haveFinalizer matches an Application whose only finalizer is the operator's.
 func haveFinalizer() types.GomegaMatcher {
 	return HaveField("Finalizers", ConsistOf(v1alpha1.Finalizer))
 }
 
-// remember keeps what an orphan must not lose: everything but its owner, the operator's record, and the labels by which tools
-// would take it for somebody's.
+// orphanState returns a copy of a child without the metadata that orphaning changes: owner references, managedFields,
+// the resourceVersion and the app.kubernetes.io labels. Everything else must stay the same.
 func orphanState(object client.Object) client.Object {
 	kept := object.DeepCopyObject().(client.Object)
 	maps.DeleteFunc(kept.GetLabels(), func(name, _ string) bool { return strings.HasPrefix(name, "app.kubernetes.io/") })
@@ -40,7 +40,8 @@ func orphanState(object client.Object) client.Object {
 	return kept
 }
 
-// expectOrphans claims that both children are nobody's, and as they were.
+// expectOrphans asserts that the Deployment and the Service have no owner, and otherwise equal their orphanState in
+// before.
 func expectOrphans(ctx context.Context, before ...client.Object) {
 	GinkgoHelper()
 	for i, child := range []client.Object{mustGet(ctx, deployment), mustGet(ctx, service)} {
@@ -308,7 +309,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		collect()
 		kept := mustGet(ctx, deployment).ManagedFields
-		// Only times tell the next Application from the earlier one, and they are in whole seconds.
+		// Only timestamps distinguish the new Application from the earlier one, and their resolution is one second.
 		Eventually(time.Now).Should(BeTemporally(">=", kept[0].Time.Add(time.Second)))
 		write(ctx, orphanSpec)
 		Eventually(ctx, application).Should(haveResourceExists("Deployment"))

@@ -15,7 +15,8 @@ import (
 var _ = Describe("A conflict report", func() {
 	const otherImage = `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`
 
-	// resolves follows the advice of the message: the spec takes the live value.
+	// followAdvice sets the spec to the live value, as the conflict message advises, and checks that the next change
+	// conflicts.
 	followAdvice := func(ctx SpecContext) {
 		GinkgoHelper()
 		By("setting the spec to the live value, as the message advises")

@@ -10,7 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// port is a port of the container and of the Service.
+// port is a port that both the container and the Service have.
 type port struct {
 	name     string
 	number   int32
@@ -19,7 +19,7 @@ type port struct {
 
 func (p port) key() string { return fmt.Sprintf("%d/%s", p.number, p.protocol) }
 
-// portsSpec is a spec with these ports in both partial objects. TCP is left to the default.
+// portsSpec returns a spec with these ports in both partial objects. It omits the protocol of TCP ports.
 func portsSpec(expose string, ports ...port) string {
 	var container, service []string
 	for _, p := range ports {
@@ -35,7 +35,8 @@ func portsSpec(expose string, ports ...port) string {
 		expose, strings.Join(container, ", "), strings.Join(service, ", "))
 }
 
-// expectPorts claims that both children have just these ports besides the main one, and returns the Service's node ports.
+// expectPorts asserts that both children have exactly these ports besides the main port. It returns the Service's node
+// ports, keyed by "NUMBER/PROTOCOL".
 func expectPorts(ctx context.Context, ports ...port) map[string]int32 {
 	GinkgoHelper()
 	want := append([]port{{"app", 8080, corev1.ProtocolTCP}}, ports...)

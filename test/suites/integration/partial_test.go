@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// leaves returns those of the leaves that the operator owns in the Deployment which lie within a path.
+// ownedLeaves returns the leaf fields at or below path that the operator owns in the Deployment.
 func ownedLeaves(ctx context.Context, path string) (list []string) {
 	GinkgoHelper()
 	for _, leaf := range ownedByOperator(mustGet(ctx, deployment)) {

@@ -9,7 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// partialDeployment is a spec with a partial Deployment, and partialPod one with a partial pod.
+// partialDeployment returns an Application spec with rest as spec.deployment.spec. partialPod does the same for a pod
+// spec.
 func partialDeployment(rest string) string {
 	return "{image: registry.example/web:1, deployment: {spec: " + rest + "}}"
 }
@@ -20,10 +21,10 @@ func partialService(expose, rest string) string {
 	return fmt.Sprintf("{image: registry.example/web:1, port: 8080, expose: %s, service: {spec: %s}}", expose, rest)
 }
 
-// podSpec reads what the Deployment of the story runs.
+// podSpec returns the pod spec of the live Deployment.
 func podSpec(ctx context.Context) corev1.PodSpec { return mustGet(ctx, deployment).Spec.Template.Spec }
 
-// expectRest claims that a restarted operator finds all as it wants it.
+// expectQuietRestart asserts that the operator writes nothing after a restart.
 func expectQuietRestart(ctx context.Context) {
 	GinkgoHelper()
 	waitForQuiet()

@@ -39,11 +39,11 @@ var _ = Describe("The name of spec.port", func() {
 	It("is the Service's target port, and the port number is the target when the name is empty", func(ctx SpecContext) {
 		for _, step := range []struct{ spec, target string }{
 			{"port: 80, portName: ''", "80"},
-			{"port: 80, service: {spec: {ports: [{port: 80, targetPort: 80}]}}", "80"}, // as long as there are pods without the name
+			{"port: 80, service: {spec: {ports: [{port: 80, targetPort: 80}]}}", "80"}, // for use while some pods lack the name
 			{"port: 80", "app"},
 			{"port: 8080, servicePort: 80", "app"},
 			{"port: 8080, servicePort: 80, portName: ''", "8080"},
-			{"port: 8081, servicePort: 80, portName: ''", "8081"}, // which old pods do not have
+			{"port: 8081, servicePort: 80, portName: ''", "8081"}, // the old pods do not have this port
 		} {
 			given(ctx, "{image: registry.example/web:1, expose: ClusterIP, "+step.spec+"}")
 			Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("TargetPort", HaveField("String()", step.target))), step.spec)

@@ -9,7 +9,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// catalog are a Deployment and a Service as people write them, under names of their own.
+// catalogDeployment and catalogService are a typical hand-written workload, whose names and labels differ from the
+// operator's defaults. catalogSpec and catalogSelector describe the same workload as an Application.
 const (
 	catalogDeployment = `
   labels: {app.kubernetes.io/name: catalog, app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: Helm}
@@ -31,7 +32,7 @@ spec:
 )
 
 var _ = Describe("An existing workload with its own names and labels", func() {
-	// makeCatalog makes both children as kubectl apply does, and lets them be adopted.
+	// createCatalog creates the Deployment and the Service with kubectl apply, both with the adopt annotation.
 	createCatalog := func(ctx SpecContext) {
 		GinkgoHelper()
 		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+catalogDeployment)+"\n---\n"+childManifest("v1", "Service", consent(web)+catalogService)))

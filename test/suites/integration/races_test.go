@@ -16,7 +16,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// theirSpec is that of a Deployment with which an Application of its selector and image does not conflict.
+// theirSpec is the spec of a user's Deployment. An Application with the same selector and image could apply over it
+// without a conflict.
 const theirSpec = `
 spec:
   selector: {matchLabels: {app: theirs}}
@@ -25,7 +26,7 @@ spec:
     spec: {containers: [{name: app, image: "registry.example/web:1"}]}`
 
 var _ = Describe("In a race that involves no field conflict, the operator", func() {
-	// neverConflicted claims that nobody was ever told of a conflict.
+	// expectNoConflictReported asserts that no status write or Event in this test reported a conflict.
 	expectNoConflictReported := func(ctx SpecContext) {
 		GinkgoHelper()
 		for _, write := range writesSince(begin, cluster.OnResource("applications/status")) {
@@ -54,7 +55,7 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, deploymentStub()))).To(Succeed())
 			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, serviceStub()))).To(Succeed())
 		}
-		catchUp() // the last that it said may be from before the last deletion
+		catchUp() // the current status may predate the last deletion
 		eventuallySynced(ctx)
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:30"))
 		Expect(mustGet(ctx, service).Spec.Ports[0].Port).To(BeEquivalentTo(8110))
@@ -68,7 +69,7 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
 			defer close(orphaned)
 			Expect(env.Client.Delete(ctx, applicationStub(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
-			// In place of the garbage collector.
+			// Act as the garbage collector.
 			Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
 			Expect(env.MergeYAML(ctx, "collector", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
 			return true
@@ -138,7 +139,7 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		for i := range 20 {
 			write(ctx, fmt.Sprintf("{image: registry.example/web:%d, port: 8080, expose: ClusterIP}", i))
 			Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
-			// In place of the garbage collector.
+			// Act as the garbage collector.
 			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, deploymentStub()))).To(Succeed())
 			Expect(client.IgnoreNotFound(env.Client.Delete(ctx, serviceStub()))).To(Succeed())
 		}

@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// portOfOthers is the port of the Application's container, as somebody else applies it.
+// portOfOthers is a Deployment spec with which another manager shares the main container's port.
 const portOfOthers = podTemplate + "containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: app}]}]"
 
 var _ = Describe("When a conflict blocks the update of the Deployment or the Service,", func() {

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// anyOtherField returns the manifests in that section of the API's README, by the name of the Application.
+// readmeExamples returns the manifests in the section "Any other field" of apis/README.md, keyed by Application name.
 func readmeExamples() map[string]string {
 	GinkgoHelper()
 	readme, err := os.ReadFile("../../../apis/README.md")

@@ -11,9 +11,10 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// refused is a spec that the API server refuses as invalid, because of what another manager owns of the child.
+// rejectionCase is a spec change that makes the Deployment invalid in combination with another manager's field.
 type rejectionCase struct {
-	// before and after are the rest of the spec; theirs is what the manager "other" applies to the Deployment in between.
+	// before and after are spec fragments. The manager "other" applies theirs to the Deployment between the two.
+	// conflict is the path of that manager's field, and against is the path of the desired field that it excludes.
 	before, theirs, after string
 	conflict, against     string
 }
@@ -129,9 +130,10 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		haveReason := haveCondition(v1alpha1.ConditionSynced, synced, reason)
 		Eventually(ctx, application).Should(haveReason)
 		asked := auditMark()
-		for i, last := 0, 0; last < 10; i++ { // ten more than the budget has writes
+		for i, last := 0, 0; last < 10; i++ { // ten more edits after the write budget is used up
 			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
-			if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 { // one of 20 was sent before; lost races count, too
+			// The budget is 20 writes, one of which was sent before the mark. Lost races count too.
+			if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 {
 				last++
 			}
 		}

@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// A removed field must go from the child, and from what the operator owns of it: the child is then like one that never
-// had the field.
+// A removed field must disappear from the child and from the operator's claims. The child must then equal a child that
+// never had the field.
 var _ = DescribeTable("A field that is removed from the spec is removed from the child:",
 	func(ctx SpecContext, before, after, path string) {
 		By("applying a spec with " + before)
@@ -49,7 +49,7 @@ var _ = DescribeTable("A field that is removed from the spec is removed from the
 	Entry("imagePullPolicy", "imagePullPolicy: Never", "", "imagePullPolicy"),
 )
 
-// newTwin returns the Deployment of a second Application, created from that spec.
+// newTwin creates a second Application from the spec and returns its Deployment.
 func newTwin(ctx context.Context, spec string) *appsv1.Deployment {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, author, namespace,
@@ -58,7 +58,7 @@ func newTwin(ctx context.Context, spec string) *appsv1.Deployment {
 	Eventually(ctx, func(ctx context.Context) error {
 		return env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "twin"}, child)
 	}).Should(Succeed())
-	// What depends on the name is not what the stories are about.
+	// The labels depend on the Application's name, and are not compared.
 	child.Spec.Template.Labels = nil
 	return child
 }

@@ -17,7 +17,7 @@ import (
 var _ = Describe("A main container that another manager has renamed", func() {
 	const spec = `{image: "registry.example/web:2", port: 8080, env: [{name: A, value: a}], conflictPolicy: %s}`
 
-	// rollBack does to the Deployment what kubectl rollout undo does.
+	// rollBack replaces the pod template with one whose container has another name, as kubectl rollout undo does.
 	rollBack := func(ctx SpecContext) {
 		GinkgoHelper()
 		const patch = `[{"op": "replace", "path": "/spec/template", "value": {
@@ -55,7 +55,7 @@ var _ = Describe("A main container that another manager has renamed", func() {
 	)
 })
 
-// takeAll takes everything that is contested, by the plugin.
+// takeAll resolves all conflicts of the Application with kubectl application take.
 func takeAll(ctx SpecContext) {
 	GinkgoHelper()
 	plugin, err := harness.BuildPlugin(ctx)

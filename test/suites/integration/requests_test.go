@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Each request is the API server's work, too. How long it takes is for `make bench`; how many there are does not depend on the
-// machine.
+// This test counts requests, because their number measures the load on the API server and does not depend on the
+// machine. `make bench` measures the time.
 var _ = Describe("Reconciling 50 Applications", func() {
 	const many = 50
 	each := func(do func(name string)) {
@@ -20,7 +20,8 @@ var _ = Describe("Reconciling 50 Applications", func() {
 			do(fmt.Sprint("web-", n))
 		}
 	}
-	// took counts the requests since a mark once all Applications have a status of the generation.
+	// countRequests waits until all Applications report the generation, and counts the requests since mark by "VERB
+	// RESOURCE".
 	countRequests := func(ctx SpecContext, mark cluster.Mark, generation int64) map[string]int {
 		GinkgoHelper()
 		Eventually(ctx, func(g Gomega, ctx SpecContext) {

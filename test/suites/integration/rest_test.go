@@ -15,7 +15,8 @@ import (
 )
 
 var _ = Describe("Once an Application is synced, the operator", func() {
-	// The zero values that ordinary structs marshal to.
+	// zeros matches the zero values that appear when a typed API struct is marshalled instead of an apply
+	// configuration.
 	const zeros = `creationTimestamp|"status"|strategy|replicas|:\{\}|:\[\]|:null|:0[,}]|:""`
 	const spec = `{
 		image: registry.example/web:1, port: 80, expose: ClusterIP,

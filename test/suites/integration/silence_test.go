@@ -12,20 +12,23 @@ import (
 )
 
 const (
-	// moment is how long the operator must be silent once it has caught up and plans nothing: the probe does not show whether it
-	// has heard of what happened to the objects of others.
+	// shortQuietPeriod is how long an operator that has caught up and has no retry scheduled must write nothing to
+	// count as idle. It cannot be zero, because the probe does not show whether events for objects that the operator
+	// does not own have arrived.
 	shortQuietPeriod = 200 * time.Millisecond
-	// quiet is the same if it plans something: somewhat longer than it holds back a status that differs in numbers alone.
+	// quietPeriod replaces shortQuietPeriod when a retry may be scheduled. It is somewhat longer than the operator
+	// delays a status update that changes only counts.
 	quietPeriod = time.Second
 )
 
-// plans tell whether an operator has planned a retry since they were read.
+// retryState holds the operator's process ID and the number of retries that it has scheduled. Comparing two readings
+// shows whether a retry was scheduled in between.
 type retryState struct {
 	operator int
 	retries  float64
 }
 
-// atRest are the plans from when the running spec began.
+// initialRetryState is the retryState at the start of the current test.
 var initialRetryState retryState
 
 func readRetryState() retryState {
@@ -38,7 +41,7 @@ func readRetryState() retryState {
 	return read
 }
 
-// silence is how long the operator, which has caught up, must write nothing to be at rest.
+// requiredQuietPeriod returns how long an operator that has caught up must write nothing to count as idle.
 func requiredQuietPeriod() time.Duration {
 	GinkgoHelper()
 	if current := readRetryState(); current != initialRetryState && current.retries > 0 {
@@ -47,23 +50,25 @@ func requiredQuietPeriod() time.Duration {
 	return shortQuietPeriod
 }
 
-// catchUp waits until the operator has dealt with all that has happened so far.
+// catchUp waits until the operator has processed all changes made so far.
 func catchUp() {
 	GinkgoHelper()
 	ctx := context.Background()
 	Expect(probe.CatchUp(ctx)).To(Succeed())
-	// Several are dealt with at a time, and after a restart an edit overtakes the rest.
+	// The probe can overtake other Applications: workers run in parallel, and edits go first after a restart.
 	Eventually(ctx, env.Queued).Should(BeZero())
 }
 
-// expectNoWrites claims that the operator has dealt with all that happened, and has written nothing since mark.
+// expectNoWrites waits until the operator has processed all changes, and asserts that it has written nothing since
+// mark.
 func expectNoWrites(mark cluster.Mark) {
 	GinkgoHelper()
 	catchUp()
 	Consistently(func() cluster.Events { return writesSince(mark) }).WithTimeout(requiredQuietPeriod()).Should(BeEmpty())
 }
 
-// waitForQuiet waits until the operator has dealt with all that happened, and changes nothing. What is refused, it tries time and again.
+// waitForQuiet waits until the operator has processed all changes and makes no more successful writes. It ignores
+// rejected writes, because the operator retries them indefinitely.
 func waitForQuiet() {
 	GinkgoHelper()
 	Eventually(func(g Gomega) {

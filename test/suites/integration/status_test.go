@@ -18,7 +18,7 @@ import (
 )
 
 var _ = Describe("The status of an Application", func() {
-	// audited is the condition of another controller on the same Application.
+	// applyAudited applies conditions to the Application's status as another controller.
 	applyAudited := func(ctx context.Context, conditions string) {
 		GinkgoHelper()
 		object := &unstructured.Unstructured{}
@@ -146,7 +146,7 @@ var _ = Describe("The status of an Application", func() {
 		}
 		Expect(appliesTo("applications", mark)).To(BeZero(), "only the status subresource should be written")
 		reports := func() cluster.Events { return writesSince(mark, cluster.OnResource("applications/status")) }
-		Eventually(reports).ShouldNot(BeEmpty()) // a write is logged after it took effect
+		Eventually(reports).ShouldNot(BeEmpty()) // the audit log records a write after it takes effect
 		Expect(reports()).To(HaveLen(1))
 	})
 

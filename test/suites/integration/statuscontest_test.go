@@ -18,13 +18,14 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// hold writes fields of the status by hand, as kubectl edit --subresource=status does.
+// patchStatus writes fields of the Application's status as the given manager, as kubectl edit --subresource=status
+// does.
 func patchStatus(ctx context.Context, manager, status string) {
 	GinkgoHelper()
 	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge", "--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
 }
 
-// release takes a manager out of the record of the Application, and changes nothing else.
+// dropApplicationManager removes a manager's entries from the Application's managedFields, and changes no value.
 func dropApplicationManager(ctx context.Context, manager string) {
 	GinkgoHelper()
 	app := mustGet(ctx, application)
@@ -38,7 +39,7 @@ func dropApplicationManager(ctx context.Context, manager string) {
 	Expect(env.Client.Update(ctx, app, client.FieldOwner("janitor"))).To(Succeed())
 }
 
-// onStatus describes a conflict about a field of the Application's own status.
+// onStatus returns the expected entry of status.conflicts for a field of the Application's own status.
 func onStatus(field, manager string) v1alpha1.FieldConflict {
 	return v1alpha1.FieldConflict{
 		Kind: v1alpha1.Kind, Name: web, Field: field, Manager: manager, Operation: byUpdate,
@@ -46,7 +47,7 @@ func onStatus(field, manager string) v1alpha1.FieldConflict {
 	}
 }
 
-// haveContested matches an Application whose children are as wanted, while others hold fields of its status.
+// haveStatusConflicts matches an Application whose children are synced, but whose status has exactly these conflicts.
 func haveStatusConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	var fields []types.GomegaMatcher
 	for _, c := range conflicts {
@@ -58,7 +59,7 @@ func haveStatusConflicts(conflicts ...v1alpha1.FieldConflict) types.GomegaMatche
 	)
 }
 
-// stored returns the status as the API server stores it.
+// storedStatus returns the Application's status as the API server stores it, without decoding it into the Go type.
 func storedStatus(ctx context.Context) map[string]any {
 	GinkgoHelper()
 	app := &unstructured.Unstructured{}
@@ -169,7 +170,7 @@ var _ = Describe("A status field that another manager wrote", func() {
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:2"))))
 		Eventually(ctx, application).Should(And(conflicting,
-			HaveField("Status.Conditions", ContainElements( // Available waits for the Deployment controller, and there is none here
+			HaveField("Status.Conditions", ContainElements( // Available needs the Deployment controller, which does not run here
 				And(HaveField("Type", v1alpha1.ConditionReady), HaveField("ObservedGeneration", BeEquivalentTo(2))),
 				And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("ObservedGeneration", BeEquivalentTo(2)))))))
 		dropApplicationManager(ctx, "by-hand")
@@ -253,7 +254,7 @@ var _ = Describe("Another controller's condition on an Application", func() {
 	})
 })
 
-// conditionsWith returns the present conditions and more, as JSON.
+// conditionsWith returns the Application's current conditions followed by the given ones, as a JSON array.
 func conditionsWith(ctx context.Context, conditions ...string) string {
 	GinkgoHelper()
 	all := mustGet(ctx, application).Status.Conditions

@@ -1,5 +1,5 @@
-// Package integration tells what the operator does as stories: its real binary, under the shipped rights, against a
-// real etcd and kube-apiserver. There are no controllers: what kube-controller-manager would do, a story does itself.
+// Package integration tests the operator binary, with the shipped roles, against a real etcd and kube-apiserver. No
+// controllers run, so each test performs the work of kube-controller-manager itself where needed.
 package integration
 
 import (
@@ -15,20 +15,21 @@ import (
 )
 
 var (
-	// env runs for the whole suite.
+	// env is the cluster and the operator that all tests share.
 	env *harness.Environment
-	// probe tells how far the operator is.
+	// probe detects when the operator has processed all earlier changes.
 	probe *harness.Probe
-	// namespace is the running spec's own.
+	// namespace is the namespace of the current test.
 	namespace string
-	// begin is where the audit log of the running spec begins.
+	// begin is the position in the audit log at which the current test started.
 	begin cluster.Mark
-	// mayBeDenied is true once the running spec has taken a right from the operator, or has started the API server anew,
-	// which denies everything until it has read the roles. All other specs assert that the operator is denied nothing.
+	// mayBeDenied is true once the current test has revoked one of the operator's permissions, or has restarted the API
+	// server, which denies every request until it has loaded the roles. All other tests assert that no request of the
+	// operator is denied.
 	mayBeDenied bool
 )
 
-// maxBackoff bounds the time in which the operator notices what people fix without an event.
+// maxBackoff bounds how long the operator takes to notice a fix that causes no watch event, such as a raised quota.
 const maxBackoff = 3 * time.Second
 
 var operatorFlags = []string{"--max-backoff=" + maxBackoff.String()}

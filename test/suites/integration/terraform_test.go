@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/terraform"
 )
 
-// specSchema reads the schema of a spec where Terraform's provider does, in the definition that the API server has.
+// specSchema returns the schema of an Application's spec from the installed CRD, where Terraform's provider reads it.
 func specSchema(ctx SpecContext) map[string]any {
 	GinkgoHelper()
 	definition := &unstructured.Unstructured{}
@@ -29,7 +29,7 @@ func specSchema(ctx SpecContext) map[string]any {
 	return spec
 }
 
-// parseApplication reads a manifest as clients do, with whole numbers.
+// parseApplication decodes a manifest as Kubernetes clients do, so that integers become int64 rather than float64.
 func parseApplication(manifest []byte) *unstructured.Unstructured {
 	GinkgoHelper()
 	raw, err := yaml.YAMLToJSON(manifest)
@@ -64,7 +64,7 @@ var _ = Describe("Terraform's kubernetes_manifest resource", func() {
 			outcome  OmegaMatcher
 		}{
 			{"protocol: TCP, ", Succeed()},
-			{"", MatchError(ContainSubstring("protocol:TCP"))}, // deploy/docs/other-tools.md says so
+			{"", MatchError(ContainSubstring("protocol:TCP"))}, // a limit that deploy/docs/other-tools.md documents
 		} {
 			manifest := manifest(`{image: "registry.example/web:1", port: 8080, expose: ClusterIP, resources: {limits: {cpu: 1, memory: 1Gi}}, deployment: {metadata: {labels: {team: a}},
 				spec: {minReadySeconds: 5, template: {spec: {nodeSelector: {disk: fast}, containers: [{name: exporter, image: "registry.example/exporter:1", ports: [{` + c.protocol + `containerPort: 9102}]}]}}}}}`)

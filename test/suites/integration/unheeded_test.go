@@ -17,22 +17,22 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// oddities are fields of a spec in which something is written otherwise than the API server would keep it, or is not kept, by
-// the reason of Synced that they lead to. "app" and "pod" stand for the container and the pod in spec.deployment.
+// unusualInputs are spec fragments that the API server would normalize, drop or reject, keyed by the expected reason of
+// the Synced condition. The prefixes "app" and "pod" stand for the main container and the pod spec in spec.deployment.
 var unusualInputs = map[string][]string{
 	v1alpha1.ReasonInvalid: {
-		// Refused by the operator.
+		// Rejected by the operator.
 		"deployment: {spec: {template: {metadata: {creationTimestamp: '2020-01-01T00:00:00.5Z'}}}}",
 		"deployment: {spec: {template: {metadata: {deletionTimestamp: '2020-01-01T01:00:00+01:00'}}}}",
 		"deployment: {metadata: {selfLink: a}}", "deployment: {status: {replicas: 1}}",
 		"pod: {serviceAccount: a, serviceAccountName: b}", "pod: {imagePullSecrets: [{name: ''}]}",
 		"service: {sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}", "service: {sessionAffinity: None, sessionAffinityConfig: {clientIP: {timeoutSeconds: 5}}}",
-		// Refused by the API server.
+		// Rejected by the API server.
 		"pod: {ephemeralContainers: [{name: a, image: b}]}", "pod: {activeDeadlineSeconds: 5}", "app: {ports: [{containerPort: 90, protocol: tcp}]}",
 		"deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}", "app: {readinessProbe: {httpGet: {port: '80'}}}",
 		"service: {externalTrafficPolicy: Local}", "service: {healthCheckNodePort: 30999}", "service: {clusterIPs: [None]}",
 	},
-	v1alpha1.ReasonFieldsMutated: { // features that are off
+	v1alpha1.ReasonFieldsMutated: { // dropped because a feature gate is off
 		"pod: {os: {name: linux}, containers: [{name: app, lifecycle: {stopSignal: SIGUSR1}}]}",
 	},
 	v1alpha1.ReasonSynced: {
@@ -49,7 +49,7 @@ var unusualInputs = map[string][]string{
 	},
 }
 
-// newestOddities are those of fields whose feature is new, or on by default, since Kubernetes 1.37.
+// newestUnusualInputs are the unusualInputs for features that are new, or enabled by default, in Kubernetes 1.37.
 var newestUnusualInputs = map[string][]string{
 	v1alpha1.ReasonFieldsMutated: {"pod: {schedulingGroup: {podGroupName: b}}"},
 	v1alpha1.ReasonSynced: {
@@ -58,7 +58,7 @@ var newestUnusualInputs = map[string][]string{
 	},
 }
 
-// oddSpec returns the spec of an Application with one of the oddities.
+// unusualSpec expands one of the unusualInputs into a complete Application spec.
 func unusualSpec(input string) string {
 	target, fields, _ := strings.Cut(input, ": ")
 	switch target {
@@ -143,7 +143,7 @@ var _ = Describe("A value that the API server would not store as written", func(
 	)
 })
 
-// acceptedApplies returns the operator's writes of children that the API server did not refuse.
+// acceptedApplies returns the operator's successful writes of Deployments and Services since mark.
 func acceptedApplies(mark cluster.Mark) cluster.Events {
 	GinkgoHelper()
 	return writesSince(mark, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services")),

@@ -10,7 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// TestEveryRuleIsTested matches the rules of the CustomResourceDefinition with the specs above that break them, by message.
+// TestEveryRuleIsTested checks that the message of each CEL rule in the CRD names its field, and that a test in
+// validation_test.go expects that message.
 func TestEveryRuleIsTested(t *testing.T) {
 	content, err := os.ReadFile("../../../deploy/crd/application.mycompany.io_applications.yaml")
 	if err != nil {
@@ -41,7 +42,7 @@ func TestEveryRuleIsTested(t *testing.T) {
 	}
 }
 
-// eachRule visits the CEL rules of a schema and of all below it.
+// eachRule calls visit for the CEL rules of a schema and of all its nested schemas.
 func eachRule(path string, schema *apiextensionsv1.JSONSchemaProps, visit func(string, apiextensionsv1.ValidationRule)) {
 	for _, rule := range schema.XValidations {
 		visit(path, rule)

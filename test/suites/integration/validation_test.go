@@ -12,16 +12,16 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// badName is the rule for metadata.name.
+// badName is the message of the CRD rule for metadata.name.
 const badName = "metadata.name becomes the name of a Service and the value of a label: use at most 63 lower case letters, digits or '-', beginning with a letter and ending with a letter or digit"
 
-// badImage is the rule for spec.image.
+// badImage is the message of the CRD rule for spec.image.
 const badImage = "spec.image must not begin or end with white space"
 
-// fixedSelector is the rule for a change of spec.selector.
+// fixedSelector is the message of the CRD rule that forbids changing spec.selector.
 const fixedSelector = "spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
 
-// fixedServiceName is the rule for a change of spec.serviceName.
+// fixedServiceName is the message of the CRD rule that forbids changing spec.serviceName.
 const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 
 var _ = It("The CRD rejects a change of spec.serviceName while the Service exists", func(ctx SpecContext) {
@@ -33,7 +33,7 @@ func badPort(probe string) string {
 	return "spec." + probe + " has an invalid port: use a number from 1 to 65535 or the name of a container port. The name of spec.port is spec.portName, or 'app' if that is absent"
 }
 
-// refusal is a spec that the CustomResourceDefinition refuses, and with which words.
+// invalidSpec is a spec fragment that the CRD rejects, with the expected message.
 type invalidSpec struct{ description, spec, message string }
 
 var invalidSpecs = []invalidSpec{
@@ -173,8 +173,8 @@ var _ = Describe("An Application", func() {
 	})
 })
 
-// expectRefused writes an Application in three ways: by POST, by kubectl apply, and by Server-Side Apply. All must fail
-// with one of the messages.
+// expectRejected writes an Application by POST, by client-side apply and by Server-Side Apply. It asserts that each
+// attempt fails with one of the messages.
 func expectRejected(ctx context.Context, name, spec string, messages ...string) {
 	GinkgoHelper()
 	expected := ContainSubstring(messages[0])
@@ -191,7 +191,7 @@ func expectRejected(ctx context.Context, name, spec string, messages ...string) 
 	Expect(err).To(MatchError(expected), "by Server-Side Apply")
 }
 
-// manyVariables lists n entries for env.
+// manyVariables returns n comma-separated env entries in YAML flow style.
 func manyVariables(n int) string {
 	entries := make([]string, n)
 	for i := range entries {

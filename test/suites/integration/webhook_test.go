@@ -53,19 +53,19 @@ var _ = Describe("A validating webhook for Deployments", func() {
 	})
 })
 
-// webhook answers reviews as it was last told to.
+// webhook is a validating webhook whose response a test sets with allow, deny or breakDown.
 type webhook struct {
 	verdict  atomic.Pointer[admissionv1.AdmissionResponse]
 	requests atomic.Int64
 }
 
-// reviews counts how often it was asked.
+// reviews returns the number of admission requests received so far.
 func (w *webhook) reviews() int64 { return w.requests.Load() }
 
 func (w *webhook) allow()     { w.verdict.Store(&admissionv1.AdmissionResponse{Allowed: true}) }
 func (w *webhook) breakDown() { w.verdict.Store(nil) }
 
-// deny uses the API server's own choice of a code for 0.
+// deny makes the webhook reject all requests. If code is 0, the API server chooses the status code.
 func (w *webhook) deny(message string, code int32) {
 	w.verdict.Store(&admissionv1.AdmissionResponse{Result: &metav1.Status{Message: message, Code: code}})
 }
@@ -80,10 +80,11 @@ func (w *webhook) ServeHTTP(response http.ResponseWriter, request *http.Request)
 	}
 	review.Response = verdict.DeepCopy()
 	review.Response.UID = review.Request.UID
-	_ = json.NewEncoder(response).Encode(review) // the API server reports what it can't read
+	_ = json.NewEncoder(response).Encode(review) // the API server reports an unreadable response
 }
 
-// serveWebhook registers a webhook for the Deployments of the spec's namespace. It goes with the spec.
+// serveWebhook registers a webhook for the Deployments in the test namespace until the test ends. It initially denies
+// all requests.
 func serveWebhook(ctx context.Context) *webhook {
 	GinkgoHelper()
 	w := &webhook{}

@@ -14,13 +14,14 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// wipe does what clients do that see no use in managedFields.
+// wipe clears an object's managedFields, as some clients do to save space.
 func wipe(ctx context.Context, object client.Object) {
 	GinkgoHelper()
 	Expect(env.MergeYAML(ctx, "wiper", object, "{metadata: {managedFields: [{}]}}")).To(Succeed())
 }
 
-// haveLost matches an Application that waits for a person because nobody can tell any more who owns a field of a child.
+// haveLostOwnership matches an Application that is stalled by these conflicts because the managedFields of the child
+// named by object were cleared.
 func haveLostOwnership(object string, conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonOwnershipLost, And(

@@ -204,7 +204,7 @@ var _ = Describe("The conflict policy", func() {
 	})
 })
 
-// codes returns the answers to requests, in their order.
+// codes returns the HTTP status code of each request, in order.
 func codes(requests cluster.Events) []int {
 	var codes []int
 	for _, request := range requests {
@@ -213,7 +213,7 @@ func codes(requests cluster.Events) []int {
 	return codes
 }
 
-// loggedErrors returns the lines of the operator's log that tell of an error with the Application of the story.
+// loggedErrors returns the error lines in the operator's log that mention the test namespace.
 func loggedErrors() []string {
 	GinkgoHelper()
 	log, err := env.OperatorLog()

@@ -14,21 +14,22 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// appField is the path of a field of the Application's container.
+// appField returns the full path of a field of the main container.
 func appField(path string) string { return `.spec.template.spec.containers[name="app"].` + path }
 
-// editApp changes fields of the Application's container as kubectl edit does.
+// editApp changes fields of the Deployment's main container as kubectl edit does.
 func editApp(ctx SpecContext, manager, fields string) {
 	GinkgoHelper()
 	edit(ctx, manager, deploymentStub(), "{spec: {template: {spec: {containers: [{name: app, "+fields+"}]}}}}")
 }
 
-// haveYielded matches an Application that is as its newest generation wants it but for exactly these fields.
+// haveYielded matches an Application whose children match its current generation except for exactly these yielded
+// fields.
 func haveYielded(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	var fields []types.GomegaMatcher
 	of := map[string]int{}
 	for _, c := range conflicts {
-		if of[c.Kind]++; of[c.Kind] > 3 { // a message names three of each child
+		if of[c.Kind]++; of[c.Kind] > 3 { // the message names at most three fields per child
 			continue
 		}
 		fields = append(fields, And(ContainSubstring("%s", c.Field), ContainSubstring("%q", c.Manager)))
@@ -40,15 +41,16 @@ func haveYielded(conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	)
 }
 
-// expectNoFailures claims that the operator sent no request that failed: what must fail is known beforehand.
+// expectNoFailures asserts that none of the operator's writes in this test failed, apart from lost races. The operator
+// should predict a failure instead of sending the request.
 func expectNoFailures() {
 	GinkgoHelper()
-	// Of an operator that is stopped at work, half a request may arrive.
+	// If the operator is stopped during a write, the API server may receive a truncated request.
 	truncated := func(e cluster.Event) bool { return e.Code() == 500 && e.RequestBody() == "" }
 	Expect(withoutLostRace(writesSince(begin, cluster.WithCode(400, 403, 404, 409, 422, 500), cluster.Except(truncated)))).To(BeEmpty())
 }
 
-// without returns the paths that are none of the given ones.
+// without returns a copy of paths that omits the excluded ones.
 func without(paths []string, excluded ...string) []string {
 	return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return slices.Contains(excluded, path) })
 }
@@ -121,7 +123,7 @@ var _ = Describe("conflictPolicy Yield", func() {
 			onDeployment(appField(`env[name="A"].value`), "ops", byUpdate),
 			onDeployment(imageField, "ops", byUpdate),
 			onDeployment(port+".name", "ops", byUpdate),
-			onService(servicePort+".targetPort", "ops", byUpdate), // its name is a default, and gives way
+			onService(servicePort+".targetPort", "ops", byUpdate), // the port's name is a default, which never conflicts
 		))
 
 		By("changing another field of each child, so that the operator applies the reduced intent")
