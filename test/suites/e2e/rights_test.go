@@ -114,15 +114,15 @@ var _ = Describe("The shipped roles", func() {
 				Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: s.name + ":" + role}},
 			})).To(Succeed())
 		}
-		const everybody, writers, nobody = "view edit admin", "edit admin", ""
+		const allRoles, writers, noRole = "view edit admin", "edit admin", ""
 		for _, granted := range []struct{ verbs, subresource, to string }{
-			{"get list watch", "", everybody},
-			{"get", "/status", everybody},
-			{"get", "/scale", everybody},
+			{"get list watch", "", allRoles},
+			{"get", "/status", allRoles},
+			{"get", "/scale", allRoles},
 			{"create update patch delete deletecollection", "", writers},
 			{"update patch", "/scale", writers},
-			{"update patch", "/status", nobody},
-			{"update", "/finalizers", nobody},
+			{"update patch", "/status", noRole},
+			{"update", "/finalizers", noRole},
 		} {
 			for verb := range strings.FieldsSeq(granted.verbs) {
 				right := harness.Right{Verb: verb, Resource: v1alpha1.Resource + "." + v1alpha1.GroupName + granted.subresource}

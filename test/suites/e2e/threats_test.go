@@ -48,7 +48,7 @@ var _ = Describe("An author of Applications", func() {
 	awaitPodRejection := func(ctx context.Context, text string) {
 		GinkgoHelper()
 		pod := &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "refused"},
+			ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "rejected"},
 			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "app", Image: goodImage}}},
 		}
 		Eventually(func() error { return env.Client.Create(ctx, pod.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
@@ -89,7 +89,7 @@ var _ = Describe("An author of Applications", func() {
 		}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
 		another := s.replicaSets(ctx, "web")[0]
-		another.ObjectMeta = metav1.ObjectMeta{Namespace: s.name, Name: "refused"}
+		another.ObjectMeta = metav1.ObjectMeta{Namespace: s.name, Name: "rejected"}
 		Eventually(func() error { return env.Client.Create(ctx, another.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
 			Should(MatchError(ContainSubstring("exceeded quota: one")))
 

@@ -32,24 +32,24 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 			s.apply(ctx, fmt.Sprint("web-", n), "image: '"+goodImage+"', replicas: 1, port: 80, expose: ClusterIP")
 		}
 		By("adding one Application with a conflict, one whose Deployment name is taken, and one that is paused")
-		s.apply(ctx, "contested", "image: '"+goodImage+"', replicas: 1")
+		s.apply(ctx, "conflicting", "image: '"+goodImage+"', replicas: 1")
 		s.apply(ctx, "paused", "image: '"+goodImage+"', replicas: 1")
 		s.kubectl(ctx, "create", "deployment", "taken", "--image=registry.example/other:1")
 		s.apply(ctx, "taken", "image: '"+goodImage+"'")
-		for _, name := range []string{"contested", "paused"} {
+		for _, name := range []string{"conflicting", "paused"} {
 			s.expectReady(ctx, name)
 		}
-		s.kubectl(ctx, "scale", "deployment/contested", "--replicas=2")
+		s.kubectl(ctx, "scale", "deployment/conflicting", "--replicas=2")
 		s.apply(ctx, "paused", "image: 'registry.example/web:2', replicas: 1, paused: true")
 
 		for n := range applications {
 			s.expectReady(ctx, fmt.Sprint("web-", n))
 		}
-		s.kubectl(ctx, "rollout", "status", "deployment/contested") // waits for the second pod
-		written := cluster.WithCode(200, 201)                       // with a stale cache, an apply to the taken name may be rejected
+		s.kubectl(ctx, "rollout", "status", "deployment/conflicting") // waits for the second pod
+		written := cluster.WithCode(200, 201)                         // with a stale cache, an apply to the taken name may be rejected
 		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).To(HaveLen(applications), "each Service should be applied once")
 		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).To(HaveLen(applications+2), "each Deployment should be applied once")
-		s.expectCondition(ctx, "contested", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonFieldConflict)
+		s.expectCondition(ctx, "conflicting", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonFieldConflict)
 		s.expectCondition(ctx, "paused", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonPaused)
 		s.expectCondition(ctx, "taken", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonResourceExists)
 	})
