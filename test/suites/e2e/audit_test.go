@@ -54,7 +54,8 @@ func expectWellBehavedWrites(since cluster.Mark) {
 			Expect(write.Code()).NotTo(BeZero(), write.String())
 		}
 	}
-	Expect(operatorWrites(since, cluster.OnResource("applications/status"), cluster.WithCode(400, 422, 500), cluster.Except(cluster.Any(hasUIDMismatch, cutOff)))).
+	Expect(operatorWrites(since, cluster.OnResource("applications/status"),
+		cluster.WithCode(400, 422, 500), cluster.Except(cluster.Any(hasUIDMismatch, cutOff)))).
 		To(BeEmpty(), "every status should fit the CRD's schema")
 }
 

@@ -37,7 +37,8 @@ var _ = Describe("An Application whose image never becomes ready", func() {
 	It("fails after the Deployment's progress deadline, and recovers with a working image", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: '"+brokenImage+"', replicas: 2")
 		Eventually(s.exists).WithContext(ctx).WithArguments("web", &appsv1.Deployment{}).Should(BeTrue())
-		Eventually(func() int32 { return s.deployment(ctx, "web").Status.UpdatedReplicas }).WithContext(ctx).Should(BeEquivalentTo(2), "the rollout should reach the point where it stops progressing")
+		Eventually(func() int32 { return s.deployment(ctx, "web").Status.UpdatedReplicas }).WithContext(ctx).
+			Should(BeEquivalentTo(2), "the rollout should reach the point where it stops progressing")
 		s.applyAsPlatform(ctx, "web", "progressDeadlineSeconds: 4")
 
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, deadlineExceeded)
@@ -75,7 +76,8 @@ var _ = Describe("An Application whose image never becomes ready", func() {
 		Expect(conditionOf(app, v1alpha1.ConditionAvailable)).To(Equal("True MinimumReplicasAvailable"), "the old pods should keep serving")
 		Expect(kstatus(app)).To(Equal(statusFailed))
 		available := w.conditionHistory(ctx, s, "web", v1alpha1.ConditionAvailable)
-		Expect(slices.Index(available, "True MinimumReplicasAvailable")).To(Equal(len(available)-1), "Available should stay True once it is True: %s", available)
+		Expect(slices.Index(available, "True MinimumReplicasAvailable")).To(Equal(len(available)-1),
+			"Available should stay True once it is True: %s", available)
 
 		By("reverting to the working image")
 		s.apply(ctx, "web", "image: '"+goodImage+"', replicas: 4")

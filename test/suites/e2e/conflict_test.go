@@ -111,7 +111,8 @@ func (s *testNamespace) expectConflict(ctx context.Context, name, field, manager
 		Subresource: subresource,
 		APIVersion:  "apps/v1",
 	}))
-	Expect(app.Status.Message).To(And(ContainSubstring("Deployment "+name), ContainSubstring(field), ContainSubstring(manager), ContainSubstring(subresource)))
+	Expect(app.Status.Message).To(And(ContainSubstring("Deployment "+name),
+		ContainSubstring(field), ContainSubstring(manager), ContainSubstring(subresource)))
 	Expect(kstatus(app)).To(Equal(statusFailed))
 }
 

@@ -61,7 +61,8 @@ func (s *testNamespace) changeAll(ctx context.Context, applications, change int)
 	for n := range applications {
 		running.Go(func() {
 			defer GinkgoRecover()
-			spec := fmt.Sprintf("image: 'registry.example/web:%d', port: %d, expose: ClusterIP, env: [{name: CHANGE_%d, value: x}]", change, 8080+change, change)
+			spec := fmt.Sprintf("image: 'registry.example/web:%d', port: %d, expose: ClusterIP, env: [{name: CHANGE_%d, value: x}]",
+				change, 8080+change, change)
 			if change%2 == 0 {
 				spec += ", replicas: 1"
 			}

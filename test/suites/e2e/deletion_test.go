@@ -43,7 +43,8 @@ var _ = Describe("Deleting an Application", func() {
 			Eventually(s.pods).WithContext(ctx).WithArguments("web").Should(BeEmpty())
 
 			expectNothingQueued(ctx)
-			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).To(BeEmpty(), "only the status should be written during the deletion")
+			Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Except(cluster.OnResource("applications/status")))).
+				To(BeEmpty(), "only the status should be written during the deletion")
 			w.catchUp(ctx, s)
 			w.expectNeverReplaced("web")
 		})

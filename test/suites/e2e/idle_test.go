@@ -47,8 +47,10 @@ var _ = Describe("An operator with no pending changes", Ordered, func() {
 		}
 		s.kubectl(ctx, "rollout", "status", "deployment/conflicting") // waits for the second pod
 		written := cluster.WithCode(200, 201)                         // with a stale cache, an apply to the taken name may be rejected
-		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).To(HaveLen(applications), "each Service should be applied once")
-		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).To(HaveLen(applications+2), "each Deployment should be applied once")
+		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("services"), written)).
+			To(HaveLen(applications), "each Service should be applied once")
+		Expect(operatorWrites(since, cluster.InNamespace(s.name), cluster.OnResource("deployments"), written)).
+			To(HaveLen(applications+2), "each Deployment should be applied once")
 		s.expectCondition(ctx, "conflicting", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonFieldConflict)
 		s.expectCondition(ctx, "paused", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonPaused)
 		s.expectCondition(ctx, "taken", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonResourceExists)

@@ -83,6 +83,7 @@ var _ = Describe("An autoscaler that follows the load", func() {
 		s.expectReady(ctx, "web")
 		Expect(s.reportMemory(ctx, "web", "400Mi")).To(Succeed())
 		s.expectConflict(ctx, "web", ".spec.replicas", autoscaler, "scale")
-		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)), "the operator should not revert the autoscaler's count")
+		Expect(w.replicaHistory(ctx, s, "web")).To(HaveExactElements(int32(1), int32(4), int32(1), int32(2), int32(4)),
+			"the operator should not revert the autoscaler's count")
 	})
 })

@@ -53,7 +53,8 @@ var _ = Describe("A namespace that is being deleted", func() {
 			name := fmt.Sprint("web-", n)
 			for _, children := range []string{"deployments", "services"} {
 				Eventually(func() cluster.Events {
-					return operatorWrites(deleted, cluster.InNamespace(s.name), cluster.Named(name), cluster.OnResource(children), cluster.WithCode(403))
+					return operatorWrites(deleted, cluster.InNamespace(s.name),
+						cluster.Named(name), cluster.OnResource(children), cluster.WithCode(403))
 				}).WithContext(ctx).ShouldNot(BeEmpty(), "the operator should have tried to re-create each deleted child")
 			}
 			s.expectCondition(ctx, name, v1alpha1.ConditionReady, "False "+v1alpha1.ReasonTerminating)
@@ -83,7 +84,8 @@ var _ = Describe("A namespace that is being deleted", func() {
 			Expect(len(rejected)).To(BeNumerically("<=", tries), "there should be only a few attempts: %s", rejected)
 		}
 		Expect(operatorWrites(deleted, cluster.InNamespace(s.name), cluster.WithCode(201))).To(BeEmpty())
-		Expect(allRequests(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.OnResource("events"))).To(BeEmpty(), "no Event should be sent to a terminating namespace")
+		Expect(allRequests(deleted, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name),
+			cluster.OnResource("events"))).To(BeEmpty(), "no Event should be sent to a terminating namespace")
 
 		By("removing the finalizer, which completes the deletion")
 		Expect(env.MergeYAML(ctx, userManager, anchor, "metadata: {finalizers: null}")).To(Succeed())

@@ -22,7 +22,8 @@ var _ = It("spec.autoscaling follows the load, and can be replaced by spec.repli
 	s.apply(ctx, "web", image+`autoscaling: {minReplicas: 2, maxReplicas: 5, behavior: {scaleDown: {stabilizationWindowSeconds: 0}, scaleUp: {policies: [{type: Pods, value: 5, periodSeconds: 1}]}},
 		metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 100Mi}}}]}`)
 	s.expectReady(ctx, "web")
-	Eventually(func() string { return s.application(ctx, "web").Status.Message }).WithContext(ctx).Should(ContainSubstring("cannot scale (FailedGetResourceMetric)"))
+	Eventually(func() string { return s.application(ctx, "web").Status.Message }).WithContext(ctx).
+		Should(ContainSubstring("cannot scale (FailedGetResourceMetric)"))
 
 	for _, load := range []struct {
 		memory string
@@ -50,11 +51,13 @@ var _ = DescribeTable("spec.disruptionBudget", func(ctx context.Context, replica
 	} else {
 		Expect(app.Status.Message).NotTo(ContainSubstring("never"))
 	}
-	Eventually(func() int32 { return get(ctx, s, "web", &policyv1.PodDisruptionBudget{}).Status.CurrentHealthy }).WithContext(ctx).Should(BeEquivalentTo(replicas))
+	Eventually(func() int32 { return get(ctx, s, "web", &policyv1.PodDisruptionBudget{}).Status.CurrentHealthy }).WithContext(ctx).
+		Should(BeEquivalentTo(replicas))
 	pods, err := s.pods(ctx, "web")
 	Expect(err).NotTo(HaveOccurred())
 	// A quota of zero pods prevents the replacement of evicted pods.
-	Expect(env.ApplyYAML(ctx, userManager, s.name, "{apiVersion: v1, kind: ResourceQuota, metadata: {name: none}, spec: {hard: {pods: 0}}}")).To(Succeed())
+	Expect(env.ApplyYAML(ctx, userManager, s.name,
+		"{apiVersion: v1, kind: ResourceQuota, metadata: {name: none}, spec: {hard: {pods: 0}}}")).To(Succeed())
 	Eventually(s.kubectl).WithContext(ctx).WithArguments("get", "quota/none", "--output=jsonpath={.status.hard.pods}").Should(Equal("0"))
 	for i := range pods {
 		if err := env.Client.SubResource("eviction").Create(ctx, &pods[i], &policyv1.Eviction{}); i < allowed {

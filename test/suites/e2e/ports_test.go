@@ -89,7 +89,8 @@ func (s *testNamespace) watchEndpoints(ctx context.Context) func() []string {
 				continue
 			}
 			delete(serving, slice.Name)
-			if event.Type != watch.Deleted && slices.ContainsFunc(slice.Endpoints, func(e discoveryv1.Endpoint) bool { return *e.Conditions.Ready }) &&
+			if event.Type != watch.Deleted && slices.ContainsFunc(slice.Endpoints,
+				func(e discoveryv1.Endpoint) bool { return *e.Conditions.Ready }) &&
 				slices.ContainsFunc(slice.Ports, func(p discoveryv1.EndpointPort) bool { return *p.Name != portedits.Foreign }) {
 				serving[slice.Name], started = true, true
 			}

@@ -107,7 +107,8 @@ func expectNoChildrenAfterDeletion(since cluster.Mark, s *testNamespace) {
 	}
 	Expect(gone).NotTo(BeEmpty(), "the audit log should contain deletions")
 
-	reads := allRequests(since, cluster.ByUser(harness.OperatorUser), cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
+	reads := allRequests(since, cluster.ByUser(harness.OperatorUser),
+		cluster.InNamespace(s.name), cluster.WithVerb("get"), cluster.OnResource("applications"))
 	created := operatorWrites(since, cluster.InNamespace(s.name), cluster.WithCode(201))
 	Expect(created).NotTo(BeEmpty(), "the audit log should contain the creation of children")
 	had := map[string]bool{} // the children that each Application has already had

@@ -83,7 +83,8 @@ var _ = ReportAfterSuite("least privilege", func(report Report) {
 	}
 	Expect(processes).To(Equal(config.ParallelTotal))
 	maps.DeleteFunc(without, func(_ string, count int) bool { return count < processes })
-	Expect(slices.Collect(maps.Keys(without))).To(ConsistOf(strings.Split(lines(provedElsewhere), "\n")), "only the permissions in provedElsewhere should be unused")
+	Expect(slices.Collect(maps.Keys(without))).To(ConsistOf(strings.Split(lines(provedElsewhere), "\n")),
+		"only the permissions in provedElsewhere should be unused")
 })
 
 var _ = Describe("The shipped roles", func() {

@@ -58,8 +58,9 @@ func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 	status := deployment.Status
 	Expect(status.ObservedGeneration).To(Equal(deployment.Generation), "Ready, but the Deployment's status is outdated: %s", describe(app))
 	// As in kubectl rollout status, surplus pods after a scale-down are allowed.
-	Expect([]int32{status.Replicas, status.UpdatedReplicas, status.AvailableReplicas}).To(HaveEach(And(BeNumerically(">=", replicas), Equal(status.Replicas))),
-		"Ready, but the Deployment is not rolled out: %s", describe(app))
+	Expect([]int32{status.Replicas, status.UpdatedReplicas, status.AvailableReplicas}).
+		To(HaveEach(And(BeNumerically(">=", replicas), Equal(status.Replicas))),
+			"Ready, but the Deployment is not rolled out: %s", describe(app))
 
 	serving := int32(0)
 	var seen []string
@@ -72,7 +73,8 @@ func (w *recorder) expectRolledOut(app *v1alpha1.Application) {
 			serving++
 		}
 	}
-	Expect(serving).To(BeNumerically(">=", replicas), "Ready, but not all pods serve: %s; the pods: %q; the Deployment: %+v", describe(app), seen, deployment.ObjectMeta)
+	Expect(serving).To(BeNumerically(">=", replicas),
+		"Ready, but not all pods serve: %s; the pods: %q; the Deployment: %+v", describe(app), seen, deployment.ObjectMeta)
 }
 
 // expectStableTransitionTimes asserts that a condition with the same status in both versions has the same

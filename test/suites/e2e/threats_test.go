@@ -64,7 +64,8 @@ var _ = Describe("An author of Applications", func() {
 		awaitPodRejection(ctx, "violates PodSecurity")
 		create(ctx, "web")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
-		Expect(s.application(ctx, "web").Status.DeploymentStatus.Conditions).To(ContainElement(HaveField("Message", ContainSubstring("violates PodSecurity"))))
+		Expect(s.application(ctx, "web").Status.DeploymentStatus.Conditions).
+			To(ContainElement(HaveField("Message", ContainSubstring("violates PodSecurity"))))
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
@@ -76,7 +77,8 @@ var _ = Describe("An author of Applications", func() {
 		awaitPodRejection(ctx, "exceeded quota: none")
 		create(ctx, "web")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
-		Expect(s.application(ctx, "web").Status.Message).To(Equal("Deployment web cannot create its pods: exceeded quota: none, requested: pods=1, limited: pods=0"))
+		Expect(s.application(ctx, "web").Status.Message).
+			To(Equal("Deployment web cannot create its pods: exceeded quota: none, requested: pods=1, limited: pods=0"))
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 
@@ -107,7 +109,8 @@ var _ = Describe("An author of Applications", func() {
 	It("gets no pod for a missing ServiceAccount, and the status names the ServiceAccount", func(ctx context.Context) {
 		s.apply(ctx, "web", "image: "+goodImage+", deployment: {spec: {template: {spec: {serviceAccountName: nobody}}}}")
 		s.expectCondition(ctx, "web", v1alpha1.ConditionReady, "False "+v1alpha1.ReasonReplicaFailure)
-		Expect(s.application(ctx, "web").Status.Message).To(And(HavePrefix("Deployment web cannot create its pods: "), HaveSuffix(`serviceaccount "nobody" not found`)))
+		Expect(s.application(ctx, "web").Status.Message).
+			To(And(HavePrefix("Deployment web cannot create its pods: "), HaveSuffix(`serviceaccount "nobody" not found`)))
 		Expect(s.pods(ctx, "web")).To(BeEmpty())
 	})
 

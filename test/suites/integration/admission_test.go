@@ -106,7 +106,8 @@ var _ = Describe("Admission control of the children", func() {
 
 	It("reports Invalid, not a policy denial, when an invalid value in the spec mentions ValidatingAdmissionPolicy", func(ctx SpecContext) {
 		write(ctx, `{image: registry.example/web:1, deployment: {spec: {template: {spec: {nodeSelector: {a: "ValidatingAdmissionPolicy x"}}}}}}`)
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("nodeSelector")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("nodeSelector")))
 	})
 
 	It("reports the error of a failing mutating policy, and recovers once the policy is deleted", func(ctx SpecContext) {
@@ -126,53 +127,54 @@ var _ = Describe("Admission control of the children", func() {
 		eventuallySynced(ctx)
 	})
 
-	DescribeTable("causes neither a write loop nor a conflict when images are rewritten to a mirror", func(ctx SpecContext, rewrite func(context.Context)) {
-		rewrite(ctx)
-		Eventually(ctx, func(ctx context.Context) (string, error) {
-			probe := probeDeployment()
-			err := env.Client.Create(ctx, probe, client.DryRunAll)
-			return probe.Spec.Template.Spec.Containers[0].Image, err
-		}).Should(HavePrefix("mirror.example/"))
+	DescribeTable("causes neither a write loop nor a conflict when images are rewritten to a mirror",
+		func(ctx SpecContext, rewrite func(context.Context)) {
+			rewrite(ctx)
+			Eventually(ctx, func(ctx context.Context) (string, error) {
+				probe := probeDeployment()
+				err := env.Client.Create(ctx, probe, client.DryRunAll)
+				return probe.Spec.Template.Spec.Containers[0].Image, err
+			}).Should(HavePrefix("mirror.example/"))
 
-		// The status must report that the live image differs from the spec.
-		mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(`containers[name="app"].image`))
-		write(ctx, "{image: registry.example/web:1}")
-		Eventually(ctx, application).Should(mutated)
-		before := mustGet(ctx, deployment)
-		Expect(before.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:1"))
-		rollOut(ctx)
-		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
-		before = mustGet(ctx, deployment)
+			// The status must report that the live image differs from the spec.
+			mutated := haveCondition("Synced", "True", "FieldsMutated", ContainSubstring(`containers[name="app"].image`))
+			write(ctx, "{image: registry.example/web:1}")
+			Eventually(ctx, application).Should(mutated)
+			before := mustGet(ctx, deployment)
+			Expect(before.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:1"))
+			rollOut(ctx)
+			Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
+			before = mustGet(ctx, deployment)
 
-		By("triggering twenty reconciles through the Application and twenty through the Deployment")
-		waitForQuiet()
-		mark := auditMark()
-		for i := range 20 {
-			touch(ctx, strconv.Itoa(i))
-			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations would change the generation
-		}
-		waitForQuiet()
-		Expect(appliesTo("deployments", mark)).To(BeZero())
-		Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
-		Expect(mustGet(ctx, application)).To(mutated)
+			By("triggering twenty reconciles through the Application and twenty through the Deployment")
+			waitForQuiet()
+			mark := auditMark()
+			for i := range 20 {
+				touch(ctx, strconv.Itoa(i))
+				edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i)) // annotations would change the generation
+			}
+			waitForQuiet()
+			Expect(appliesTo("deployments", mark)).To(BeZero())
+			Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
+			Expect(mustGet(ctx, application)).To(mutated)
 
-		By("deleting the Deployment, which the operator re-creates without throttling")
-		Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
-		Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(before.UID))))
-		rollOut(ctx)
-		Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
-		Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
-		before = mustGet(ctx, deployment)
+			By("deleting the Deployment, which the operator re-creates without throttling")
+			Expect(env.Client.Delete(ctx, deploymentStub())).To(Succeed())
+			Eventually(ctx, deployment).Should(HaveField("UID", Not(Equal(before.UID))))
+			rollOut(ctx)
+			Eventually(ctx, application).Should(haveCondition("Ready", "True", "RolledOut"))
+			Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
+			before = mustGet(ctx, deployment)
 
-		By("changing the image, which causes exactly one new generation")
-		write(ctx, "{image: registry.example/web:2}")
-		Eventually(ctx, application).Should(mutated)
-		waitForQuiet()
-		after := mustGet(ctx, deployment)
-		Expect(after.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:2"))
-		Expect(after.Generation).To(Equal(before.Generation + 1))
-		Expect(mustGet(ctx, application)).To(mutated)
-	},
+			By("changing the image, which causes exactly one new generation")
+			write(ctx, "{image: registry.example/web:2}")
+			Eventually(ctx, application).Should(mutated)
+			waitForQuiet()
+			after := mustGet(ctx, deployment)
+			Expect(after.Spec.Template.Spec.Containers[0].Image).To(Equal("mirror.example/web:2"))
+			Expect(after.Generation).To(Equal(before.Generation + 1))
+			Expect(mustGet(ctx, application)).To(mutated)
+		},
 		Entry("by a webhook", func(ctx context.Context) {
 			rewriteDeployments(ctx, func(d *appsv1.Deployment) {
 				metav1.SetMetaDataAnnotation(&d.ObjectMeta, "mirror.example/by", "webhook")

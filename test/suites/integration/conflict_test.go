@@ -63,7 +63,8 @@ var _ = Describe("A field that another manager owns with another value", func() 
 		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP, env: [{name: B, value: a}, {name: A, value: a}]}")
 		take := func(value string, managers ...string) {
 			setEnv := func(manager, name string) {
-				edit(ctx, manager, deploymentStub(), fmt.Sprintf(`{spec: {template: {spec: {containers: [{name: app, env: [{name: %s, value: %s}]}]}}}}`, name, value))
+				edit(ctx, manager, deploymentStub(),
+					fmt.Sprintf(`{spec: {template: {spec: {containers: [{name: app, env: [{name: %s, value: %s}]}]}}}}`, name, value))
 			}
 			setEnv(managers[0], "B")
 			setEnv(managers[1], "A")

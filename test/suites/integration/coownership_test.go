@@ -27,7 +27,8 @@ spec:
 
 		By("releasing the other manager's fields")
 		applyDeployment(ctx, "gitops", "")
-		Eventually(ctx, application).ShouldNot(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("shared fields")))
+		Eventually(ctx, application).ShouldNot(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
+			ContainSubstring("shared fields")))
 		Expect(writesSince(mark, cluster.OnResource("deployments"))).To(BeEmpty())
 		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
 	})
@@ -105,7 +106,8 @@ var _ = Describe("A variable with an explicit empty value", func() {
 
 		kubectl(ctx, "set", "env", "deployment/web", "FLAG=x")
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(value, "kubectl-set", byUpdate)))
-		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("kubectl-set")))
+		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+			ContainSubstring("kubectl-set")))
 
 		kubectl(ctx, "set", "env", "deployment/web", "FLAG=")
 		Eventually(ctx, application).Should(beSynced())

@@ -22,7 +22,8 @@ var _ = Describe("Events", func() {
 		mark := auditMark()
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, eventReasons).Should(ConsistOf("Normal RolledOut", "Warning FieldConflict"))
-		Eventually(func() int { return eventWritesSince(mark) }).Should(Equal(2), "there should be one Event on the Application and one on the Deployment")
+		Eventually(func() int { return eventWritesSince(mark) }).Should(Equal(2),
+			"there should be one Event on the Application and one on the Deployment")
 		mark = auditMark()
 
 		By("triggering reconciles and restarting the operator, which must repeat no Event")
@@ -60,7 +61,8 @@ var _ = Describe("Events", func() {
 		Expect(eventNotes(ctx, v1alpha1.ReasonRestored)).To(ConsistOf(And(
 			ContainSubstring("change Application web"), ContainSubstring(`.spec.template.spec.containers[name="app"].args`))))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"--fast"}))
-		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).Should(MatchRegexp(`Warning +Restored `), "the Event should also be on the Deployment")
+		Eventually(ctx, func() string { return kubectl(ctx, "describe", "deployment", web) }).
+			Should(MatchRegexp(`Warning +Restored `), "the Event should also be on the Deployment")
 
 		By("pausing the Application before the next rollback")
 		write(ctx, "{image: registry.example/web:1, args: [--fast], paused: true}")
@@ -79,7 +81,8 @@ var _ = Describe("Events", func() {
 		given(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, eventReasons).Should(ContainElement("Warning FieldsRetained"))
 		Expect(eventNotes(ctx, v1alpha1.ReasonFieldsRetained)).To(ConsistOf(And(
-			ContainSubstring(`Deployment web keeps them, since other managers own them as well: %s of "kubectl-edit".`, appField("command")), Not(ContainSubstring("replicas")))))
+			ContainSubstring(`Deployment web keeps them, since other managers own them as well: %s of "kubectl-edit".`,
+				appField("command")), Not(ContainSubstring("replicas")))))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Command).To(Equal([]string{"serve", "--debug"}))
 
 		By("changing an unrelated field")
@@ -110,7 +113,8 @@ func eventReasons(ctx context.Context) ([]string, error) {
 		if event.Regarding.Kind == "Service" || event.Regarding.Kind == "Deployment" && event.Related.Kind == v1alpha1.Kind {
 			continue // the API server's Events about IP allocation, and the operator's copies on a child
 		}
-		Expect(event.Regarding).To(And(HaveField("Kind", v1alpha1.Kind), HaveField("Name", web), HaveField("APIVersion", v1alpha1.SchemeGroupVersion.String())))
+		Expect(event.Regarding).To(And(HaveField("Kind", v1alpha1.Kind), HaveField("Name", web),
+			HaveField("APIVersion", v1alpha1.SchemeGroupVersion.String())))
 		Expect(event.Series).To(BeNil(), "repeated: %s", event.Note)
 		all = append(all, event.Type+" "+event.Reason)
 	}

@@ -88,7 +88,8 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 			after := e.read(ctx)
 			Expect(ownedByOperator(after)).To(Equal(ownedByOperator(before)))
 			Expect(after).To(haveSpecOf(before))
-			Expect(writesSince(mark, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty(), "the operator should send no request that is bound to fail")
+			Expect(writesSince(mark, cluster.WithCode(400, 403, 404, 409, 422, 500))).To(BeEmpty(),
+				"the operator should send no request that is bound to fail")
 		},
 		Entry("a variable's value replaced by valueFrom", exclusion{
 			spec:     "env: [{name: A, value: ours}, {name: B, value: b}]",
@@ -120,7 +121,8 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 		func(ctx SpecContext, spec string, change func(SpecContext), advice, then string) {
 			given(ctx, "{image: registry.example/web:1, port: 8080"+spec+"}")
 			change(ctx)
-			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(advice)))
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+				ContainSubstring(advice)))
 			write(ctx, "{image: registry.example/web:1, "+then+spec+"}")
 			eventuallySynced(ctx)
 			expectNoFailures()

@@ -35,7 +35,8 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 	// createCatalog creates the Deployment and the Service with kubectl apply, both with the adopt annotation.
 	createCatalog := func(ctx SpecContext) {
 		GinkgoHelper()
-		kubectl(ctx, "apply", "-f", writeFile(deploymentManifest(consent(web)+catalogDeployment)+"\n---\n"+childManifest("v1", "Service", consent(web)+catalogService)))
+		kubectl(ctx, "apply", "-f",
+			writeFile(deploymentManifest(consent(web)+catalogDeployment)+"\n---\n"+childManifest("v1", "Service", consent(web)+catalogService)))
 	}
 
 	It("is left unchanged until the spec has its selector and container name, then adopted without a rollout", func(ctx SpecContext) {
@@ -56,7 +57,8 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 		Expect(after.Spec).To(Equal(before.Spec))
 		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 		Expect(mustGet(ctx, service).Spec).To(Equal(serviceBefore.Spec))
-		Expect(mustGet(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"), "status.selector should give autoscalers the custom selector")
+		Expect(mustGet(ctx, application).Status.Selector).To(Equal("app.kubernetes.io/name=catalog"),
+			"status.selector should give autoscalers the custom selector")
 
 		By("checking that Helm's labels are kept without a conflict")
 		for name, value := range before.Labels {
@@ -134,9 +136,11 @@ spec:
 	})
 
 	It("can have spec.selector corrected only until the Deployment exists", func(ctx SpecContext) {
-		const image, misspelt = "{image: registry.example/web:1, ", "selector: {matchLabels: {app: other}, matchExpressions: [{key: tier, operator: in, values: [a]}]}"
+		const image, misspelt = "{image: registry.example/web:1, ",
+			"selector: {matchLabels: {app: other}, matchExpressions: [{key: tier, operator: in, values: [a]}]}"
 		write(ctx, image+misspelt+"}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("spec.selector: ")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("spec.selector: ")))
 		given(ctx, image+catalogSelector+"}")
 		Expect(mustGet(ctx, deployment).Spec.Template.Labels).To(Equal(map[string]string{"app.kubernetes.io/name": "catalog"}))
 		rollOut(ctx)

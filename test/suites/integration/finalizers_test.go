@@ -25,7 +25,8 @@ var _ = Describe("Applying null metadata.finalizers, as Helm and GitOps tools ca
 	It("is reported as a conflict on a new Application until the manifest omits the field", func(ctx SpecContext) {
 		applyNullFinalizers(ctx, "Orphan", "registry.example/web:1")
 		Eventually(ctx, application).Should(haveConflicts(v1alpha1.FieldConflict{
-			Kind: v1alpha1.Kind, Name: web, Field: ".metadata.finalizers", Manager: "helm", Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
+			Kind: v1alpha1.Kind, Name: web, Field: ".metadata.finalizers", Manager: "helm",
+			Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		}))
 		Eventually(ctx, eventReasons).Should(ContainElement("Warning " + v1alpha1.ReasonFieldConflict))
 		Expect(env.OperatorLog()).NotTo(MatchRegexp("Reconciler error.*"+namespace), "a conflict should not be logged as a reconcile error")

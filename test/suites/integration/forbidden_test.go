@@ -61,7 +61,8 @@ var _ = Describe("An operator that lacks a permission", func() {
 		Expect(env.Client.Status().Patch(ctx, deploymentStub(), client.RawPatch(client.Merge.Type(),
 			[]byte(`{"status": {"observedGeneration": 1, "replicas": 1, "updatedReplicas": 1, "unavailableReplicas": 1}}`)))).To(Succeed())
 		Eventually(env.Denied).WithArguments(harness.OperatorUser, begin).ShouldNot(BeEmpty())
-		Expect(mustGet(ctx, application)).To(And(beSynced(), notBeStalled(), HaveField("Status.Message", "Deployment web waits for its pods to become available")))
+		Expect(mustGet(ctx, application)).To(And(beSynced(), notBeStalled(),
+			HaveField("Status.Message", "Deployment web waits for its pods to become available")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut))
 	})

@@ -30,7 +30,8 @@ var _ = Describe("An object that has a child's name but does not belong to the A
 		By("applying an Application of the same name")
 		write(ctx, exposedSpec)
 		Eventually(ctx, application).Should(haveResourceExists("Deployment", And(
-			ContainSubstring("cannot be adopted"), ContainSubstring(`its selector is "made=by-hand"`), Not(ContainSubstring(v1alpha1.AnnotationAdopt)))))
+			ContainSubstring("cannot be adopted"), ContainSubstring(`its selector is "made=by-hand"`),
+			Not(ContainSubstring(v1alpha1.AnnotationAdopt)))))
 		Eventually(ctx, service).Should(beControlledBy(mustGet(ctx, application)))
 
 		By("checking that the Deployment is unchanged")
@@ -101,8 +102,10 @@ var _ = Describe("An object that has a child's name but does not belong to the A
 
 		By("creating the Application again")
 		write(ctx, "{image: registry.example/web:2}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating, ContainSubstring("earlier Application")))
-		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "waiting for the garbage collector should not stall the Application")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonTerminating,
+			ContainSubstring("earlier Application")))
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)),
+			"waiting for the garbage collector should not stall the Application")
 		Consistently(ctx, deployment).Should(HaveField("ResourceVersion", left[1]))
 
 		By("deleting the Deployment in place of the garbage collector")

@@ -43,18 +43,19 @@ var _ = Describe("An interrupted hand-over of spec.replicas", func() {
 			v1alpha1.FieldManagerHandover, v1alpha1.FieldManager, int32(3)),
 	)
 
-	DescribeTable("returns the count to the operator when spec.replicas is set again during the outage", func(ctx SpecContext, again string, counts ...int32) {
-		given(ctx, scaledSpec)
-		counted, gate := countReplicas(ctx), addGate(ctx)
-		By("crashing after the hand-over manager has started to share the field")
-		crashAt(ctx, gate, 1, applyOf("deployments", v1alpha1.FieldManager), func() { write(ctx, unscaledSpec) }, func() {
-			eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager, v1alpha1.FieldManagerHandover)
-			write(ctx, again)
-		})
-		eventuallySynced(ctx)
-		eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
-		Expect(counted.values(ctx)).To(Equal(counts))
-	},
+	DescribeTable("returns the count to the operator when spec.replicas is set again during the outage",
+		func(ctx SpecContext, again string, counts ...int32) {
+			given(ctx, scaledSpec)
+			counted, gate := countReplicas(ctx), addGate(ctx)
+			By("crashing after the hand-over manager has started to share the field")
+			crashAt(ctx, gate, 1, applyOf("deployments", v1alpha1.FieldManager), func() { write(ctx, unscaledSpec) }, func() {
+				eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager, v1alpha1.FieldManagerHandover)
+				write(ctx, again)
+			})
+			eventuallySynced(ctx)
+			eventuallyReplicasOwnedBy(ctx, v1alpha1.FieldManager)
+			Expect(counted.values(ctx)).To(Equal(counts))
+		},
 		Entry("to the same count", scaledSpec, int32(3)),
 		Entry("to a different count", scaledFurther, int32(3), int32(6)),
 	)
@@ -85,7 +86,8 @@ var _ = Describe("An interrupted hand-over of spec.replicas", func() {
 		Expect(triggered.Load()).To(BeTrue())
 		eventuallyReplicasOwnedBy(ctx)
 		Expect(counted.values(ctx)).To(Equal([]int32{3, 0}))
-		Expect(loggedErrors()).To(Or(BeEmpty(), HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
+		Expect(loggedErrors()).To(Or(BeEmpty(),
+			HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
 	})
 
 	It("does not reset the count when the cleanup apply is based on a stale cached Deployment", func(ctx SpecContext) {
@@ -119,6 +121,7 @@ var _ = Describe("An interrupted hand-over of spec.replicas", func() {
 		eventuallyReplicasOwnedBy(ctx, "kube-controller-manager")
 		Expect(counted.values(ctx)).To(Equal([]int32{3, 7}))
 		Expect(codes(writesSince(mark, cluster.OnResource("deployments")))).NotTo(ContainElement(500))
-		Expect(loggedErrors()).To(Or(BeEmpty(), HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
+		Expect(loggedErrors()).To(Or(BeEmpty(),
+			HaveEach(Or(ContainSubstring("the object has been modified"), ContainSubstring("Apply failed with 1 conflict")))))
 	})
 })

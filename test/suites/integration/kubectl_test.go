@@ -37,7 +37,8 @@ var _ = Describe("kubectl", func() {
 
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(replicasField, "kubectl", byUpdate, "scale")))
-		Expect(columns(1)).To(HaveExactElements("web", "registry.example/web:1", Not(BeEmpty()), "False", "True", "FieldConflict", "1", MatchRegexp(`^\d+\w+$`)))
+		Expect(columns(1)).To(HaveExactElements("web", "registry.example/web:1",
+			Not(BeEmpty()), "False", "True", "FieldConflict", "1", MatchRegexp(`^\d+\w+$`)))
 		Expect(kubectl(ctx, "get", "appl", "--output=wide")).To(And(ContainSubstring("MESSAGE"), ContainSubstring(".spec.replicas is owned by")))
 	})
 

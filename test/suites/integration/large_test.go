@@ -13,7 +13,8 @@ var _ = Describe("An Application that just fits into etcd", func() {
 		size := limit
 		Eventually(func() error {
 			size -= step
-			return env.ApplyYAML(ctx, author, namespace, manifest(`{image: "registry.example/web:1", paused: true, args: [`+strings.Repeat("x", size)+"]}"))
+			return env.ApplyYAML(ctx, author, namespace,
+				manifest(`{image: "registry.example/web:1", paused: true, args: [`+strings.Repeat("x", size)+"]}"))
 		}).WithContext(ctx).Should(Succeed())
 		Eventually(eventReasons).WithContext(ctx).Should(ContainElement("Warning Invalid"))
 	})

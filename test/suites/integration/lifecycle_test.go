@@ -199,7 +199,8 @@ var _ = Describe("A child whose creation is delayed by admission until its Appli
 		})
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(triggered.Load).Should(BeTrue())
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating, ContainSubstring("earlier Application")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonTerminating,
+			ContainSubstring("earlier Application")))
 		late := mustGet(ctx, deployment)
 		Expect(late).NotTo(beControlledBy(mustGet(ctx, application)))
 		Expect(late.Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"))

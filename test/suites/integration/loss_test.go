@@ -13,19 +13,20 @@ import (
 )
 
 var _ = Describe("A spec edit that could interrupt traffic", func() {
-	DescribeTable("is blocked, until the remedy is followed, when another manager's working Service port", func(ctx SpecContext, target, edited, remedy string) {
-		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")
-		before := mustGet(ctx, deployment).Spec.Template
-		catchUp()
-		write(ctx, "{image: registry.example/web:1, expose: ClusterIP, "+edited+"}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldConflict,
-			ContainSubstring(`port 80 of Service web, which belongs to "ops", targets `+target), ContainSubstring("set its targetPort to "+remedy)))
-		Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
+	DescribeTable("is blocked, until the remedy is followed, when another manager's working Service port",
+		func(ctx SpecContext, target, edited, remedy string) {
+			given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+			edit(ctx, "ops", serviceStub(), "{spec: {ports: [{name: legacy, port: 80, targetPort: "+target+"}]}}")
+			before := mustGet(ctx, deployment).Spec.Template
+			catchUp()
+			write(ctx, "{image: registry.example/web:1, expose: ClusterIP, "+edited+"}")
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldConflict,
+				ContainSubstring(`port 80 of Service web, which belongs to "ops", targets `+target), ContainSubstring("set its targetPort to "+remedy)))
+			Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
 
-		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 80, targetPort: "+remedy+"}]}}")
-		eventuallySynced(ctx)
-	},
+			edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 80, targetPort: "+remedy+"}]}}")
+			eventuallySynced(ctx)
+		},
 		Entry("targets the old port name", "app", "port: 8080, portName: http", "8080"),
 		Entry("targets the old port number", "8080", "port: 9090", "app"),
 	)
@@ -115,7 +116,8 @@ var _ = It("An oversized Application and its Deployment are read from the API se
 	edited := auditMark()
 	given(ctx, spec("registry.example/web:2"))
 	for _, resource := range []string{"applications", "deployments"} {
-		Expect(env.Audit().Since(edited, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("get"), cluster.OnResource(resource))).NotTo(BeEmpty())
+		Expect(env.Audit().Since(edited, cluster.ByUser(harness.OperatorUser),
+			cluster.WithVerb("get"), cluster.OnResource(resource))).NotTo(BeEmpty())
 	}
 	editApp(ctx, "ops", "image: other")
 	Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, "ops", byUpdate)))

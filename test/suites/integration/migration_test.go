@@ -93,7 +93,8 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		container := child.Spec.Template.Spec.Containers[0]
 		Expect(container.Env).To(ConsistOf(HaveField("Name", "KEEP")))
 		Expect(container.Ports).To(ConsistOf(corev1.ContainerPort{Name: "app", ContainerPort: 8080, Protocol: corev1.ProtocolTCP}))
-		Expect(child.Spec.Template.Labels).To(Equal(v1alpha1.SelectorLabels(web)), "the pod template should get no default labels, even when it changes anyway")
+		Expect(child.Spec.Template.Labels).To(Equal(v1alpha1.SelectorLabels(web)),
+			"the pod template should get no default labels, even when it changes anyway")
 		Expect(service.Spec.Ports).To(ConsistOf(HaveField("Port", BeEquivalentTo(8080))))
 		Expect(service.Spec.SessionAffinity).To(Equal(corev1.ServiceAffinityNone), "sessionAffinity should return to its default")
 		Expect(service.Spec.ClusterIP).To(Equal(before.Spec.ClusterIP))
@@ -176,14 +177,16 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		Eventually(ctx, eventReasons).Should(ContainElement(ContainSubstring(v1alpha1.ReasonClaimDropped)))
 
 		given(ctx, "{image: a:3, replicas: 5, args: [one]}")
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0]).To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0]).
+			To(And(HaveField("Image", "a:3"), HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
 	It("are migrated again after a downgrade if --legacy-field-managers lists the operator's own name", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1}")
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx, operatorFlags...)).To(Succeed()) })
 		whileOperatorIsDown(ctx, func() {
-			edit(ctx, v1alpha1.FieldManager, deploymentStub(), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
+			edit(ctx, v1alpha1.FieldManager, deploymentStub(),
+				`{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:2"}]}}}}`)
 			write(ctx, "{image: registry.example/web:3}")
 		})
 		Eventually(ctx, application).Should(haveConflicts(onDeployment(imageField, v1alpha1.FieldManager, byUpdate)))
@@ -197,7 +200,8 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 	It("keep other managers' fields and the managedFields entries of subresources", func(ctx SpecContext) {
 		old := &olderOperator{manager: v1alpha1.FieldManager}
 		old.upgrade(ctx, sameSpec, func() {
-			edit(ctx, "kubectl-edit", deploymentStub(), `{metadata: {annotations: {note: mine}}, spec: {template: {spec: {containers: [{name: app, env: [{name: MINE, value: mine}]}]}}}}`)
+			edit(ctx, "kubectl-edit", deploymentStub(),
+				`{metadata: {annotations: {note: mine}}, spec: {template: {spec: {containers: [{name: app, env: [{name: MINE, value: mine}]}]}}}}`)
 			scale(ctx, v1alpha1.FieldManager, 4)
 			rollOut(ctx)
 		})
@@ -285,7 +289,8 @@ var _ = Describe("Children that a legacy operator wrote with Update", func() {
 		given(ctx, sameSpec)
 		Expect(triggered.Load()).To(BeTrue())
 		sent := codes(managedFieldsPatches("deployments", mark))
-		Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}), "the optimistic lock should reject the stale patch, and the retry should succeed: %v", sent)
+		Expect(slices.Compact(slices.Clone(sent))).To(Equal([]int{409, 200}),
+			"the optimistic lock should reject the stale patch, and the retry should succeed: %v", sent)
 		Expect(len(sent)).To(BeNumerically("<=", 3), "a stale cache should cause at most one extra attempt: %v", sent)
 		Expect(owned(mustGet(ctx, deployment), "kubectl-edit", byUpdate, "")).To(ConsistOf(".metadata.annotations.note"))
 	})

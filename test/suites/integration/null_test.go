@@ -52,7 +52,8 @@ var _ = Describe("A null in the spec", func() {
 			eventuallySynced(ctx)
 			kubectl(ctx, "apply", "--server-side", "--filename="+writeFile(specManifest(strings.TrimSuffix(spec, "replicas:"))))
 			eventuallySynced(ctx)
-			Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Env", Not(ContainElement(HaveField("Value", "a")))))))
+			Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers",
+				ConsistOf(HaveField("Env", Not(ContainElement(HaveField("Value", "a")))))))
 		},
 		Entry("a server-side apply", nullSpec, "apply", "--server-side"),
 		Entry("a client-side apply", nullSpec, "apply"),
@@ -65,7 +66,8 @@ var _ = Describe("A null in the spec", func() {
 
 	It("is rejected for replicas in a server-side apply, because of the scale subresource", func(ctx SpecContext) {
 		_, err := env.Kubectl(ctx, "apply", "--namespace="+namespace, "--server-side", "--filename="+writeFile(specManifest("image: a\n  replicas:")))
-		Expect(err).To(MatchError(ContainSubstring(".spec.replicas")), "if the API server now accepts null replicas, remove this test and the exception in apis/README.md")
+		Expect(err).To(MatchError(ContainSubstring(".spec.replicas")),
+			"if the API server now accepts null replicas, remove this test and the exception in apis/README.md")
 	})
 })
 

@@ -73,7 +73,8 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 
 	By("removing the child from the spec during a pause, then resuming while the operator is down")
 	write(ctx, spec("paused: true"))
-	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, ContainSubstring(kind.Kind+" web is no longer wanted")))
+	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused,
+		ContainSubstring(kind.Kind+" web is no longer wanted")))
 	whileOperatorIsDown(ctx, func() { write(ctx, spec("")) })
 	eventuallyGone(ctx, target())
 	Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.OptionalChildren", BeEmpty())))
@@ -90,7 +91,8 @@ var _ = DescribeTable("An optional child supports adoption, re-creation, conflic
 		object: &autoscalingv2.HorizontalPodAutoscaler{},
 		first:  "autoscaling: {maxReplicas: 4, behavior: {scaleDown: {stabilizationWindowSeconds: 0}}, metrics: [{type: Resource, resource: {name: memory, target: {type: AverageValue, averageValue: 1024Mi}}}]}",
 		second: "autoscaling: {maxReplicas: 9, targetCPUUtilizationPercentage: 50}",
-		edit:   "{spec: {maxReplicas: 9}}", field: ".spec.maxReplicas", own: "{maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}",
+		edit:   "{spec: {maxReplicas: 9}}", field: ".spec.maxReplicas",
+		own: "{maxReplicas: 4, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}",
 	}),
 	Entry("the disruption budget", optionalKind{
 		object: &policyv1.PodDisruptionBudget{}, first: "disruptionBudget: {}", second: "disruptionBudget: {maxUnavailable: 2}",
@@ -122,19 +124,23 @@ var _ = Describe("spec.route", func() {
 	It("reports a missing CRD or permission, recovers without a restart, and reflects the route's status in Reachable", func(ctx SpecContext) {
 		mayBeDenied = true
 		write(ctx, routed)
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing, ContainSubstring("remove spec.route")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonKindMissing,
+			ContainSubstring("remove spec.route")))
 		Expect(mustGet(ctx, deployment)).To(beControlledBy(mustGet(ctx, application)))
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("the component routes")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
+			ContainSubstring("the component routes")))
 		grantRoutes(ctx)
 		Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.Address", "shop.example"),
 			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRoutePending, ContainSubstring("Gateway public"))))
 		rule := mustGet(ctx, route).Spec.Rules[0]
 		Expect(rule.Matches[0].Path.Value).To(HaveValue(Equal("/cart")))
-		Expect(rule.BackendRefs).To(HaveExactElements(And(HaveField("Name", BeEquivalentTo("front")), HaveField("Port", HaveValue(BeEquivalentTo(80))))))
+		Expect(rule.BackendRefs).
+			To(HaveExactElements(And(HaveField("Name", BeEquivalentTo("front")), HaveField("Port", HaveValue(BeEquivalentTo(80))))))
 
 		setRouteStatus(ctx, "False", "NotAllowedByListeners")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected, ContainSubstring("NotAllowedByListeners")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonRouteRejected,
+			ContainSubstring("NotAllowedByListeners")))
 		setRouteStatus(ctx, "True", "Accepted")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable))
 
@@ -149,7 +155,8 @@ var _ = Describe("spec.route", func() {
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		grantRoutes(ctx)
 		spec := func(port int, hostname, expose string) string {
-			return fmt.Sprintf("{image: a, port: 8080, servicePort: %d, expose: %s, route: {parentRefs: [{name: public}], hostnames: [%s]}}", port, expose, hostname)
+			return fmt.Sprintf("{image: a, port: 8080, servicePort: %d, expose: %s, route: {parentRefs: [{name: public}], hostnames: [%s]}}",
+				port, expose, hostname)
 		}
 		expectPort := func(port int) {
 			GinkgoHelper()
@@ -159,14 +166,16 @@ var _ = Describe("spec.route", func() {
 		given(ctx, spec(80, "a.example", "ClusterIP"))
 		edit(ctx, "ops", serviceStub(), "{spec: {type: NodePort}}")
 		write(ctx, spec(81, "a.example", "ClusterIP"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("HTTPRoute web is not applied")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+			ContainSubstring("HTTPRoute web is not applied")))
 		expectPort(80)
 		given(ctx, spec(81, "a.example", "NodePort"))
 
 		Expect(env.MergeYAML(ctx, "ops", stub(&gatewayv1.HTTPRoute{}), "{spec: {hostnames: [b.example]}}")).To(Succeed())
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(1)))
 		write(ctx, spec(82, "a.example", "NodePort"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring("until HTTPRoute web can follow")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+			ContainSubstring("until HTTPRoute web can follow")))
 		expectPort(81)
 		given(ctx, spec(82, "b.example", "NodePort"))
 		expectPort(82)
@@ -178,8 +187,9 @@ var _ = Describe("spec.route", func() {
 		grantRoutes(ctx)
 		expectFullChild(ctx, optionalKind{
 			object: &gatewayv1.HTTPRoute{},
-			first:  "route: {parentRefs: [{name: public}], hostnames: [a.example]}", second: "route: {parentRefs: [{name: other, sectionName: https}], hostnames: [b.example]}",
-			edit: "{spec: {hostnames: [b.example]}}", field: ".spec.hostnames", own: "{hostnames: [a.example]}",
+			first:  "route: {parentRefs: [{name: public}], hostnames: [a.example]}",
+			second: "route: {parentRefs: [{name: other, sectionName: https}], hostnames: [b.example]}",
+			edit:   "{spec: {hostnames: [b.example]}}", field: ".spec.hostnames", own: "{hostnames: [a.example]}",
 		})
 	})
 })
@@ -195,7 +205,8 @@ var _ = Describe("spec.autoscaling", func() {
 		rollOut(ctx)
 		kubectl(ctx, "patch", "hpa/web", "--subresource=status", "--type=merge",
 			`--patch={"status": {"desiredReplicas": 0, "conditions": [{"type": "ScalingActive", "status": "False", "reason": "FailedGetResourceMetric"}]}}`)
-		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("HorizontalPodAutoscaler web cannot scale (FailedGetResourceMetric)")))
+		Eventually(ctx, application).Should(HaveField("Status.Message",
+			ContainSubstring("HorizontalPodAutoscaler web cannot scale (FailedGetResourceMetric)")))
 	})
 
 	It("creates no autoscaler for a Deployment that does not belong to the Application", func(ctx SpecContext) {
@@ -231,12 +242,15 @@ var _ = Describe("spec.autoscaling", func() {
 
 	It("delays pruning and orphaning while the operator cannot read the autoscaler", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: Orphan, autoscaling: {maxReplicas: 2}}")
-		grantList, grantGet := revoke(ctx, "list", "autoscaling", "horizontalpodautoscalers"), revoke(ctx, "get", "autoscaling", "horizontalpodautoscalers")
+		grantList, grantGet := revoke(ctx, "list", "autoscaling", "horizontalpodautoscalers"),
+			revoke(ctx, "get", "autoscaling", "horizontalpodautoscalers")
 		whileOperatorIsDown(ctx, func() { write(ctx, "{image: registry.example/web:2, deletionPolicy: Orphan}") })
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden, ContainSubstring("Service web is not deleted")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonForbidden,
+			ContainSubstring("Service web is not deleted")))
 		Expect(podSpec(ctx).Containers[0].Image).To(Equal("registry.example/web:2"))
 		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
-		Eventually(ctx, application).Should(HaveField("Status.Message", ContainSubstring("waits for the operator to release HorizontalPodAutoscaler web")))
+		Eventually(ctx, application).Should(HaveField("Status.Message",
+			ContainSubstring("waits for the operator to release HorizontalPodAutoscaler web")))
 		grantGet()
 		grantList()
 		eventuallyGone(ctx, applicationStub())
@@ -277,7 +291,8 @@ var _ = Describe("spec.serviceName", func() {
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, named("front")))).To(Succeed())
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of first"))
 		write(ctx, named("front"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("controlled by Application first")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists,
+			ContainSubstring("controlled by Application first")))
 		expectQuietRestart(ctx)
 		Expect(env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(first, "{image: a}"))).To(Succeed())
 		Eventually(ctx, serviceNames).Should(ConsistOf("front of web"))

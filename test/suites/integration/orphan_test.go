@@ -134,7 +134,8 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		before := children(ctx)
 		kubectl(ctx, "delete", "appl/web", "--timeout=3m")
 		expectOrphans(ctx, before...)
-		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)), "the count that only the hand-over manager owned should be kept")
+		Expect(mustGet(ctx, deployment).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)),
+			"the count that only the hand-over manager owned should be kept")
 	})
 
 	It("adds and removes the finalizer, without writing a child, when the policy is switched", func(ctx SpecContext) {
@@ -155,7 +156,8 @@ var _ = Describe("deletionPolicy Orphan", func() {
 
 	It("neither removes nor blocks other controllers' finalizers", func(ctx SpecContext) {
 		given(ctx, orphanSpec)
-		Expect(env.MergeYAML(ctx, "backup", applicationStub(), fmt.Sprintf("{metadata: {finalizers: [%s, example.com/backup]}}", v1alpha1.Finalizer))).To(Succeed())
+		Expect(env.MergeYAML(ctx, "backup", applicationStub(),
+			fmt.Sprintf("{metadata: {finalizers: [%s, example.com/backup]}}", v1alpha1.Finalizer))).To(Succeed())
 		given(ctx, deleteSpec)
 		Eventually(ctx, application).Should(HaveField("Finalizers", ConsistOf("example.com/backup")))
 		given(ctx, orphanSpec)
@@ -359,7 +361,8 @@ var _ = Describe("deletionPolicy Orphan", func() {
 			Expect(after.UID).To(Equal(before.UID))
 			Expect(after.Spec.Template).To(Equal(before.Spec.Template))
 			Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
-			Expect(codes(writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services"))))).To(HaveEach(Or(Equal(200), Equal(201))))
+			Expect(codes(writesSince(begin, cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services"))))).
+				To(HaveEach(Or(Equal(200), Equal(201))))
 
 			By("changing every field of the spec")
 			given(ctx, "{image: registry.example/web:2, replicas: 4, port: 9090, expose: ClusterIP}")

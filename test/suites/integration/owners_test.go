@@ -83,7 +83,8 @@ spec: {template: {spec: {containers: [{name: app, env: [{name: A.B, value: their
 		By("changing the spec")
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(And(
-			haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonOwnershipLost, ContainSubstring("write the desired value to the live object")),
+			haveCondition(v1alpha1.ConditionSynced, metav1.ConditionFalse, v1alpha1.ReasonOwnershipLost,
+				ContainSubstring("write the desired value to the live object")),
 			haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonOwnershipLost),
 			HaveField("Status.Conflicts", ConsistOf(onDeployment(imageField, "before-first-apply", byUpdate))),
 		))

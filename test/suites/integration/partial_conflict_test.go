@@ -19,7 +19,8 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 	)
 	under := func(policy string) string { return strings.Replace(spec, "%", policy, 1) }
 	causeConflicts := func(ctx SpecContext) {
-		edit(ctx, "kubectl-edit", deploymentStub(), `{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:theirs"}]}}}}`)
+		edit(ctx, "kubectl-edit", deploymentStub(),
+			`{spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:theirs"}]}}}}`)
 		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {sessionAffinity: None}}")
 	}
 
@@ -35,7 +36,8 @@ var _ = Describe("A field of spec.deployment or spec.service that another manage
 					`or remove it from spec.service, or take the field (kubectl application take)`))))
 		before := mustGet(ctx, deployment)
 		write(ctx, strings.Replace(under("Abort"), "minReadySeconds: 3", "minReadySeconds: 4", 1))
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate), onService(affinity, "kubectl-patch", byUpdate)))
+		Eventually(ctx, application).Should(haveConflicts(onDeployment(proxyImage, "kubectl-edit", byUpdate),
+			onService(affinity, "kubectl-patch", byUpdate)))
 		Expect(mustGet(ctx, deployment).Spec).To(Equal(before.Spec))
 
 		By("setting one field to the live value and removing the other, as the message advises")

@@ -31,7 +31,8 @@ var _ = Describe("A partial Deployment or Service", func() {
 		before := ownedByOperator(mustGet(ctx, deployment))
 		given(ctx, partialPod("{containers: [{name: app, securityContext: {runAsNonRoot: true}}, {name: proxy, image: proxy}], terminationGracePeriodSeconds: 5}"))
 		Expect(podSpec(ctx).Containers).To(HaveExactElements(
-			And(HaveField("Name", "app"), HaveField("Image", "registry.example/web:1"), HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue()))),
+			And(HaveField("Name", "app"), HaveField("Image", "registry.example/web:1"),
+				HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue()))),
 			And(HaveField("Name", "proxy"), HaveField("Image", "proxy"))))
 		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ConsistOf(append(before,
 			pod+`.containers[name="app"].securityContext.runAsNonRoot`, pod+`.containers[name="proxy"].name`,
@@ -54,7 +55,8 @@ var _ = Describe("A partial Deployment or Service", func() {
 			pod+`.volumes[name="scratch"].emptyDir`))
 		for _, field := range []string{
 			".metadata.annotations", ".spec.strategy", ".spec.minReadySeconds", ".spec.paused", pod + ".affinity", pod + ".hostAliases", pod + ".dnsPolicy",
-			pod + ".nodeSelector", pod + ".tolerations", pod + `.containers[name="app"].args`, pod + `.containers[name="app"].livenessProbe.periodSeconds`,
+			pod + ".nodeSelector", pod + ".tolerations", pod + `.containers[name="app"].args`,
+			pod + `.containers[name="app"].livenessProbe.periodSeconds`,
 		} {
 			Expect(ownedLeaves(ctx, field)).To(BeEmpty(), field)
 		}
@@ -77,7 +79,8 @@ var _ = Describe("A partial Deployment or Service", func() {
 	})
 
 	It("causes no write after a restart when the API server defaults its empty Service values", func(ctx SpecContext) {
-		given(ctx, partialService("NodePort", `{clusterIP: "", clusterIPs: [], ipFamilies: [], sessionAffinity: "", externalTrafficPolicy: "", internalTrafficPolicy: Cluster,
+		given(ctx, partialService("NodePort",
+			`{clusterIP: "", clusterIPs: [], ipFamilies: [], sessionAffinity: "", externalTrafficPolicy: "", internalTrafficPolicy: Cluster,
 			ports: [{name: more, port: 9090, protocol: "", targetPort: 0, nodePort: 0}]}`))
 		expectQuietRestart(ctx)
 	})
@@ -88,7 +91,8 @@ var _ = Describe("A partial Deployment or Service", func() {
 			mark := auditMark()
 			write(ctx, "{image: registry.example/web:2, port: 8081, expose: NodePort, replicas: 2, "+partial+"}")
 			Eventually(ctx, application).Should(And(
-				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, Equal("The spec is invalid, so no change is applied: "+message)),
+				haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+					Equal("The spec is invalid, so no change is applied: "+message)),
 				haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonInvalid),
 				haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonInvalid),
 				HaveField("Status.Phase", v1alpha1.PhaseFailed)))
@@ -146,7 +150,8 @@ var _ = Describe("A partial Deployment or Service", func() {
 		By("causing conflicts on an atomic list and on a field of a keyed list entry")
 		err := env.ApplyYAML(ctx, "team", namespace, team(", {name: proxy, image: other}], tolerations: [{key: b}]"))
 		Expect(err).To(MatchError(apierrors.IsConflict, "IsConflict"))
-		Expect(err).To(MatchError(And(ContainSubstring(".spec.deployment.spec.template.spec.tolerations"), ContainSubstring(`containers[name="proxy"].image`))))
+		Expect(err).To(MatchError(And(ContainSubstring(".spec.deployment.spec.template.spec.tolerations"),
+			ContainSubstring(`containers[name="proxy"].image`))))
 
 		By("releasing each manager's fields in turn")
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, gitops("web:2"))).To(Succeed())

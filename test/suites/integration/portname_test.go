@@ -26,7 +26,8 @@ var _ = Describe("The name of spec.port", func() {
 		By("switching to Yield, which keeps the port's name in both children and applies the rest of the Service")
 		write(ctx, "{image: registry.example/web:1, port: 8080, expose: NodePort, portName: '', conflictPolicy: Yield}")
 		Eventually(ctx, application).Should(HaveField("Status.Message",
-			And(ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring("that conflictPolicy Yield leaves"))))
+			And(ContainSubstring("Deployment web is not updated until the Service can follow"),
+				ContainSubstring("that conflictPolicy Yield leaves"))))
 		Expect(mustGet(ctx, service).Spec.Type).To(BeEquivalentTo("NodePort"))
 		Expect(mustGet(ctx, service).Spec.Ports).To(ConsistOf(HaveField("Name", "app"), HaveField("Name", "metrics")))
 

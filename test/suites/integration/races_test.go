@@ -62,25 +62,26 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		expectNoConflictReported(ctx)
 	})
 
-	DescribeTable("does not restore an owner reference that the garbage collector removes during an apply of", func(ctx SpecContext, resource string, child func() client.Object) {
-		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
-		waitForQuiet()
-		orphaned := make(chan struct{})
-		addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
-			defer close(orphaned)
-			Expect(env.Client.Delete(ctx, applicationStub(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
-			// Act as the garbage collector.
-			Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
-			Expect(env.MergeYAML(ctx, "collector", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
-			return true
-		})
-		write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
-		Eventually(orphaned).Should(BeClosed())
-		waitForQuiet()
-		live := child()
-		Expect(env.Client.Get(ctx, key(), live)).To(Succeed())
-		Expect(live.GetOwnerReferences()).To(BeEmpty())
-	},
+	DescribeTable("does not restore an owner reference that the garbage collector removes during an apply of",
+		func(ctx SpecContext, resource string, child func() client.Object) {
+			given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+			waitForQuiet()
+			orphaned := make(chan struct{})
+			addGate(ctx).once(applyOf(resource, v1alpha1.FieldManager), func() bool {
+				defer close(orphaned)
+				Expect(env.Client.Delete(ctx, applicationStub(), client.PropagationPolicy(metav1.DeletePropagationOrphan))).To(Succeed())
+				// Act as the garbage collector.
+				Expect(env.MergeYAML(ctx, "collector", child(), "{metadata: {ownerReferences: null}}")).To(Succeed())
+				Expect(env.MergeYAML(ctx, "collector", applicationStub(), "{metadata: {finalizers: null}}")).To(Succeed())
+				return true
+			})
+			write(ctx, "{image: registry.example/web:2, port: 9090, expose: ClusterIP}")
+			Eventually(orphaned).Should(BeClosed())
+			waitForQuiet()
+			live := child()
+			Expect(env.Client.Get(ctx, key(), live)).To(Succeed())
+			Expect(live.GetOwnerReferences()).To(BeEmpty())
+		},
 		Entry("the Deployment", "deployments", func() client.Object { return deploymentStub() }),
 		Entry("the Service", "services", func() client.Object { return serviceStub() }),
 	)
@@ -94,7 +95,8 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		g := addGate(ctx)
 		g.set(func(request *admissionv1.AdmissionRequest) bool {
 			app := &v1alpha1.Application{}
-			if statusApply(request) && json.Unmarshal(request.Object.Raw, app) == nil && overtaken.Swap(app.Status.ObservedGeneration) != app.Status.ObservedGeneration {
+			if statusApply(request) && json.Unmarshal(request.Object.Raw, app) == nil &&
+				overtaken.Swap(app.Status.ObservedGeneration) != app.Status.ObservedGeneration {
 				write(ctx, fmt.Sprintf("{image: registry.example/web:%d}", app.Generation+1))
 			}
 			return true
@@ -127,7 +129,8 @@ var _ = Describe("In a race that involves no field conflict, the operator", func
 		}).Should(BeTrue())
 
 		write(ctx, "{image: registry.example/web:1, selector: {matchLabels: {app: theirs}}, env: [{name: MINE, value: mine}]}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists, ContainSubstring("does not belong to this Application")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonResourceExists,
+			ContainSubstring("does not belong to this Application")))
 		theirs := mustGet(ctx, deployment)
 		Expect(theirs.OwnerReferences).To(BeEmpty())
 		Expect(theirs.Labels).To(BeEmpty())

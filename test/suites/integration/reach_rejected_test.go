@@ -27,11 +27,13 @@ var _ = Describe("A Service update that the API server rejects", func() {
 
 		By("changing only the image, which the invalid Service also blocks")
 		write(ctx, fmt.Sprintf(spec, "2", "app", "b"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not changed")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("Deployment web is not changed")))
 
 		By("renaming the port again, then reverting the immutable field")
 		write(ctx, fmt.Sprintf(spec, "3", "http", "b"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("Deployment web is not updated")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("Deployment web is not updated")))
 		given(ctx, fmt.Sprintf(spec, "3", "http", "a"))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Ports", ConsistOf(HaveField("Name", "http")))))
 	})

@@ -12,21 +12,22 @@ import (
 const portOfOthers = podTemplate + "containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: app}]}]"
 
 var _ = Describe("When a conflict blocks the update of the Deployment or the Service,", func() {
-	DescribeTable("the Service keeps targeting the running pods while", func(ctx SpecContext, first, second string, block, release func(SpecContext)) {
-		given(ctx, first)
-		before := mustGet(ctx, service).Spec.Ports
-		block(ctx)
-		write(ctx, second)
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-			ContainSubstring("Service web is not updated until the Deployment is")))
-		expectQuietRestart(ctx)
-		Expect(mustGet(ctx, service).Spec.Ports).To(Equal(before))
+	DescribeTable("the Service keeps targeting the running pods while",
+		func(ctx SpecContext, first, second string, block, release func(SpecContext)) {
+			given(ctx, first)
+			before := mustGet(ctx, service).Spec.Ports
+			block(ctx)
+			write(ctx, second)
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
+				ContainSubstring("Service web is not updated until the Deployment is")))
+			expectQuietRestart(ctx)
+			Expect(mustGet(ctx, service).Spec.Ports).To(Equal(before))
 
-		By("resolving the conflict")
-		release(ctx)
-		Eventually(ctx, service).ShouldNot(HaveField("Spec.Ports", before))
-		eventuallySynced(ctx)
-	},
+			By("resolving the conflict")
+			release(ctx)
+			Eventually(ctx, service).ShouldNot(HaveField("Spec.Ports", before))
+			eventuallySynced(ctx)
+		},
 		Entry("the replicas conflict and the spec renames the port",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}",
 			"{image: registry.example/web:1, replicas: 2, port: 8080, portName: http, expose: ClusterIP}",
@@ -62,22 +63,24 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 			func(ctx SpecContext) { applyDeployment(ctx, "other", "") }),
 	)
 
-	DescribeTable("a Deployment port change waits until the Service can follow", func(ctx SpecContext, first, change, second, conflict string, release func(SpecContext)) {
-		given(ctx, first)
-		edit(ctx, "kubectl-patch", serviceStub(), change)
-		before := mustGet(ctx, deployment).Spec.Template
-		catchUp()
-		write(ctx, second)
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, And(
-			ContainSubstring("Deployment web is not updated until the Service can follow"), ContainSubstring(conflict+` is owned by "kubectl-patch"`))))
-		expectQuietRestart(ctx)
-		Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
+	DescribeTable("a Deployment port change waits until the Service can follow",
+		func(ctx SpecContext, first, change, second, conflict string, release func(SpecContext)) {
+			given(ctx, first)
+			edit(ctx, "kubectl-patch", serviceStub(), change)
+			before := mustGet(ctx, deployment).Spec.Template
+			catchUp()
+			write(ctx, second)
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, And(
+				ContainSubstring("Deployment web is not updated until the Service can follow"),
+				ContainSubstring(conflict+` is owned by "kubectl-patch"`))))
+			expectQuietRestart(ctx)
+			Expect(mustGet(ctx, deployment).Spec.Template).To(Equal(before))
 
-		By("resolving the conflict")
-		release(ctx)
-		Eventually(ctx, deployment).ShouldNot(HaveField("Spec.Template", before))
-		eventuallySynced(ctx)
-	},
+			By("resolving the conflict")
+			release(ctx)
+			Eventually(ctx, deployment).ShouldNot(HaveField("Spec.Template", before))
+			eventuallySynced(ctx)
+		},
 		Entry("under Abort, for a conflict on any Service field",
 			"{image: registry.example/web:1, port: 8080, expose: ClusterIP}", "{spec: {type: NodePort}}",
 			"{image: registry.example/web:1, port: 8080, portName: http, expose: ClusterIP}", ".spec.type",
@@ -110,7 +113,8 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 		given(ctx, first)
 		edit(ctx, "kubectl-patch", serviceStub(), "{spec: {type: NodePort}}")
 		write(ctx, second)
-		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", HaveExactElements(HaveField("Image", "registry.example/web:2"))))
+		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers",
+			HaveExactElements(HaveField("Image", "registry.example/web:2"))))
 	},
 		Entry("the Service targets a port number that the new pods merely stop declaring",
 			"{image: registry.example/web:1, expose: ClusterIP, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}, "+
@@ -140,14 +144,16 @@ var _ = Describe("When a conflict blocks the update of the Deployment or the Ser
 		Eventually(ctx, service).Should(HaveField("Spec.Ports", ConsistOf(HaveField("TargetPort.IntVal", BeEquivalentTo(9090)))))
 	})
 
-	DescribeTable("the Service does not wait for a Deployment with yielded fields if", func(ctx SpecContext, first, theirs, second string, ports types.GomegaMatcher) {
-		given(ctx, first)
-		applyDeployment(ctx, "other", theirs)
-		applyService(ctx, "other", "\nspec: {ports: [{port: 8080, protocol: TCP, targetPort: app}]}")
-		write(ctx, second)
-		Eventually(ctx, service).Should(HaveField("Spec.Ports", ports))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded, Not(ContainSubstring("before the Deployment"))))
-	},
+	DescribeTable("the Service does not wait for a Deployment with yielded fields if",
+		func(ctx SpecContext, first, theirs, second string, ports types.GomegaMatcher) {
+			given(ctx, first)
+			applyDeployment(ctx, "other", theirs)
+			applyService(ctx, "other", "\nspec: {ports: [{port: 8080, protocol: TCP, targetPort: app}]}")
+			write(ctx, second)
+			Eventually(ctx, service).Should(HaveField("Spec.Ports", ports))
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded,
+				Not(ContainSubstring("before the Deployment"))))
+		},
 		Entry("the Service's target port is yielded as well",
 			"{image: registry.example/web:1, port: 8080, expose: ClusterIP, conflictPolicy: Yield}", portOfOthers,
 			"{image: registry.example/web:1, port: 8080, portName: http, expose: ClusterIP, conflictPolicy: Yield}",

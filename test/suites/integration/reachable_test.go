@@ -15,7 +15,8 @@ var _ = Describe("The Reachable condition", func() {
 	It("is present, together with status.address, only while the Application has a Service", func(ctx SpecContext) {
 		given(ctx, "{"+exposed+"}")
 		address := mustGet(ctx, service).Spec.ClusterIP
-		Expect(mustGet(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", address)))
+		Expect(mustGet(ctx, application)).To(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable),
+			HaveField("Status.Address", address)))
 		Expect(kubectl(ctx, "get", "appl/web", "--output=wide")).To(And(ContainSubstring("PODS"), ContainSubstring(address)))
 		given(ctx, "{image: a}")
 		status := mustGet(ctx, application).Status
@@ -27,11 +28,13 @@ var _ = Describe("The Reachable condition", func() {
 		given(ctx, "{image: a, port: 8080, expose: LoadBalancer}")
 		rollOut(ctx)
 		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReady, "True", v1alpha1.ReasonRolledOut),
-			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonLoadBalancerPending), HaveField("Status.Message", ContainSubstring("load balancer is pending"))))
+			haveCondition(v1alpha1.ConditionReachable, "False", v1alpha1.ReasonLoadBalancerPending),
+			HaveField("Status.Message", ContainSubstring("load balancer is pending"))))
 		balanced := mustGet(ctx, service)
 		balanced.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{IP: "192.0.2.7"}}
 		Expect(env.Client.Status().Update(ctx, balanced)).To(Succeed())
-		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable), HaveField("Status.Address", "192.0.2.7")))
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionReachable, "True", v1alpha1.ReasonReachable),
+			HaveField("Status.Address", "192.0.2.7")))
 	})
 
 	DescribeTable("is False after another manager has", func(ctx SpecContext, patch, reason string) {

@@ -39,9 +39,11 @@ var _ = Describe("The partial-object examples in apis/README.md", func() {
 			"resources-and-probes": func(deployment *appsv1.Deployment, _ *corev1.Service) {
 				pod := deployment.Spec.Template.Spec
 				Expect(pod.Containers).To(HaveExactElements(
-					And(HaveField("Name", "app"), HaveField("Image", HavePrefix("nginxinc/")), HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue())),
+					And(HaveField("Name", "app"), HaveField("Image", HavePrefix("nginxinc/")),
+						HaveField("SecurityContext.RunAsNonRoot", HaveValue(BeTrue())),
 						HaveField("Lifecycle.PreStop.Sleep.Seconds", BeEquivalentTo(5))),
-					And(HaveField("Name", "exporter"), HaveField("ReadinessProbe.HTTPGet.Path", "/metrics"), HaveField("Resources.Limits", HaveLen(1)))))
+					And(HaveField("Name", "exporter"), HaveField("ReadinessProbe.HTTPGet.Path", "/metrics"),
+						HaveField("Resources.Limits", HaveLen(1)))))
 				Expect(pod.TerminationGracePeriodSeconds).To(HaveValue(BeEquivalentTo(60)))
 			},
 			"sidecar": func(deployment *appsv1.Deployment, _ *corev1.Service) {

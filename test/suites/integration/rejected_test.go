@@ -123,24 +123,25 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		}),
 	)
 
-	DescribeTable("does not get the Application throttled, however often other managers change the Deployment,", func(ctx SpecContext, policy string, synced metav1.ConditionStatus, reason string) {
-		given(ctx, "{image: registry.example/web:1}")
-		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
-		write(ctx, "{image: registry.example/web:1, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
-		haveReason := haveCondition(v1alpha1.ConditionSynced, synced, reason)
-		Eventually(ctx, application).Should(haveReason)
-		asked := auditMark()
-		for i, last := 0, 0; last < 10; i++ { // ten more edits after the write budget is used up
-			edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
-			// The budget is 20 writes, one of which was sent before the mark. Lost races count too.
-			if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 {
-				last++
+	DescribeTable("does not get the Application throttled, however often other managers change the Deployment,",
+		func(ctx SpecContext, policy string, synced metav1.ConditionStatus, reason string) {
+			given(ctx, "{image: registry.example/web:1}")
+			applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
+			write(ctx, "{image: registry.example/web:1, conflictPolicy: "+policy+", resources: {requests: {memory: 128Mi}}}")
+			haveReason := haveCondition(v1alpha1.ConditionSynced, synced, reason)
+			Eventually(ctx, application).Should(haveReason)
+			asked := auditMark()
+			for i, last := 0, 0; last < 10; i++ { // ten more edits after the write budget is used up
+				edit(ctx, "somebody", deploymentStub(), fmt.Sprintf("{metadata: {labels: {note: '%d'}}}", i))
+				// The budget is 20 writes, one of which was sent before the mark. Lost races count too.
+				if len(writesSince(asked, cluster.Any(cluster.WithCode(422), cluster.WithCode(409)))) >= 19 {
+					last++
+				}
 			}
-		}
-		waitForQuiet()
-		Expect(mustGet(ctx, application)).To(haveReason)
-		Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
-	},
+			waitForQuiet()
+			Expect(mustGet(ctx, application)).To(haveReason)
+			Expect(eventReasons(ctx)).NotTo(ContainElement(ContainSubstring(v1alpha1.ReasonThrottled)))
+		},
 		Entry("under Abort", "Abort", metav1.ConditionFalse, v1alpha1.ReasonFieldConflict),
 		Entry("under Yield", "Yield", metav1.ConditionTrue, v1alpha1.ReasonFieldsYielded),
 	)
@@ -150,7 +151,8 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, `{image: registry.example/web:1, resources: {requests: {memory: 128Mi}},
 			deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}`)
-		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid), HaveField("Status.Conflicts", HaveLen(1))))
+		Eventually(ctx, application).Should(And(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid),
+			HaveField("Status.Conflicts", HaveLen(1))))
 		mark := auditMark()
 		Eventually(func() int { return len(writesSince(mark, cluster.WithCode(422))) }).Should(BeNumerically(">=", 2))
 		Expect(writesSince(mark, cluster.OnResource("applications/status"))).To(BeEmpty())
@@ -160,7 +162,8 @@ var _ = Describe("A live field outside the spec that makes the desired Deploymen
 		given(ctx, "{image: registry.example/web:1}")
 		applyDeployment(ctx, "other", podTemplate+"containers: [{name: app, resources: {limits: {memory: 64Mi}}}]")
 		write(ctx, "{image: registry.example/web:1, deployment: {spec: {template: {spec: {containers: [{name: app, terminationMessagePolicy: Sometimes}]}}}}}")
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("terminationMessagePolicy")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("terminationMessagePolicy")))
 		Expect(mustGet(ctx, application).Status.Conflicts).To(BeEmpty())
 	})
 

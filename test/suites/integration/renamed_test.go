@@ -24,7 +24,8 @@ var _ = Describe("A main container that another manager has renamed", func() {
 			"metadata": {"labels": {"app": "web", "owner": "application-operator"}},
 			"spec": {"containers": [{"name": "old", "image": "registry.example/web:1",
 				"env": [{"name": "A", "value": "a"}], "ports": [{"name": "app", "containerPort": 8080}]}]}}}]`
-		Expect(env.Client.Patch(ctx, deploymentStub(), client.RawPatch(types.JSONPatchType, []byte(patch)), client.FieldOwner("kubectl"))).To(Succeed())
+		Expect(env.Client.Patch(ctx, deploymentStub(), client.RawPatch(types.JSONPatchType, []byte(patch)),
+			client.FieldOwner("kubectl"))).To(Succeed())
 	}
 
 	DescribeTable("is reported as a conflict, and never runs beside the desired container,",

@@ -12,14 +12,16 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 		func(ctx SpecContext, spec, kept string, end func(SpecContext)) {
 			given(ctx, partialService("ClusterIP", spec))
 			given(ctx, partialService("ClusterIP", "{sessionAffinity: ClientIP}"))
-			keeps := haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("left over from an earlier spec, or set by a webhook or policy: "+kept))
+			keeps := haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
+				ContainSubstring("left over from an earlier spec, or set by a webhook or policy: "+kept))
 			Eventually(ctx, application).Should(keeps)
 			expectQuietRestart(ctx)
 			Expect(mustGet(ctx, application)).To(keeps)
 
 			By("following the remedy")
 			end(ctx)
-			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("keeps"))))
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
+				Not(ContainSubstring("keeps"))))
 		},
 		Entry("clusterIP None", "{clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
 		Entry("clusterIP None, also set in clusterIPs", "{clusterIPs: [None], clusterIP: None}", ".spec.clusterIP None", func(ctx SpecContext) { kubectl(ctx, "delete", "service/web") }),
@@ -30,7 +32,8 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 	It("is reported for node ports after allocateLoadBalancerNodePorts becomes false", func(ctx SpecContext) {
 		given(ctx, partialService("LoadBalancer", "{sessionAffinity: ClientIP}"))
 		given(ctx, partialService("LoadBalancer", "{allocateLoadBalancerNodePorts: false}"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring("remove each nodePort with kubectl edit")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
+			ContainSubstring("remove each nodePort with kubectl edit")))
 		kubectl(ctx, "patch", "service/web", "--patch={\"spec\": {\"ports\": [{\"port\": 8080, \"nodePort\": null}]}}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, Not(ContainSubstring("keeps"))))
 		Expect(mustGet(ctx, service).Spec.Ports).To(HaveExactElements(HaveField("NodePort", BeZero())))
@@ -50,7 +53,8 @@ var _ = Describe("A Service value that persists after its field leaves the spec"
 	It("is reported as Invalid, with a remedy, when it prevents a change of the Service type", func(ctx SpecContext) {
 		given(ctx, partialService("ClusterIP", "{clusterIP: None}"))
 		write(ctx, partialService("LoadBalancer", "{sessionAffinity: ClientIP}"))
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid, ContainSubstring("delete the Service to recreate it")))
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonInvalid,
+			ContainSubstring("delete the Service to recreate it")))
 		kubectl(ctx, "delete", "service/web")
 		eventuallySynced(ctx)
 	})

@@ -22,7 +22,8 @@ import (
 // does.
 func patchStatus(ctx context.Context, manager, status string) {
 	GinkgoHelper()
-	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge", "--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
+	kubectl(ctx, "patch", "appl/web", "--subresource=status", "--type=merge",
+		"--field-manager="+manager, "--patch", fmt.Sprintf(`{"status": %s}`, status))
 }
 
 // dropApplicationManager removes a manager's entries from the Application's managedFields, and changes no value.
@@ -165,7 +166,8 @@ var _ = Describe("A status field that another manager wrote", func() {
 		conflicting := And(
 			HaveField("Status.ObservedGeneration", BeEquivalentTo(99)),
 			HaveField("Status.Conflicts", ConsistOf(onStatus(".status.observedGeneration", "by-hand"))),
-			HaveField("Status.Conditions", ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("Reason", v1alpha1.ReasonStatusContested)))))
+			HaveField("Status.Conditions",
+				ContainElement(And(HaveField("Type", v1alpha1.ConditionSynced), HaveField("Reason", v1alpha1.ReasonStatusContested)))))
 		Eventually(ctx, application).Should(conflicting)
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("Image", "registry.example/web:2"))))
@@ -227,14 +229,16 @@ var _ = Describe("A status field that another manager wrote", func() {
 		write(ctx, "{image: registry.example/web:2}")
 		Eventually(ctx, application).Should(haveStatusConflicts(onStatus(".status.phase", "by-hand")))
 		waitForQuiet()
-		Expect(len(writesSince(begin, cluster.OnResource("applications/status"), cluster.WithCode(409)))).To(BeNumerically("<=", 2), "a stale cache should cause at most one extra rejection")
+		Expect(len(writesSince(begin, cluster.OnResource("applications/status"), cluster.WithCode(409)))).
+			To(BeNumerically("<=", 2), "a stale cache should cause at most one extra rejection")
 	})
 })
 
 var _ = Describe("Another controller's condition on an Application", func() {
 	It("is neither changed nor claimed by the operator's status applies", func(ctx SpecContext) {
 		given(ctx, "{image: registry.example/web:1, replicas: 2}")
-		patchStatus(ctx, "auditor", `{"conditions": `+conditionsWith(ctx, `{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)
+		patchStatus(ctx, "auditor", `{"conditions": `+conditionsWith(ctx,
+			`{"type": "Audited", "status": "True", "reason": "ByHand", "message": "fine", "lastTransitionTime": "2020-01-01T00:00:00Z"}`)+`}`)
 		audited := ContainElement(And(HaveField("Type", "Audited"), HaveField("Message", "fine")))
 
 		By("rolling out, causing a conflict, yielding, and resolving the conflict")
@@ -248,7 +252,8 @@ var _ = Describe("Another controller's condition on an Application", func() {
 		scale(ctx, "kubectl", 2)
 		eventuallySynced(ctx)
 		Expect(mustGet(ctx, application).Status.Conditions).To(audited)
-		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "Stalled should be removed once the conflict ends")
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)),
+			"Stalled should be removed once the conflict ends")
 		Expect(owned(mustGet(ctx, application), v1alpha1.FieldManagerStatus, byApply, "status")).NotTo(ContainElement(ContainSubstring("Audited")))
 		Expect(owned(mustGet(ctx, application), v1alpha1.FieldManager, byApply, "")).To(BeEmpty())
 	})

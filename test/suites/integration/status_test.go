@@ -115,7 +115,8 @@ var _ = Describe("The status of an Application", func() {
 
 		By("changing the condition as the other controller, without force")
 		applyAudited(ctx, fmt.Sprintf(condition, "False"))
-		Expect(mustGet(ctx, application).Status.Conditions).To(ContainElement(And(HaveField("Type", "Audited"), HaveField("Status", metav1.ConditionFalse))))
+		Expect(mustGet(ctx, application).Status.Conditions).
+			To(ContainElement(And(HaveField("Type", "Audited"), HaveField("Status", metav1.ConditionFalse))))
 		waitForQuiet()
 		Expect(mustGet(ctx, application)).To(beSynced())
 	})

@@ -18,7 +18,8 @@ var _ = Describe("An Application that is being deleted", func() {
 		Expect(env.Client.Delete(ctx, applicationStub(), client.PropagationPolicy(metav1.DeletePropagationForeground))).To(Succeed())
 		expectTerminating := func(message string) {
 			GinkgoHelper()
-			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonTerminating, ContainSubstring(message)))
+			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonTerminating,
+				ContainSubstring(message)))
 		}
 		expectTerminating("waits for the garbage collector to delete its children first: Deployment web and Service web, and for the owner of the finalizer example.com/guard to remove it")
 

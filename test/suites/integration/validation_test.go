@@ -26,7 +26,8 @@ const fixedServiceName = "spec.serviceName cannot be changed while spec.expose i
 
 var _ = It("The CRD rejects a change of spec.serviceName while the Service exists", func(ctx SpecContext) {
 	write(ctx, "{image: a, port: 80, expose: ClusterIP}")
-	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, port: 80, expose: ClusterIP, serviceName: front}"))).To(MatchError(ContainSubstring(fixedServiceName)))
+	Expect(env.ApplyYAML(ctx, author, namespace, manifest("{image: a, port: 80, expose: ClusterIP, serviceName: front}"))).
+		To(MatchError(ContainSubstring(fixedServiceName)))
 })
 
 func badPort(probe string) string {
@@ -124,7 +125,8 @@ var _ = Describe("An Application", func() {
 		for _, r := range invalidSpecs {
 			object := manifest("{image: registry.example/web:1, " + r.spec + "}")
 			Expect(env.CreateYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by POST, if %s", r.description)
-			Expect(env.ApplyYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)), "by Server-Side Apply, if %s", r.description)
+			Expect(env.ApplyYAML(ctx, author, namespace, object)).To(MatchError(ContainSubstring(r.message)),
+				"by Server-Side Apply, if %s", r.description)
 		}
 	})
 
@@ -164,7 +166,8 @@ var _ = Describe("An Application", func() {
 
 	It("is synced when its name has the maximum length of 63 characters", func(ctx SpecContext) {
 		name := strings.Repeat("w", 63)
-		manifest := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, exposedSpec)
+		manifest := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}",
+			name, exposedSpec)
 		Expect(env.ApplyYAML(ctx, author, namespace, manifest)).To(Succeed())
 		Eventually(ctx, func(ctx context.Context) (*v1alpha1.Application, error) {
 			app := &v1alpha1.Application{}
@@ -181,7 +184,8 @@ func expectRejected(ctx context.Context, name, spec string, messages ...string) 
 	for _, message := range messages[1:] {
 		expected = Or(expected, ContainSubstring(message))
 	}
-	object := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: %s}, spec: %s}", name, namespace, spec)
+	object := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: %s}, spec: %s}",
+		name, namespace, spec)
 
 	err := env.CreateYAML(ctx, author, namespace, object)
 	Expect(err).To(MatchError(expected), "by POST")

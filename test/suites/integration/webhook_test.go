@@ -44,8 +44,10 @@ var _ = Describe("A validating webhook for Deployments", func() {
 		webhook := serveWebhook(ctx)
 		webhook.breakDown()
 		write(ctx, exposedSpec)
-		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonApplyFailed, ContainSubstring("failed calling webhook")))
-		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)), "a retried error should not stall the Application")
+		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonApplyFailed,
+			ContainSubstring("failed calling webhook")))
+		Expect(mustGet(ctx, application).Status.Conditions).NotTo(ContainElement(HaveField("Type", v1alpha1.ConditionStalled)),
+			"a retried error should not stall the Application")
 		Expect(mustGet(ctx, service)).To(beControlledBy(mustGet(ctx, application)))
 
 		webhook.allow()

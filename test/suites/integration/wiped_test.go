@@ -25,7 +25,8 @@ func wipe(ctx context.Context, object client.Object) {
 func haveLostOwnership(object string, conflicts ...v1alpha1.FieldConflict) types.GomegaMatcher {
 	return And(
 		haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonOwnershipLost, And(
-			ContainSubstring("cleared metadata.managedFields of %s", object), ContainSubstring("kubectl edit"), ContainSubstring("%s", conflicts[0].Field))),
+			ContainSubstring("cleared metadata.managedFields of %s", object),
+			ContainSubstring("kubectl edit"), ContainSubstring("%s", conflicts[0].Field))),
 		haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonOwnershipLost),
 		haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonOwnershipLost),
 		HaveField("Status.Conflicts", Equal(conflicts)),
@@ -73,7 +74,8 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		By("changing the spec")
 		write(ctx, fmt.Sprintf(spec, 2, "Abort"))
 		Eventually(ctx, application).Should(haveLostOwnership("Deployment web", lost(appField(`env[name="A"].value`)), lost(imageField)))
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"), "the live image should not be overwritten")
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:1"),
+			"the live image should not be overwritten")
 		Eventually(ctx, eventNotes).WithArguments(v1alpha1.ReasonOwnershipLost).Should(ConsistOf(ContainSubstring(imageField)))
 
 		By("checking that reconciles and a restart cause no write")
@@ -135,8 +137,10 @@ var _ = Describe("A child whose managedFields were cleared", func() {
 		write(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		Eventually(ctx, application).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(2)))
 		waitForQuiet()
-		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1), "the variable should remain, because its owner is unknown")
-		Expect(mustGet(ctx, application)).To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(`env[name="A"]`)))
+		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers[0].Env).To(HaveLen(1),
+			"the variable should remain, because its owner is unknown")
+		Expect(mustGet(ctx, application)).
+			To(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(`env[name="A"]`)))
 	})
 
 	It("causes no write loop when the clearing is repeated", func(ctx SpecContext) {

@@ -65,7 +65,8 @@ var _ = Describe("conflictPolicy Yield", func() {
 		applyDeployment(ctx, "tuner", "spec: {template: {spec: {containers: [{name: app, tty: true}]}}}")
 		catchUp()
 		write(ctx, renamed)
-		Eventually(ctx, application).Should(haveConflicts(onDeployment(appField("name"), "tuner", byApply), onDeployment(appField("tty"), "tuner", byApply)))
+		Eventually(ctx, application).Should(haveConflicts(onDeployment(appField("name"), "tuner", byApply),
+			onDeployment(appField("tty"), "tuner", byApply)))
 		Expect(mustGet(ctx, deployment).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Image", "registry.example/web:1")))
 
 		By("releasing the field")
@@ -128,7 +129,8 @@ var _ = Describe("conflictPolicy Yield", func() {
 
 		By("changing another field of each child, so that the operator applies the reduced intent")
 		write(ctx, `{conflictPolicy: Yield, image: "registry.example/web:1", port: 8080, env: [{name: A, value: ours}], expose: ClusterIP, imagePullPolicy: Always}`)
-		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers", ConsistOf(HaveField("ImagePullPolicy", BeEquivalentTo("Always")))))
+		Eventually(ctx, deployment).Should(HaveField("Spec.Template.Spec.Containers",
+			ConsistOf(HaveField("ImagePullPolicy", BeEquivalentTo("Always")))))
 		Eventually(ctx, service).Should(HaveField("Spec.Type", BeEquivalentTo("ClusterIP")))
 		Expect(ownedByOperator(mustGet(ctx, deployment))).To(ContainElements(
 			appField("name"), appField("imagePullPolicy"), appField(`env[name="A"].name`), port+".containerPort"))
@@ -163,7 +165,8 @@ var _ = Describe("conflictPolicy Yield", func() {
 		rollOut(ctx)
 		Eventually(ctx, application).Should(And(
 			haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonFieldsYielded),
-			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded, ContainSubstring("scale the object to the count in the spec")),
+			haveCondition(v1alpha1.ConditionReady, "False", v1alpha1.ReasonFieldsYielded,
+				ContainSubstring("scale the object to the count in the spec")),
 			haveCondition(v1alpha1.ConditionStalled, "True", v1alpha1.ReasonFieldsYielded),
 		))
 

@@ -39,7 +39,8 @@ func startBusyUsers(ctx context.Context) *busyUsers {
 			for i := 0; working.Err() == nil; i++ {
 				<-pace.C
 				image := fmt.Sprintf("registry.example/web:%d", i)
-				Expect(env.ApplyYAML(context.Background(), "user", namespace, manifest(v1alpha1.SchemeGroupVersion.Version, fmt.Sprint("busy-", n), image))).To(Succeed())
+				Expect(env.ApplyYAML(context.Background(), "user", namespace,
+					manifest(v1alpha1.SchemeGroupVersion.Version, fmt.Sprint("busy-", n), image))).To(Succeed())
 				users.images[n] = image
 			}
 		})

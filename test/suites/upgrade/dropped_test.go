@@ -65,7 +65,8 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		for _, name := range []string{"moved", "forgotten", "deleted"} {
 			Eventually(applyAtVersion).WithContext(ctx).WithArguments(older, name, "registry.example/web:1").Should(Succeed())
 		}
-		_, err = env.Kubectl(ctx, "annotate", "--namespace="+namespace, fmt.Sprintf("%s.%s.%s/forgotten", v1alpha1.Resource, older, v1alpha1.GroupName), "note=mine")
+		_, err = env.Kubectl(ctx, "annotate", "--namespace="+namespace,
+			fmt.Sprintf("%s.%s.%s/forgotten", v1alpha1.Resource, older, v1alpha1.GroupName), "note=mine")
 		Expect(err).NotTo(HaveOccurred())
 	})
 
@@ -78,7 +79,8 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 				HaveKeyWithValue(v1alpha1.FieldManagerFinalizer, v1alpha1.GroupName+"/"+newer),
 				HaveKeyWithValue(v1alpha1.FieldManagerStatus, v1alpha1.GroupName+"/"+newer)), name)
 		}
-		Expect(versionsOf(ctx, namespace, "forgotten")).To(HaveKeyWithValue("gitops", v1alpha1.GroupName+"/"+older), "the operator should not modify other managers' entries")
+		Expect(versionsOf(ctx, namespace, "forgotten")).To(HaveKeyWithValue("gitops", v1alpha1.GroupName+"/"+older),
+			"the operator should not modify other managers' entries")
 
 		By("dropping the older version")
 		changeVersions(ctx, func(versions []apiextensionsv1.CustomResourceDefinitionVersion) []apiextensionsv1.CustomResourceDefinitionVersion {
@@ -108,10 +110,12 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 
 	It("names the managers that still use the dropped version in one Event, whose command repairs their entries", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, manifest(newer, "forgotten", "registry.example/web:2"))).
-			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")), "if the API server now accepts this apply, remove the workaround")
+			To(MatchError(ContainSubstring("request to convert CR to an invalid group/version")),
+				"if the API server now accepts this apply, remove the workaround")
 
 		By("causing a conflict, so that the operator must write the status")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody}]}}}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"),
+			"{spec: {template: {spec: {containers: [{name: app, image: somebody}]}}}}")).To(Succeed())
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
 			ContainSubstring("The API server rejects every apply to Application forgotten"),
 			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
@@ -126,7 +130,8 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 			BeNumerically("<=", 5)), "there should be one apply per change, and few retries")
 
 		By("changing the Deployment again, which increments the Event's count instead of creating another Event")
-		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"), "{spec: {template: {spec: {containers: [{name: app, image: somebody-else}]}}}}")).To(Succeed())
+		Expect(env.MergeYAML(ctx, "platform", child(namespace, "forgotten"),
+			"{spec: {template: {spec: {containers: [{name: app, image: somebody-else}]}}}}")).To(Succeed())
 		Eventually(occurrences).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).
 			Should(ConsistOf(BeNumerically(">=", 2)))
 		Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())

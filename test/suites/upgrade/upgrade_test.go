@@ -103,7 +103,8 @@ func expectUnchanged(ctx context.Context, r release, before map[client.ObjectKey
 		}
 
 		writes := func(resource string, filters ...cluster.Filter) cluster.Events {
-			events, err := env.OperatorWrites(begin, append(filters, cluster.InNamespace(key.Namespace), cluster.Named(key.Name), cluster.OnResource(resource))...)
+			events, err := env.OperatorWrites(begin,
+				append(filters, cluster.InNamespace(key.Namespace), cluster.Named(key.Name), cluster.OnResource(resource))...)
 			Expect(err).NotTo(HaveOccurred())
 			return events
 		}
