@@ -4,6 +4,8 @@ package release
 import (
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,6 +27,9 @@ type options struct {
 	to, operation string
 	redact        bool
 }
+
+// operations are the values of --to-operation.
+var operations = []string{string(metav1.ManagedFieldsOperationApply), string(metav1.ManagedFieldsOperationUpdate)}
 
 // NewCommand returns "kubectl application release".
 func NewCommand(f *cli.Factory) *cobra.Command {
@@ -49,9 +54,9 @@ and asks before it does it. An Event on the Application records who did it.`,
 	o.selected.AddField(cmd, o.selected.CompleteFields())
 	cmd.Flags().StringVar(&o.to, "to", "", "The field manager that is to own the field.")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("to", o.selected.CompleteManagers()))
-	operations := []string{string(metav1.ManagedFieldsOperationApply), string(metav1.ManagedFieldsOperationUpdate)}
-	cli.AddChoice(cmd, &o.operation, "to-operation", "", operations,
+	cmd.Flags().StringVar(&o.operation, "to-operation", "",
 		"How that manager writes: Apply or Update. Default: as it has written so far, or Apply.")
+	cli.CompleteChoices(cmd, "to-operation", operations)
 	o.AddYes(cmd)
 	o.AddDryRun(cmd)
 	cli.AddRedact(cmd, &o.redact)
@@ -65,6 +70,9 @@ func (o *options) run(ctx context.Context, name string) error {
 	selection, err := o.selected.Selection()
 	if err != nil {
 		return err
+	}
+	if o.operation != "" && !slices.Contains(operations, o.operation) {
+		return fmt.Errorf("--to-operation=%s: must be Apply or Update", o.operation)
 	}
 	var recipient *claims.Recipient
 	if o.to != "" {
