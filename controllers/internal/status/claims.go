@@ -43,6 +43,10 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		for _, c := range sources.Shared(result.Kind, result.Live) {
 			if c.Owner().IsAutoscaler() {
 				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec", result.Describe(), effect)
+				if c.Owner() != managedfields.Autoscaler { // it is only presumed to be one
+					autoscaler += fmt.Sprintf(" or, if %q no longer scales it, run kubectl application take %s --shared --namespace=%s "+
+						"with that name in --manager", c.Manager, app.Name, app.Namespace)
+				}
 				continue
 			}
 			owners[shown(c.Field)] = append(owners[shown(c.Field)], fmt.Sprintf("%q", c.Manager))

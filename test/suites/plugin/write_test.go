@@ -57,12 +57,12 @@ var _ = Describe("the commands that change ownership", func() {
 	})
 
 	It("leave the replica count of any autoscaler alone with take --shared", func(ctx SpecContext) {
-		given(ctx, "{image: 'a:1'}")
+		given(ctx, "{image: 'a:1', replicas: 2}")
 		scale(ctx, "keda", 4)
 		given(ctx, "{image: 'a:1', replicas: 4}")
 		Expect(succeeds(ctx, "take", "web", "--shared", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
 		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
-		Expect(syncedMessage(ctx)).To(And(ContainSubstring("remove replicas from the spec"), Not(ContainSubstring("--shared"))))
+		Expect(syncedMessage(ctx)).To(And(ContainSubstring("remove replicas from the spec"), ContainSubstring(`if "keda" no longer scales it`)))
 
 		By("taking the count once the command names the autoscaler, as status suggests")
 		Expect(plugin(ctx, "status", "web").stdout).To(ContainSubstring("take web --shared --manager=keda"))
