@@ -11,10 +11,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/conflicts"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/diff"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/exporter"
+	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/give"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/importer"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/keep"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/owners"
-	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/release"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/render"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/resolve"
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/command/rollback"
@@ -65,7 +65,7 @@ record with your own rights.`,
 	group("Release", render.NewCommand(f), diff.NewCommand(f), wait.NewCommand(f), rollback.NewCommand(f))
 	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), transfer.NewCommand(f))
 	group("End the conflicts of an Application",
-		resolve.NewCommand(f), keep.NewCommand(f), take.NewCommand(f), release.NewCommand(f))
+		resolve.NewCommand(f), keep.NewCommand(f), take.NewCommand(f), give.NewCommand(f))
 	group("Adopt and leave", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
 	group("Other", newOptionsCommand(), newVersionCommand(f))
 	return root

@@ -1,5 +1,5 @@
-// Package release implements "kubectl application release", which gives a field of the operator to another manager.
-package release
+// Package give implements "kubectl application give", which gives a field of the operator to another manager.
+package give
 
 import (
 	"context"
@@ -31,22 +31,24 @@ type options struct {
 // operations are the values of --to-operation.
 var operations = []string{string(metav1.ManagedFieldsOperationApply), string(metav1.ManagedFieldsOperationUpdate)}
 
-// NewCommand returns "kubectl application release".
+// NewCommand returns "kubectl application give".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f, selected: fieldflags.New(f)}
 	cmd := &cobra.Command{
-		Use:   "release NAME --field PATH [--to MANAGER]",
-		Short: "Give a field that the operator owns to another manager, without changing its value",
-		Long: `Give a field of the Deployment or the Service, which the operator owns, to another manager. The value does not change.
+		Use:     "give NAME --field PATH [--to MANAGER]",
+		Aliases: []string{"release"},
+		Short:   "Give a field that the operator owns to another manager, without changing its value",
+		Long: `Give a field of a child, which the operator owns, to another manager. The value does not change. The former name of this
+command, "release", still works.
 
-The operator would immediately take back a field that the spec sets. So name the new manager with --to: both share the field until you
-remove it from the spec, and the value stays. The command for that is printed. A field that is no longer in the spec, but that the
-operator still owns because it is paused, blocked or down, is released at once.
+The operator would immediately claim a field again that the spec sets. So name the new manager with --to: both share the field until you
+remove it from the spec, and then the value stays. The command for that is printed. If a field has already left the spec, but the operator
+still owns it because it is paused, blocked or not running, the operator's claim is dropped at once.
 
-This is one patch of metadata.managedFields, which fails if the object has changed in the meantime. The command shows what will happen,
-and asks before it does it. An Event on the Application records who did it.`,
+The command prints its plan and asks first. It sends one patch of metadata.managedFields, which fails if the object has changed since the
+plan. An Event on the Application records who ran the command.`,
 		Example: `  # Let the GitOps tool decide about the number of pods from now on
-  kubectl application release web --field=.spec.replicas --to=argocd-controller`,
+  kubectl application give web --field=.spec.replicas --to=argocd-controller`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: f.CompleteNames,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args[0]) },
