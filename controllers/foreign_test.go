@@ -29,25 +29,25 @@ func version(v string) func(*metav1.PartialObjectMetadata) {
 	return func(o *metav1.PartialObjectMetadata) { o.ResourceVersion = v }
 }
 
-func TestChangedHands(t *testing.T) {
+func TestRelevantForeignUpdates(t *testing.T) {
 	type change = func(*metav1.PartialObjectMetadata)
 	for _, c := range []struct {
 		name          string
 		before, after []change
 		want          bool
 	}{
-		{"a roll-out of another's", nil, []change{version("201"), func(o *metav1.PartialObjectMetadata) { o.Generation = 3 }}, false},
-		{"labels of another's", nil, []change{func(o *metav1.PartialObjectMetadata) { o.Labels = map[string]string{"a": "b"} }}, false},
-		{"replaced", nil, []change{func(o *metav1.PartialObjectMetadata) { o.UID = "other" }}, true},
-		{"being deleted", nil, []change{func(o *metav1.PartialObjectMetadata) { o.DeletionTimestamp = &metav1.Time{Time: fixture.Start} }}, true},
+		{"a foreign object rolls out", nil, []change{version("201"), func(o *metav1.PartialObjectMetadata) { o.Generation = 3 }}, false},
+		{"the labels of a foreign object change", nil, []change{func(o *metav1.PartialObjectMetadata) { o.Labels = map[string]string{"a": "b"} }}, false},
+		{"the object is replaced", nil, []change{func(o *metav1.PartialObjectMetadata) { o.UID = "other" }}, true},
+		{"the object is being deleted", nil, []change{func(o *metav1.PartialObjectMetadata) { o.DeletionTimestamp = &metav1.Time{Time: fixture.Start} }}, true},
 		{"owner removed", nil, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences = nil }}, true},
 		{"owner replaced", nil, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences[0].UID = "other" }}, true},
-		{"controller no more", nil, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences[0].Controller = nil }}, true},
+		{"the owner is no longer the controller", nil, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences[0].Controller = nil }}, true},
 		{"consent given", nil, []change{adoptable}, true},
 		{"consent withdrawn", []change{adoptable}, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences = nil }}, true},
-		{"a change of what may be adopted", []change{adoptable}, []change{adoptable, version("201")}, true},
+		{"an adoptable object changes", []change{adoptable}, []change{adoptable, version("201")}, true},
 		// A child that lost its label: metadata do not tell which of its values changed.
-		{"a change of a child", []change{ownedByApplication(fixture.AppUID)}, []change{ownedByApplication(fixture.AppUID), version("201")}, true},
+		{"a child changes", []change{ownedByApplication(fixture.AppUID)}, []change{ownedByApplication(fixture.AppUID), version("201")}, true},
 	} {
 		before, err := keepForeign(fixture.ForeignObject(c.before...))
 		after, errAfter := keepForeign(fixture.ForeignObject(c.after...))
@@ -69,7 +69,7 @@ func TestChangedHands(t *testing.T) {
 }
 
 // TestKeepForeign: a cluster may have any number of foreign objects, of any size.
-func TestKeepForeign(t *testing.T) {
+func TestTrimForeignKeepsOnlyBoundedMetadata(t *testing.T) {
 	full := fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) {
 		o.Labels = map[string]string{"a": "b"}
 		o.Annotations = map[string]string{"application.mycompany.io/adopt": "web", "last-applied": "much"}
@@ -93,9 +93,9 @@ func TestKeepForeign(t *testing.T) {
 		o.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1/" + long, Kind: long, Name: long, UID: types.UID(long), Controller: new(true)}}
 	}))
 	if text, errText := json.Marshal(kept); err != nil || errText != nil || len(text) > 2048 {
-		t.Errorf("%d bytes are kept of one with long texts (%v, %v)", len(text), err, errText)
+		t.Errorf("%d bytes are kept of an object with long strings (%v, %v)", len(text), err, errText)
 	}
 	if other, err := keepForeign("a tombstone"); other != "a tombstone" || err != nil {
-		t.Errorf("what is no object became %v, %v", other, err)
+		t.Errorf("a value that is not an object became %v, %v", other, err)
 	}
 }

@@ -15,7 +15,7 @@ import (
 )
 
 // TestReadsWaitForOwnWritesButNotForEver: a cache that never shows a write does not keep an Application from being read.
-func TestReadsWaitForOwnWritesButNotForEver(t *testing.T) {
+func TestReadsWaitForOwnWritesUntilTimeout(t *testing.T) {
 	type get = func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error
 	behind := func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
 		<-ctx.Done()
@@ -42,19 +42,19 @@ func TestReadsWaitForOwnWritesButNotForEver(t *testing.T) {
 			t.Errorf("a cache that has caught up: %v after %s", err, took)
 		}
 		if took, err := read(t.Context(), behind); err != nil || took != catchUp {
-			t.Errorf("a cache that had caught up is not waited for: %v after %s", err, took)
+			t.Errorf("the full timeout was not restored after the cache caught up: %v after %s", err, took)
 		}
 		c.unawaited.Clear()
 		short, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if took, err := read(short, behind); err != nil || took != time.Second/4 {
-			t.Errorf("nothing is left of a short reconcile: %v after %s", err, took)
+			t.Errorf("the wait was not limited to a quarter of the deadline: %v after %s", err, took)
 		}
 		c.unawaited.Clear()
 		ending, end := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, end)
 		if took, err := read(ending, behind); !errors.Is(err, context.Canceled) || took != time.Second {
-			t.Errorf("a reconcile that ends is not heeded: %v after %s", err, took)
+			t.Errorf("the cancellation of the reconcile was ignored: %v after %s", err, took)
 		}
 		broken := errors.New("broken")
 		fails := func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {

@@ -47,7 +47,7 @@ func TestCacheByObject(t *testing.T) {
 		kind := reflect.TypeOf(object).Elem().Name()
 		kinds = append(kinds, kind)
 		if by.Transform != nil {
-			t.Errorf("%s: the cache transforms what it holds", kind)
+			t.Errorf("%s: the cache has a transform", kind)
 		}
 		for namespace, config := range by.Namespaces {
 			t.Errorf("%s: the cache has a configuration of its own for namespace %q: %v", kind, namespace, config)
@@ -125,7 +125,7 @@ func TestServiceAccountOf(t *testing.T) {
 func TestManagedFieldsAreNeverSent(t *testing.T) {
 	for _, name := range identifiers(t, "../cmd/application-operator", "../applyconfigs/desired") {
 		if strings.Contains(name, "ManagedFields") {
-			t.Errorf("%s where intents and caches are made", name)
+			t.Errorf("the code that builds intents and caches uses %s", name)
 		}
 	}
 }
