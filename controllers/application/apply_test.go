@@ -27,7 +27,7 @@ func appliedDeployment() *appsv1.Deployment {
 }
 
 // TestApplyIsBoundToTheUID: a child that is deleted between the look at it and the apply must not come back by mistake.
-func TestApplyIsBoundToTheUID(t *testing.T) {
+func TestApplyToExistingChildCarriesUID(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.has(appliedDeployment())
 	if err := reconcileWeb(t, r); err != nil {
@@ -44,7 +44,7 @@ func TestApplyIsBoundToTheUID(t *testing.T) {
 
 // TestOldSpec: after a fail-over the cache may show the Application as it was before its last edit, which the operator that led before has
 // applied. To find that out takes one request for each process.
-func TestOldSpec(t *testing.T) {
+func TestStaleSpecIsNotApplied(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.has(appliedDeployment())
@@ -53,7 +53,7 @@ func TestOldSpec(t *testing.T) {
 	edited.Spec.Image, edited.Generation = "registry.example/web:1.5", edited.Generation+1
 	s.stored["Application"] = edited
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil || len(s.requests) > 0 {
-		t.Errorf("the old spec: requests %v, the next try in %s, %v", s.requests, next, err)
+		t.Errorf("with a stale spec: requests %v, retry in %s, %v", s.requests, next, err)
 	}
 
 	for _, image := range []string{edited.Spec.Image, "registry.example/web:1.6"} {
@@ -64,18 +64,18 @@ func TestOldSpec(t *testing.T) {
 		if err := reconcileWeb(t, r); err != nil || !s.asked("apply Deployment") {
 			t.Errorf("%s: requests %v, %v", image, s.requests, err)
 		}
-		s.fails["stored Application"] = errors.New("asked again")
+		s.fails["stored Application"] = errors.New("unexpected second read of the Application")
 	}
 
 	delete(s.fails, "stored Application")
 	s.cached["Application"], s.requests = first, nil
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil || len(s.requests) > 0 {
-		t.Errorf("the cache has gone back: requests %v, the next try in %s, %v", s.requests, next, err)
+		t.Errorf("after the cache reverted to the first spec: requests %v, retry in %s, %v", s.requests, next, err)
 	}
 }
 
 // TestOldSpecOfHiddenChild: the cache of children is behind as well. The Application seems to be new, and to create its child is refused.
-func TestOldSpecOfHiddenChild(t *testing.T) {
+func TestStaleSpecIsNotAppliedToUncachedChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.stored["Application"].SetGeneration(s.cached["Application"].GetGeneration() + 1)
@@ -84,7 +84,7 @@ func TestOldSpecOfHiddenChild(t *testing.T) {
 	for _, want := range []bool{true, false} {
 		s.requests = nil
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil || s.asked("apply Deployment") != want {
-			t.Errorf("requests %v, the next try in %s, %v", s.requests, next, err)
+			t.Errorf("requests %v, retry in %s, %v", s.requests, next, err)
 		}
 	}
 }
@@ -115,25 +115,25 @@ func TestStepsCarryResourceVersion(t *testing.T) {
 }
 
 // TestPinnedStepRefused: 409 is not always a lost race. A race is tried again; a denial is told, too.
-func TestPinnedStepRefused(t *testing.T) {
+func TestHandOverRejectedWith409(t *testing.T) {
 	for name, c := range map[string]struct {
 		answer error
 		reason string
 	}{
-		"somebody was faster":            {answer: fixture.Answered(409, metav1.StatusReasonConflict, "the object has been modified")},
-		"somebody has taken the field":   {answer: fixture.FieldConflict()},
-		"a webhook denies it in its way": {answer: fixture.Answered(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
+		"a stale resourceVersion is not reported": {answer: fixture.Answered(409, metav1.StatusReasonConflict, "the object has been modified")},
+		"a new field conflict is not reported":    {answer: fixture.FieldConflict()},
+		"a webhook's denial is reported":          {answer: fixture.Answered(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			s.has(fixture.Deployment(withReplicas))
 			s.fails["hand over Deployment"] = c.answer
 			if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-				t.Errorf("the next try in %s, %v", next, err)
+				t.Errorf("retry in %s, %v", next, err)
 			}
 			// What mends a violation keeps the replicas, and is bound to a version for that.
 			if version, sent := s.versions["apply Deployment"]; sent && version == "" {
-				t.Error("the plan is carried on")
+				t.Error("the plan continued without a resourceVersion after the hand-over failed")
 			}
 			if told := s.asked("apply status"); told != (c.reason != "") {
 				t.Fatalf("the status is written: %t", told)
@@ -149,7 +149,7 @@ func TestPinnedStepRefused(t *testing.T) {
 }
 
 // TestViolation: a policy came into force that the Deployment violates. What changes only its owners is denied, whatever the spec corrects.
-func TestViolation(t *testing.T) {
+func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 	const advice = "If the denial is about Deployment web as it is now"
 	recreating := func(s *server) {
 		s.cached["Application"].(*v1alpha1.Application).Spec.Deployment = fixture.RawJSON(`{"spec": {"strategy": {"type": "Recreate"}}}`)
@@ -162,10 +162,10 @@ func TestViolation(t *testing.T) {
 		requests []string
 		advised  bool
 	}{
-		{"the replicas are left to others", func(*server) {}, "hand over Deployment", fixture.DeniedByAdmissionPolicy(),
+		{"a policy denies the hand-over", func(*server) {}, "hand over Deployment", fixture.DeniedByAdmissionPolicy(),
 			[]string{"hand over Deployment"}, true},
-		{"and the strategy changes", recreating, "apply Deployment", fixture.DeniedByAdmissionPolicy(), []string{"apply Deployment"}, true},
-		{"a right is missing instead", func(*server) {}, "hand over Deployment", fixture.DeniedByRBAC(), []string{"hand over Deployment"}, false},
+		{"a policy denies the first step of a strategy change", recreating, "apply Deployment", fixture.DeniedByAdmissionPolicy(), []string{"apply Deployment"}, true},
+		{"RBAC denies the hand-over, which gets no advice", func(*server) {}, "hand over Deployment", fixture.DeniedByRBAC(), []string{"hand over Deployment"}, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -192,7 +192,7 @@ func TestViolation(t *testing.T) {
 }
 
 // TestRefusedAtEachVersion: what is bound to a version is not tried again because pods report, but for a race that was lost.
-func TestRefusedAtEachVersion(t *testing.T) {
+func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 	fold := func(d *appsv1.Deployment) {
 		withReplicas(d)
 		d.ManagedFields[0].Operation = byUpdate
@@ -203,9 +203,9 @@ func TestRefusedAtEachVersion(t *testing.T) {
 		answer        error
 		held          bool
 	}{
-		{"a hand-over", "hand over Deployment", withReplicas, fixture.DeniedByAdmissionPolicy(), true},
-		{"a hand-over that came too late", "hand over Deployment", withReplicas, fixture.StaleVersion(), false},
-		{"a migration", "patch Deployment", fold, fixture.DeniedByAdmissionPolicy(), true},
+		{"a denied hand-over waits for its retry", "hand over Deployment", withReplicas, fixture.DeniedByAdmissionPolicy(), true},
+		{"a hand-over that lost a race is retried at once", "hand over Deployment", withReplicas, fixture.StaleVersion(), false},
+		{"a denied migration waits for its retry", "patch Deployment", fold, fixture.DeniedByAdmissionPolicy(), true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -220,10 +220,10 @@ func TestRefusedAtEachVersion(t *testing.T) {
 					})
 				}))
 				if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-					t.Errorf("the next try in %s, %v", next, err)
+					t.Errorf("retry in %s, %v", next, err)
 				}
 				if held := !s.asked(c.request) && !s.asked("apply Deployment"); held != (c.held && n > 0) {
-					t.Errorf("status %d of the Deployment: requests %v", n, s.requests)
+					t.Errorf("status update %d of the Deployment: requests %v", n, s.requests)
 				}
 			}
 		})
@@ -232,7 +232,7 @@ func TestRefusedAtEachVersion(t *testing.T) {
 
 // TestNoApplyThatMustFail: what the managedFields tell beforehand is not tried out. The apply of the server itself is for
 // the suites to see.
-func TestNoApplyThatMustFail(t *testing.T) {
+func TestPredictedConflictSendsNoApply(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(1))
 	live := fixture.Deployment()
@@ -260,7 +260,7 @@ func TestNoApplyThatMustFail(t *testing.T) {
 }
 
 // TestNoApplyToWhatIsGoing: the next is created once this one is gone.
-func TestNoApplyToWhatIsGoing(t *testing.T) {
+func TestTerminatingChildIsNotApplied(t *testing.T) {
 	r, s, events := newReconciler(t)
 	live := fixture.Deployment()
 	live.DeletionTimestamp, live.Finalizers = &metav1.Time{Time: fixture.Start}, []string{"example.com/guard"}

@@ -50,7 +50,7 @@ func showStatus(t *testing.T, r *Reconciler, s *server) {
 }
 
 // TestI8: what somebody keeps undoing is written again within the budget, told of once, and forgotten after a rest.
-func TestI8(t *testing.T) {
+func TestRevertedWritesAreThrottled(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	n, now := 0, fixture.Start
@@ -95,20 +95,20 @@ func TestI8(t *testing.T) {
 		}
 	}
 	if told != 2 {
-		t.Errorf("Events %v: want one of it on each object", events.Events)
+		t.Errorf("Events %v: want one Throttled Event on each object", events.Events)
 	}
 
 	s.requests = nil
 	for range 60 { // ten minutes, looked at as planned
 		next := flip()
 		if next == 0 {
-			t.Fatal("no next try is planned")
+			t.Fatal("no retry is scheduled")
 		}
 		now = now.Add(10 * time.Second)
 		s.clock.SetTime(now)
 	}
 	if writes := len(s.requests); writes > 62 || writes < 50 {
-		t.Errorf("%d writes in ten minutes of a contest that lasts", writes)
+		t.Errorf("%d writes in ten minutes of continuous reverts", writes)
 	}
 
 	// The flipper ends.
@@ -126,12 +126,12 @@ func TestI8(t *testing.T) {
 		s.clock.SetTime(now)
 	}
 	if synced := fixture.Condition(t, s.status, "Synced"); synced.Status != metav1.ConditionTrue || synced.Reason != v1alpha1.ReasonSynced {
-		t.Errorf("after the contest: %+v", synced)
+		t.Errorf("after the reverts have stopped: %+v", synced)
 	}
 }
 
 // TestLostRacesAreNoContest: a child whose status changes faster than a webhook answers has refused every write, and nobody has undone any.
-func TestLostRacesAreNoContest(t *testing.T) {
+func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["hand over Deployment"] = fixture.StaleVersion()
@@ -163,7 +163,7 @@ func TestLostRacesAreNoContest(t *testing.T) {
 
 // TestRefusedIsNoContest: a limit of another manager excludes what the spec requests, as only the API server knows, and others keep changing
 // the Deployment. To ask again each time uses the budget up, but nobody undoes anything.
-func TestRefusedIsNoContest(t *testing.T) {
+func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 	containers := field.NewPath("spec", "template", "spec", "containers")
 	refused := apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web", field.ErrorList{
 		field.Invalid(containers.Index(0).Child("resources", "requests"), "128Mi", "must be less than or equal to memory limit of 64Mi")})
@@ -192,7 +192,7 @@ func TestRefusedIsNoContest(t *testing.T) {
 				change(n)
 				next, err := reconcileOnce(t, r)
 				if throttled := n >= r.WriteBudget.Burst; err != nil || (next > 0) != throttled {
-					t.Fatalf("change %d: the next try in %s, %v", n, next, err)
+					t.Fatalf("change %d: retry in %s, %v", n, next, err)
 				}
 				showStatus(t, r, s)
 			}
@@ -200,7 +200,7 @@ func TestRefusedIsNoContest(t *testing.T) {
 				t.Errorf("Synced: %+v, conflicts %v", got, s.status.Conflicts)
 			}
 			if got := s.count("apply Deployment"); got != r.WriteBudget.Burst {
-				t.Errorf("asked %d times", got)
+				t.Errorf("applied %d times", got)
 			}
 
 			// Once there was another answer, that is no longer told when the budget is used up.
@@ -215,7 +215,7 @@ func TestRefusedIsNoContest(t *testing.T) {
 				showStatus(t, r, s)
 			}
 			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); got.Reason == fixture.Condition(t, *met, v1alpha1.ConditionSynced).Reason {
-				t.Errorf("Synced after a refusal: %+v", got)
+				t.Errorf("Synced after a different rejection: %+v", got)
 			}
 		})
 	}
@@ -223,7 +223,7 @@ func TestRefusedIsNoContest(t *testing.T) {
 
 // TestRestored: what somebody removes from a child leaves no owner and comes back, as an Event tells. What an operator of another
 // version did not want has been removed by nobody.
-func TestRestored(t *testing.T) {
+func TestRestoredFieldCausesEventExceptAfterRestart(t *testing.T) {
 	withoutPort := func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Ports = nil }
 	for _, restarted := range []bool{false, true} {
 		r, s, events := newReconciler(t)
@@ -253,7 +253,7 @@ func TestRestored(t *testing.T) {
 }
 
 // TestRestoredDefault: the spec does not set a default label, so nobody is told that it was restored.
-func TestRestoredDefault(t *testing.T) {
+func TestRestoredDefaultCausesNoEvent(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	for _, change := range []func(*appsv1.Deployment){func(*appsv1.Deployment) {}, func(d *appsv1.Deployment) { d.Labels[v1alpha1.LabelName] = "other" }} {
@@ -270,7 +270,7 @@ func TestRestoredDefault(t *testing.T) {
 }
 
 // TestBudgetWhateverTheStatusTells: a conflict that somebody wrote into the status, and that never goes, allows no write.
-func TestBudgetWhateverTheStatusTells(t *testing.T) {
+func TestWriteBudgetIgnoresConflictsInStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.Expose = ""
@@ -287,7 +287,7 @@ func TestBudgetWhateverTheStatusTells(t *testing.T) {
 }
 
 // TestChildBeforeFlappingStatus: whatever keeps changing the status, a child that was deleted comes back at once.
-func TestChildBeforeFlappingStatus(t *testing.T) {
+func TestFlappingStatusDoesNotDelayChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	now := fixture.Start
@@ -317,7 +317,7 @@ func TestChildBeforeFlappingStatus(t *testing.T) {
 }
 
 // TestC9: an order that somebody keeps changing is restored a few times, then left alone and told, also by the next process.
-func TestC9(t *testing.T) {
+func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.Expose = ""
@@ -348,7 +348,7 @@ func TestC9(t *testing.T) {
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(7))
 	spoil(t, s, sorted)
 	if _, err := reconcileOnce(t, r); err != nil || s.asked("apply Deployment") {
-		t.Errorf("at another number of replicas: requests %v, %v", s.requests, err)
+		t.Errorf("after a change of the replica count: requests %v, %v", s.requests, err)
 	}
 	showStatus(t, r, s)
 
@@ -375,7 +375,7 @@ func drifts(t *testing.T, r *Reconciler, kind string) float64 {
 }
 
 // TestRestoredWhateverElseIsWrong: the other child, or a field that is left to another manager, has nothing to do with it.
-func TestRestoredWhateverElseIsWrong(t *testing.T) {
+func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 	r, s, events := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.ConflictPolicy, app.Spec.Replicas = v1alpha1.ConflictYield, new(int32(3))
@@ -403,10 +403,10 @@ func TestRestoredWhateverElseIsWrong(t *testing.T) {
 		told   string
 		drifts float64
 	}{
-		{"as wanted but for a field of another manager", "kubectl", none, "", 0},
-		{"somebody removes a field", "kubectl", func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Ports = nil }, `.ports[`, 1},
-		{"as wanted again", "kubectl", none, "", 1},
-		{"the other manager lets go", "", none, "", 1},
+		{"in sync except for a yielded field", "kubectl", none, "", 0},
+		{"another client removes a field", "kubectl", func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Ports = nil }, `.ports[`, 1},
+		{"in sync again", "kubectl", none, "", 1},
+		{"the other manager releases the yielded field", "", none, "", 1},
 	} {
 		events.Events, events.Notes, s.requests = nil, nil, nil
 		show(step.owner, step.change)
@@ -420,7 +420,7 @@ func TestRestoredWhateverElseIsWrong(t *testing.T) {
 			}
 		}
 		if (len(restored) == 1) != (step.told != "") || step.told != "" && (!strings.Contains(restored[0], step.told) || strings.Contains(restored[0], "replicas")) {
-			t.Errorf("%s: told %q", step.name, restored)
+			t.Errorf("%s: Events %q", step.name, restored)
 		}
 		if got := drifts(t, r, "Deployment"); got != step.drifts {
 			t.Errorf("%s: %v drifts counted, want %v; requests %v", step.name, got, step.drifts, s.requests)
@@ -429,7 +429,7 @@ func TestRestoredWhateverElseIsWrong(t *testing.T) {
 }
 
 // With several namespaces, the cache may show a child as it was before the operator's last write. The API server rejects the stale apply.
-func TestStaleCacheIsNoDrift(t *testing.T) {
+func TestStaleCacheIsNotDrift(t *testing.T) {
 	r, s := appAtRest(t, false)
 	spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "of the previous spec" })
 	s.fails["apply Deployment"] = fixture.StaleVersion()

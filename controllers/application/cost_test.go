@@ -15,7 +15,7 @@ import (
 
 // TestCostOfMadeUpOwners: whoever may write an Application may fill its managedFields with anything. Decoded, that takes dozens of times
 // its size, in each worker.
-func TestCostOfMadeUpOwners(t *testing.T) {
+func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
 	madeUp := `{"v:[` + strings.Repeat(`{\"\":0},`, 20_000) + `0]":{}}`
 	for _, place := range []string{`{"f:status":%s}`, `{"f:spec":%s}`, `{"f:metadata":{"f:finalizers":%s}}`} {
 		for _, wiped := range []bool{false, true} {
@@ -63,7 +63,7 @@ func withMadeUpOwner(applied []byte) []byte {
 }
 
 // TestMadeUpOwnersOfChild: an oversized entry is not decoded, even if it is added after the cache was read and shows only in the answer.
-func TestMadeUpOwnersOfChild(t *testing.T) {
+func TestOversizedManagedFieldsOfChildAreReported(t *testing.T) {
 	for _, cached := range []bool{true, false} {
 		r, s := appAtRest(t, false)
 		app, live := s.cached["Application"].(*v1alpha1.Application), s.cached["Deployment"].(*appsv1.Deployment)

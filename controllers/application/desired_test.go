@@ -9,15 +9,15 @@ import (
 )
 
 // TestInvalidPartial: neither child is touched, whichever the partial object is of, and nothing is left to be tried again.
-func TestInvalidPartial(t *testing.T) {
+func TestInvalidPartialObjectBlocksAllChildren(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*v1alpha1.Application)
 		path   string
 	}{
-		{"Deployment", func(app *v1alpha1.Application) { app.Spec.Deployment = fixture.RawJSON(`{"spec": {"paused": 1}}`) }, "spec.deployment.spec.paused"},
-		{"Service", func(app *v1alpha1.Application) { app.Spec.Service = fixture.RawJSON(`{"spec": {"tyype": 1}}`) }, "spec.service.spec.tyype"},
-		{"Service that is not wanted", func(app *v1alpha1.Application) {
+		{"an invalid spec.deployment", func(app *v1alpha1.Application) { app.Spec.Deployment = fixture.RawJSON(`{"spec": {"paused": 1}}`) }, "spec.deployment.spec.paused"},
+		{"an invalid spec.service", func(app *v1alpha1.Application) { app.Spec.Service = fixture.RawJSON(`{"spec": {"tyype": 1}}`) }, "spec.service.spec.tyype"},
+		{"spec.service without spec.expose", func(app *v1alpha1.Application) {
 			app.Spec.Expose, app.Spec.Service = "", fixture.RawJSON(`{"metadata": {"labels": {"a": "b"}}}`)
 		}, "spec.service"},
 	} {
@@ -35,14 +35,14 @@ func TestInvalidPartial(t *testing.T) {
 				t.Errorf("Synced is %s, %q", synced.Reason, synced.Message)
 			}
 			if s.status.DeploymentStatus == nil || s.status.ServiceStatus == nil {
-				t.Error("the children's own reports are gone")
+				t.Error("the status of a child is missing")
 			}
 		})
 	}
 }
 
 // TestInvalidPartialOfStranger: what an object reports that is not the Application's is not reported as its own.
-func TestInvalidPartialOfStranger(t *testing.T) {
+func TestInvalidSpecOmitsStatusOfForeignDeployment(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app, stranger := fixture.App(), fixture.Deployment()
 	app.Spec.Deployment = fixture.RawJSON(`{"status": {"replicas": 1}}`)

@@ -18,7 +18,7 @@ import (
 
 // TestReportFailureTwice: a status that differed at each report of one failure would be a write, and that an event, and
 // that the next report.
-func TestReportFailureTwice(t *testing.T) {
+func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()
 	ofDeployment := v1alpha1.FieldConflict{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl"}
@@ -55,20 +55,20 @@ func TestReportFailureTwice(t *testing.T) {
 	}
 	app.Status.Phase = ""
 	if released := report(); len(released.Conflicts) != 1 || released.Conflicts[0] != ofDeployment {
-		t.Errorf("once nobody else holds the status, its conflicts are %v", released.Conflicts)
+		t.Errorf("after the other manager released the status, the conflicts are %v", released.Conflicts)
 	}
 }
 
 // TestPanic: whatever fault of the operator a spec brings to light, users are told.
-func TestPanic(t *testing.T) {
+func TestPanicIsReportedInStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	r.Intents.Types = nil // the first look at what the spec wants is a nil dereference
 	defer func() {
 		if recover() == nil {
-			t.Error("controller-runtime does not learn of the panic")
+			t.Error("the panic did not reach controller-runtime")
 		}
 		if s.status.ObservedGeneration != fixture.App().Generation || !strings.Contains(s.status.Message, "The operator has a bug") {
-			t.Errorf("told %+v", s.status)
+			t.Errorf("status %+v", s.status)
 		}
 	}()
 	_, _ = reconcileOnce(t, r)

@@ -26,7 +26,7 @@ func orphaning() *v1alpha1.Application {
 }
 
 // TestFinalizerIsApplied exactly when the operator's own part of the record, or the list, is not as wanted.
-func TestFinalizerIsApplied(t *testing.T) {
+func TestFinalizerIsAppliedOnlyWhenItDiffers(t *testing.T) {
 	old := fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, byApply, finalizerField)
 	old.APIVersion = "application.mycompany.io/v1alpha0"
 	for _, c := range []struct {
@@ -34,16 +34,16 @@ func TestFinalizerIsApplied(t *testing.T) {
 		change func(*v1alpha1.Application)
 		want   bool
 	}{
-		{"as wanted", func(*v1alpha1.Application) {}, false},
-		{"not there", func(app *v1alpha1.Application) { app.Finalizers, app.ManagedFields = nil, nil }, true},
-		{"there, but by somebody else", func(app *v1alpha1.Application) { app.ManagedFields[0].Manager = "backup" }, true},
-		{"on record, but not there", func(app *v1alpha1.Application) { app.Finalizers = nil }, true},
-		{"applied at another version", func(app *v1alpha1.Application) { app.ManagedFields[0] = old }, true},
-		{"not wanted any more", func(app *v1alpha1.Application) { app.Spec.DeletionPolicy = "" }, true},
-		{"neither wanted nor there", func(app *v1alpha1.Application) {
+		{"the finalizer is present and owned", func(*v1alpha1.Application) {}, false},
+		{"the finalizer is missing", func(app *v1alpha1.Application) { app.Finalizers, app.ManagedFields = nil, nil }, true},
+		{"only another manager owns the finalizer", func(app *v1alpha1.Application) { app.ManagedFields[0].Manager = "backup" }, true},
+		{"the finalizer is owned but missing", func(app *v1alpha1.Application) { app.Finalizers = nil }, true},
+		{"the finalizer was applied with another API version", func(app *v1alpha1.Application) { app.ManagedFields[0] = old }, true},
+		{"the policy is no longer Orphan", func(app *v1alpha1.Application) { app.Spec.DeletionPolicy = "" }, true},
+		{"the policy is Delete and the finalizer is absent", func(app *v1alpha1.Application) {
 			app.Spec.DeletionPolicy, app.Finalizers, app.ManagedFields = v1alpha1.DeletionDelete, nil, nil
 		}, false},
-		{"another's, and not wanted", func(app *v1alpha1.Application) {
+		{"the policy is Delete and another manager owns the finalizer", func(app *v1alpha1.Application) {
 			app.Spec.DeletionPolicy, app.ManagedFields[0].Manager = "", "backup"
 		}, false},
 	} {
@@ -78,7 +78,7 @@ func TestPatchedFinalizerIsDropped(t *testing.T) {
 }
 
 // TestFinalizerComesFirst: what follows in the same reconcile goes by the version that the finalizer made.
-func TestFinalizerComesFirst(t *testing.T) {
+func TestFinalizerIsAppliedFirst(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaning()
 	app.Finalizers, app.ManagedFields = nil, nil
@@ -88,7 +88,7 @@ func TestFinalizerComesFirst(t *testing.T) {
 	}
 	expectRequests(t, s, "apply Application", "apply Deployment", "apply Service", "apply status")
 	if s.uids["apply Application"] != fixture.AppUID {
-		t.Errorf("the finalizer was applied to uid %q: another Application of the name might get it", s.uids["apply Application"])
+		t.Errorf("the finalizer was applied to uid %q: it could reach a later Application with the same name", s.uids["apply Application"])
 	}
 	if got := s.versions["apply status"]; got != "1001" {
 		t.Errorf("the status was applied at version %q, want that of the finalizer", got)
@@ -96,7 +96,7 @@ func TestFinalizerComesFirst(t *testing.T) {
 }
 
 // TestContestedFinalizerIsNoError: the user has to resolve it, which causes an event.
-func TestContestedFinalizerIsNoError(t *testing.T) {
+func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaning()
 	app.Finalizers = nil
@@ -118,12 +118,12 @@ func TestContestedFinalizerIsNoError(t *testing.T) {
 	s.has(released.DeepCopy())
 	s.fails["apply status"] = fixture.StaleVersion()
 	if next, err := reconcileOnce(t, r); next == 0 || next > r.Pacer.Min || err != nil {
-		t.Errorf("after a success and a lost race: the next try in %s, %v", next, err)
+		t.Errorf("after a success and a lost race: retry in %s, %v", next, err)
 	}
 }
 
 // TestLostRaceThatLasts: what answers 404 or 409 for ever is a proxy or a webhook, and not a cache that is behind.
-func TestLostRaceThatLasts(t *testing.T) {
+func TestPersistentLostRaceBecomesError(t *testing.T) {
 	for _, c := range []struct {
 		request string
 		answer  error
@@ -145,19 +145,19 @@ func TestLostRaceThatLasts(t *testing.T) {
 		for n := range 5 {
 			for range 3 { // events make it no worse
 				if next, err := reconcileOnce(t, r); (err == nil) != (n < c.quiet) || err == nil && next == 0 || err != nil && !strings.Contains(err.Error(), c.answer.Error()) {
-					t.Errorf("%s, %v: try %d: the next in %s, %v", c.request, c.answer, n, next, err)
+					t.Errorf("%s, %v: attempt %d: retry in %s, %v", c.request, c.answer, n, next, err)
 				}
 			}
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 		}
 		if c.request != "apply status" && !strings.Contains(s.status.Message, "the API server answered 404") {
-			t.Errorf("%s: told %q", c.request, s.status.Message)
+			t.Errorf("%s: message %q", c.request, s.status.Message)
 		}
 	}
 }
 
 // TestRefusedFinalizerHoldsUpNoChild: however often it was refused, the children are written as soon as it gets through.
-func TestRefusedFinalizerHoldsUpNoChild(t *testing.T) {
+func TestRejectedFinalizerDoesNotUseBudgetOfChildren(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaning()
 	app.Finalizers, app.ManagedFields = nil, nil
@@ -186,15 +186,15 @@ func deniedAs(code int32) error {
 }
 
 // TestFinalizerOfApplicationThatIsGone: its children are none of the operator's business any more.
-func TestFinalizerOfApplicationThatIsGone(t *testing.T) {
-	for name, answer := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), "another one": fixture.UIDMismatch()} {
+func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
+	for name, answer := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), "replaced": fixture.UIDMismatch()} {
 		r, s, _ := newReconciler(t)
 		app := orphaning()
 		app.Finalizers, app.ManagedFields = nil, nil
 		s.has(app)
 		s.fails["apply Application"] = answer
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-			t.Errorf("%s: the next try in %s, %v", name, next, err)
+			t.Errorf("%s: retry in %s, %v", name, next, err)
 		}
 		expectRequests(t, s, "apply Application")
 	}
@@ -210,7 +210,7 @@ func TestDropFinalizer(t *testing.T) {
 		app := orphaning()
 		app.Finalizers = []string{"example.com/backup", v1alpha1.Finalizer}
 		if err := r.patchFinalizers(t.Context(), app, remembered(r, app), record.DropFinalizer); !errors.Is(err, c.want) {
-			t.Errorf("answered %v: returned %v", c.answer, err)
+			t.Errorf("response %v: returned %v", c.answer, err)
 		}
 		want := `[{"op":"test","path":"/metadata/finalizers/1","value":"application.mycompany.io/orphan"},` +
 			`{"op":"remove","path":"/metadata/finalizers/1"},{"op":"replace","path":"/metadata/resourceVersion","value":"100"}]`
@@ -222,7 +222,7 @@ func TestDropFinalizer(t *testing.T) {
 
 // TestR14: without the operator's finalizer, nothing is left to do but to say what the Application waits for, and to release children that
 // are to stay since the policy was changed during the deletion.
-func TestR14(t *testing.T) {
+func TestDeletionWithoutOwnFinalizer(t *testing.T) {
 	for _, c := range []struct {
 		policy   v1alpha1.DeletionPolicy
 		released bool
@@ -252,7 +252,7 @@ func TestR14(t *testing.T) {
 }
 
 // TestDeletionThatHangs: users are told which object the operator cannot release.
-func TestDeletionThatHangs(t *testing.T) {
+func TestBlockedDeletionNamesTheObject(t *testing.T) {
 	for request, want := range map[string]string{
 		"patch Service":     "release Service web. Writing Service web is forbidden by admission webhook",
 		"patch Application": "release it. Writing Application web is forbidden by admission webhook",
@@ -263,10 +263,10 @@ func TestDeletionThatHangs(t *testing.T) {
 		s.has(app, fixture.Deployment(), fixture.Service())
 		s.fails[request] = fixture.Answered(403, "", `admission webhook "freeze.example.com" denied the request: no`)
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-			t.Errorf("%s: the next try in %s, %v", request, next, err)
+			t.Errorf("%s: retry in %s, %v", request, next, err)
 		}
 		if want := "Application web is being deleted, and waits for the operator to " + want; !strings.HasPrefix(s.status.Message, want) {
-			t.Errorf("told %q, want %q", s.status.Message, want)
+			t.Errorf("message %q, want %q", s.status.Message, want)
 		}
 	}
 }
@@ -278,13 +278,13 @@ func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
 	s.has(app, fixture.Deployment(), fixture.Service())
 	s.fails["patch Application"] = fixture.Answered(404, metav1.StatusReasonNotFound, "gone")
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-		t.Errorf("the next try in %s, %v: the answer may not have been the API server's", next, err)
+		t.Errorf("retry in %s, %v: want a retry, because the 404 may come from a proxy", next, err)
 	}
 	expectRequests(t, s, "patch Deployment", "patch Service", "patch Application")
 }
 
 // TestFailureIsReported: what keeps the operator from the children is all that can be said, and what was said of them stays.
-func TestFailureIsReported(t *testing.T) {
+func TestFinalizerFailureIsReported(t *testing.T) {
 	earlier := metav1.NewTime(fixture.Start.Add(-time.Hour).Truncate(time.Second))
 	app := orphaning()
 	app.Finalizers, app.ManagedFields = nil, nil
@@ -300,12 +300,12 @@ func TestFailureIsReported(t *testing.T) {
 		returned []error
 		told     bool
 	}{
-		{"refused", fixture.DeniedByRBAC(), nil, true, nil, true},
-		{"denied as if it were a lost race", deniedAs(409), nil, true, nil, true},
-		{"refused, and the cache is behind", fixture.DeniedByRBAC(), fixture.UIDMismatch(), true, nil, false},
-		{"refused, and so is the status", fixture.DeniedByRBAC(), fixture.OverQuota(), true, []error{fixture.DeniedByRBAC(), fixture.OverQuota()}, false},
-		{"passing", fixture.Answered(503, "ServiceUnavailable", "later"), nil, false, []error{fixture.Answered(503, "ServiceUnavailable", "later")}, false},
-		{"a version that was dropped", fixture.Answered(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("a version that managedFields name was dropped")}, true},
+		{"RBAC denies the finalizer", fixture.DeniedByRBAC(), nil, true, nil, true},
+		{"a webhook denies the finalizer with a 409", deniedAs(409), nil, true, nil, true},
+		{"the finalizer is denied, and the status loses a race", fixture.DeniedByRBAC(), fixture.UIDMismatch(), true, nil, false},
+		{"the finalizer and the status are both denied", fixture.DeniedByRBAC(), fixture.OverQuota(), true, []error{fixture.DeniedByRBAC(), fixture.OverQuota()}, false},
+		{"the API server is unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), nil, false, []error{fixture.Answered(503, "ServiceUnavailable", "later")}, false},
+		{"managedFields name a dropped API version", fixture.Answered(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("a version that managedFields name was dropped")}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, events := newReconciler(t)
@@ -318,7 +318,7 @@ func TestFailureIsReported(t *testing.T) {
 				}
 			}
 			if c.returned == nil && (err != nil || next == 0) {
-				t.Errorf("returned %v, and the next try in %s: what users are told is no trouble of the operator's", err, next)
+				t.Errorf("returned %v, retry in %s: a failure that the status reports needs a retry and no error", err, next)
 			}
 			if s.asked("apply status") != c.reported || s.asked("apply Deployment") {
 				t.Errorf("requests %v", s.requests)
@@ -346,7 +346,7 @@ func TestFailureIsReported(t *testing.T) {
 }
 
 // TestContestedFinalizerProtectsChildren: once there are children to lose, the finalizer is added to the empty list that somebody owns.
-func TestContestedFinalizerProtectsChildren(t *testing.T) {
+func TestConflictingFinalizerIsPatchedIfChildrenExist(t *testing.T) {
 	for _, hasChildren := range []bool{false, true} {
 		r, s, _ := newReconciler(t)
 		app := orphaning()

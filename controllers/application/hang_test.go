@@ -16,7 +16,7 @@ import (
 )
 
 // TestHangingIsTold: a child whose apply takes all the time that a reconcile has does not keep the status from being written.
-func TestHangingIsTold(t *testing.T) {
+func TestHangingApplyIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t)
 		answers := r.Client.(client.WithWatch)
@@ -39,7 +39,7 @@ func TestHangingIsTold(t *testing.T) {
 			result, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: fixture.WebKey})
 			cancel()
 			if err != nil || result.RequeueAfter == 0 {
-				t.Fatalf("the next try in %s, %v", result.RequeueAfter, err)
+				t.Fatalf("retry in %s, %v", result.RequeueAfter, err)
 			}
 			s.clock.SetTime(s.clock.Now().Add(result.RequeueAfter))
 		}
@@ -50,7 +50,7 @@ func TestHangingIsTold(t *testing.T) {
 }
 
 // TestRefusedTurn: an Application of a slow namespace that gets no turn asks again.
-func TestRefusedTurn(t *testing.T) {
+func TestApplicationWithoutTurnIsRequeued(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t) // one at a time
 		other := client.ObjectKey{Namespace: fixture.WebKey.Namespace, Name: "hangs"}
@@ -58,7 +58,7 @@ func TestRefusedTurn(t *testing.T) {
 		time.Sleep(3 * time.Second)
 		result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: fixture.WebKey})
 		if err != nil || result.RequeueAfter == 0 || len(s.requests) > 0 {
-			t.Errorf("the next try in %s, %v, after %v", result.RequeueAfter, err, s.requests)
+			t.Errorf("retry in %s, %v, after %v", result.RequeueAfter, err, s.requests)
 		}
 		r.Turns.End(other)
 	})

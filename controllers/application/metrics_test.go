@@ -27,14 +27,14 @@ func TestReconcileIsCounted(t *testing.T) {
 		fails map[string]error
 		want  map[string]float64
 	}{
-		{"created", nil, map[string]float64{
+		{"both children are created", nil, map[string]float64{
 			applies + "Deployment Created": 1, applies + "Service Created": 1, applies + "Application Configured": 1,
 			"application_operator_time_to_synced_seconds": 1,
 		}},
-		{"conflict and quota", map[string]error{"apply Deployment": fixture.FieldConflict(), "apply Service": fixture.OverQuota()}, map[string]float64{
+		{"a conflict and an exceeded quota", map[string]error{"apply Deployment": fixture.FieldConflict(), "apply Service": fixture.OverQuota()}, map[string]float64{
 			applies + "Deployment Conflict": 1, applies + "Service Rejected": 1,
 		}},
-		{"unreachable", map[string]error{"apply Deployment": fixture.Answered(503, "ServiceUnavailable", "later"), "apply Service": fixture.NamespaceTerminating()}, map[string]float64{
+		{"an unavailable API server and a terminating namespace", map[string]error{"apply Deployment": fixture.Answered(503, "ServiceUnavailable", "later"), "apply Service": fixture.NamespaceTerminating()}, map[string]float64{
 			applies + "Deployment Deferred": 1, applies + "Service Terminating": 1,
 		}},
 	} {

@@ -21,7 +21,7 @@ import (
 
 // TestMutated: a webhook pins the tag of an image to what it means at the time, and a policy changes a variable. What they made of
 // a spec stays for as long as the spec and they do.
-func TestMutated(t *testing.T) {
+func TestMutatedValuesAreKept(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	pin := func(digest string) func([]byte) []byte {
 		return func(applied []byte) []byte {
@@ -44,29 +44,29 @@ func TestMutated(t *testing.T) {
 		change func(r *Reconciler, s *server)
 		want   []string
 	}{
-		{"another label", func(_ *Reconciler, s *server) { s.cached["Deployment"].GetLabels()["a"] = "b" }, []string{"try Deployment"}},
-		{"a restart", func(r *Reconciler, _ *server) { r.memories.of = nil }, []string{"try Deployment"}},
-		{"a restart while the webhook fails", func(r *Reconciler, s *server) {
+		{"another client adds a label", func(_ *Reconciler, s *server) { s.cached["Deployment"].GetLabels()["a"] = "b" }, []string{"try Deployment"}},
+		{"the operator restarts", func(r *Reconciler, _ *server) { r.memories.of = nil }, []string{"try Deployment"}},
+		{"the operator restarts while the webhook fails", func(r *Reconciler, s *server) {
 			r.memories.of = nil
 			s.fails["try Deployment"] = fixture.WebhookFailed(1)
 		}, []string{"try Deployment"}},
-		{"a restart beside a webhook without dry runs", func(r *Reconciler, s *server) {
+		{"the operator restarts and a webhook does not support dry runs", func(r *Reconciler, s *server) {
 			r.memories.of = nil
 			s.fails["try Deployment"] = apierrors.NewBadRequest(`admission webhook "old" does not support dry run`)
 		}, []string{"try Deployment"}},
-		{"an hour later", func(_ *Reconciler, s *server) { s.clock.SetTime(fixture.Start.Add(time.Hour)) }, []string{"try Deployment"}},
-		{"an hour later, without both", func(_ *Reconciler, s *server) {
+		{"the hourly recheck is due", func(_ *Reconciler, s *server) { s.clock.SetTime(fixture.Start.Add(time.Hour)) }, []string{"try Deployment"}},
+		{"the recheck finds the webhook and the policy removed", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.admits = nil
 		}, []string{"try Deployment", "apply Deployment"}},
-		{"the same, and the answer has oversized managedFields", func(_ *Reconciler, s *server) {
+		{"the response to the recheck has oversized managedFields", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
 			s.admits = withMadeUpOwner
 		}, []string{"try Deployment"}},
-		{"a restart, without the policy", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
-		{"the same, and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("b") }, []string{"try Deployment"}},
-		{"a second operator of the name", func(_ *Reconciler, s *server) { show(s, "registry.example/older:1") }, []string{"apply Deployment"}},
-		{"another spec", func(_ *Reconciler, s *server) {
+		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
+		{"the operator restarts after the policy was removed and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("b") }, []string{"try Deployment"}},
+		{"a second operator applies under the same manager name", func(_ *Reconciler, s *server) { show(s, "registry.example/older:1") }, []string{"apply Deployment"}},
+		{"the spec changes", func(_ *Reconciler, s *server) {
 			app := s.cached["Application"].(*v1alpha1.Application)
 			app.Spec.Image, app.Generation = "registry.example/web:1.5", app.Generation+1
 		}, []string{"apply Deployment"}},
@@ -125,10 +125,10 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 			app.Spec.Image, app.Generation = second, app.Generation+1
 			tell(app, v1alpha1.ReasonFieldConflict)
 		}, second, v1alpha1.ReasonFieldsMutated},
-		{"the Service was refused", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+		{"the Service was rejected", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			tell(app, v1alpha1.ReasonForbidden)
 		}, "", v1alpha1.ReasonFieldsMutated},
-		{"the Application was scaled, and nobody had looked at it", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+		{"the Application was scaled while the operator was down", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Spec.Replicas, app.Generation = new(int32(5)), app.Generation+1
 		}, first + "@a", v1alpha1.ReasonFieldsMutated},
 		{"a variable was removed from the pods", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
@@ -138,20 +138,20 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 		{"the spec got another variable", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Spec.Env, app.Generation = append(app.Spec.Env, v1alpha1.EnvVar{Name: "B", Value: new("b")}), app.Generation+1
 		}, first, v1alpha1.ReasonFieldsMutated},
-		{"somebody of the operator's name applied an older image", func(_ *server, _ *v1alpha1.Application, live *appsv1.Deployment) {
+		{"another client applied an older image under the operator's name", func(_ *server, _ *v1alpha1.Application, live *appsv1.Deployment) {
 			live.Spec.Template.Spec.Containers[0].Image = "registry.example/web:0@a"
 		}, first, v1alpha1.ReasonFieldsMutated},
-		{"the operator before left no digest", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+		{"the previous operator stored no digest", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Status.MutationDigest = ""
 		}, "", v1alpha1.ReasonFieldsMutated},
-		{"the operator before left no digest, and had not applied the spec", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
+		{"the previous operator stored no digest, and had not applied the spec", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Status.MutationDigest = ""
 			tell(app, v1alpha1.ReasonFieldConflict)
 		}, first, v1alpha1.ReasonFieldsMutated},
 		{"another webhook denies every change, as in a freeze", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
 			s.fails["try Deployment"] = apierrors.NewForbidden(appsv1.Resource("deployments"), "web", errors.New(`admission webhook "freeze" denied the request: not today`))
 		}, "", v1alpha1.ReasonFieldsMutated},
-		{"the spec is invalid without what the webhook made of it", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
+		{"the spec is invalid without the webhook's mutation", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
 			s.fails["try Deployment"] = apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web",
 				field.ErrorList{field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("image"), first, "must have a digest")})
 		}, "", v1alpha1.ReasonInvalid},
@@ -176,14 +176,14 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 				sent = "" // by a dry run at most
 			}
 			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced).Reason; sent != c.want || got != c.reason {
-				t.Errorf("applied %q, and Synced tells %s; want %q, %s (%v)", sent, got, c.want, c.reason, s.requests)
+				t.Errorf("applied %q, and Synced has the reason %s; want %q, %s (%v)", sent, got, c.want, c.reason, s.requests)
 			}
 		})
 	}
 }
 
 // TestHandOverBesideMutation: nothing but the replicas changes, and that is denied. What a webhook keeps changing is no edit to apply before.
-func TestHandOverBesideMutation(t *testing.T) {
+func TestDeniedHandOverDoesNotApplyMutatedFields(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	user := author{t, r, s}
 	digest, sent := "@a", ""

@@ -82,7 +82,7 @@ func appAtRest(t testing.TB, partial bool) (*Reconciler, *server) {
 
 // TestNoOp: what is as wanted needs no request, with and without partial objects, even by an operator that has just
 // started.
-func TestNoOp(t *testing.T) {
+func TestMatchingChildrenCauseNoRequest(t *testing.T) {
 	for _, partial := range []bool{false, true} {
 		r, s := appAtRest(t, partial)
 		for range 2 {

@@ -16,7 +16,7 @@ import (
 )
 
 // TestOrphan: which children are let go, and which are missed, when an Application that orphans them is deleted.
-func TestOrphan(t *testing.T) {
+func TestDeletionOrphansChildren(t *testing.T) {
 	withoutOwner := func(child client.Object) { child.SetOwnerReferences(nil) }
 	for _, c := range []struct {
 		name    string
@@ -24,47 +24,47 @@ func TestOrphan(t *testing.T) {
 		patched []string
 		lost    string // the children that the Event names, or none
 	}{
-		{"both are there", func(*v1alpha1.Application, *server) {}, []string{"patch Deployment", "patch Service"}, ""},
-		{"the cache has lost them", func(_ *v1alpha1.Application, s *server) {
+		{"both children exist", func(*v1alpha1.Application, *server) {}, []string{"patch Deployment", "patch Service"}, ""},
+		{"the cache misses both children", func(_ *v1alpha1.Application, s *server) {
 			delete(s.cached, "Deployment")
 			delete(s.cached, "Service")
 		}, []string{"patch Deployment", "patch Service"}, ""},
-		{"one is gone", func(_ *v1alpha1.Application, s *server) { delete(s.stored, "Service") }, []string{"patch Deployment"}, "Service web"},
-		{"both are going", func(_ *v1alpha1.Application, s *server) {
+		{"the Service is already deleted", func(_ *v1alpha1.Application, s *server) { delete(s.stored, "Service") }, []string{"patch Deployment"}, "Service web"},
+		{"both children are being deleted", func(_ *v1alpha1.Application, s *server) {
 			for _, child := range []string{"Deployment", "Service"} {
 				s.stored[child].SetDeletionTimestamp(&metav1.Time{Time: fixture.Start})
 			}
 		}, nil, "Deployment web and Service web"},
-		{"both were never made, for a quota or a pause", func(app *v1alpha1.Application, s *server) {
+		{"the children were never created, because of a quota or a pause", func(app *v1alpha1.Application, s *server) {
 			app.Status.Conditions[0].Status = metav1.ConditionFalse
 			clear(s.stored)
 		}, nil, ""},
-		{"one was never wanted", func(app *v1alpha1.Application, s *server) {
+		{"the spec has no Service", func(app *v1alpha1.Application, s *server) {
 			app.Spec.Expose = ""
 			delete(s.stored, "Service")
 		}, []string{"patch Deployment"}, ""},
-		{"nothing was ever wanted of an invalid spec", func(app *v1alpha1.Application, s *server) {
+		{"an invalid spec prevented the creation of the Service", func(app *v1alpha1.Application, s *server) {
 			app.Status.Conditions[0].Status = metav1.ConditionFalse
 			app.Spec.Deployment = fixture.RawJSON(`{"spec": {"paused": 1}}`)
 			delete(s.stored, "Service")
 		}, []string{"patch Deployment"}, ""},
-		{"one has another controller", func(_ *v1alpha1.Application, s *server) { s.stored["Deployment"].GetOwnerReferences()[0].UID = "other" },
+		{"the Deployment has another controller", func(_ *v1alpha1.Application, s *server) { s.stored["Deployment"].GetOwnerReferences()[0].UID = "other" },
 			[]string{"patch Service"}, ""},
-		{"one has another controller, and the operator's claims", func(_ *v1alpha1.Application, s *server) {
+		{"the Deployment has another controller and the operator's claims", func(_ *v1alpha1.Application, s *server) {
 			s.stored["Deployment"].GetOwnerReferences()[0].UID = "other"
 			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:spec":{"f:replicas":{}}}`)})
 		}, []string{"patch Service"}, ""},
-		{"one is nobody's", func(_ *v1alpha1.Application, s *server) { withoutOwner(s.stored["Deployment"]) }, []string{"patch Service"}, ""},
-		{"one was let go before", func(_ *v1alpha1.Application, s *server) {
+		{"the Deployment has no controller", func(_ *v1alpha1.Application, s *server) { withoutOwner(s.stored["Deployment"]) }, []string{"patch Service"}, ""},
+		{"the Deployment is already orphaned", func(_ *v1alpha1.Application, s *server) {
 			withoutOwner(s.stored["Deployment"])
 			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:metadata":{"f:labels":{"f:owner":{}}}}`)})
 		}, []string{"patch Service"}, ""},
-		{"the garbage collector let one go, with the operator's claims", func(app *v1alpha1.Application, s *server) {
+		{"the garbage collector orphaned the Deployment, but left the operator's claims", func(app *v1alpha1.Application, s *server) {
 			app.Status.Conditions[0].Status = metav1.ConditionFalse // for a conflict
 			withoutOwner(s.stored["Deployment"])
 			s.stored["Deployment"].SetManagedFields(claimedAt(app.CreationTimestamp.Time))
 		}, []string{"patch Deployment", "patch Service"}, ""},
-		{"one was kept from an earlier Application, with the operator's claims", func(app *v1alpha1.Application, s *server) {
+		{"the Service has claims from an earlier Application", func(app *v1alpha1.Application, s *server) {
 			withoutOwner(s.stored["Service"])
 			s.stored["Service"].SetManagedFields(claimedAt(app.CreationTimestamp.Add(-time.Second)))
 		}, []string{"patch Deployment"}, ""},
@@ -93,7 +93,7 @@ func TestOrphan(t *testing.T) {
 
 // TestNotFoundIsDoubted: who answers 404 may be a load balancer. An Application that believes it goes, and its children with it. What becomes
 // of one child does not hold up the other.
-func TestNotFoundIsDoubted(t *testing.T) {
+func TestOrphaningVerifiesNotFound(t *testing.T) {
 	for _, listed := range []error{nil, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting")} {
 		r, s, events := newReconciler(t)
 		app := orphaning()
@@ -101,7 +101,7 @@ func TestNotFoundIsDoubted(t *testing.T) {
 		s.has(app, fixture.Deployment(), fixture.Service())
 		s.fails["stored Deployment"], s.fails["list Deployment"] = apierrors.NewNotFound(appsv1.Resource("deployments"), "web"), listed
 		if next, err := reconcileOnce(t, r); next == 0 && err == nil {
-			t.Error("it is not tried again")
+			t.Error("no retry is scheduled")
 		}
 		expectRequests(t, s, "patch Service")
 		if len(events.Events) > 0 {
@@ -118,7 +118,7 @@ func claimedAt(at time.Time) []metav1.ManagedFieldsEntry {
 }
 
 // TestLostBesideAConflict: whatever else was wrong, a child that this process has seen is missed.
-func TestLostBesideAConflict(t *testing.T) {
+func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 	r, s, events := newReconciler(t)
 	app := orphaning()
 	s.has(app, fixture.Deployment())
@@ -140,9 +140,9 @@ func TestLostBesideAConflict(t *testing.T) {
 }
 
 // TestRefusedReleaseWaits: the pods go on running, and each change of theirs is an event.
-func TestRefusedReleaseWaits(t *testing.T) {
-	t.Run("denied", func(t *testing.T) { refusedReleaseWaits(t, deniedAs(403)) })
-	t.Run("unavailable", func(t *testing.T) {
+func TestRejectedOrphaningBacksOff(t *testing.T) {
+	t.Run("a webhook denies the patch", func(t *testing.T) { refusedReleaseWaits(t, deniedAs(403)) })
+	t.Run("the API server is unavailable", func(t *testing.T) {
 		refusedReleaseWaits(t, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting"))
 	})
 }
@@ -164,7 +164,7 @@ func refusedReleaseWaits(t *testing.T, answer error) {
 				continue // controller-runtime plans the next try
 			}
 			if next == 0 || next > r.Pacer.Max || err != nil {
-				t.Fatalf("the next try in %s, %v", next, err)
+				t.Fatalf("retry in %s, %v", next, err)
 			}
 		}
 		if got := s.count("patch Deployment"); got != tries {

@@ -64,7 +64,7 @@ func (a author) expects(status metav1.ConditionStatus, reason string, requests .
 
 // TestPinnedImage: a webhook pins the tag of an image to what it means at the time. Whatever happens while the spec wants the same pods,
 // they keep their image.
-func TestPinnedImage(t *testing.T) {
+func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	r, s, _ := newReconciler(t)
 	user := author{t, r, s}
@@ -119,7 +119,7 @@ func TestPinnedImage(t *testing.T) {
 
 // TestPausedWhereRefused: that others own what excludes the spec is known from the API server's refusal alone. It is told during a pause,
 // too, for as long as the spec and the child are the same.
-func TestPausedWhereRefused(t *testing.T) {
+func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 	for policy, told := range map[v1alpha1.ConflictPolicy]struct {
 		status         metav1.ConditionStatus
 		reason, paused string
@@ -163,7 +163,7 @@ func TestPausedWhereRefused(t *testing.T) {
 }
 
 // TestRetriedAfterPause: what kept the spec from being applied may have been mended during the pause.
-func TestRetriedAfterPause(t *testing.T) {
+func TestApplyIsRetriedAfterPause(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	user := author{t, r, s}
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""

@@ -41,17 +41,17 @@ func TestPruneErrors(t *testing.T) {
 		err    error
 		synced string // empty: no status
 	}{
-		{"gone already", apierrors.NewNotFound(fixture.Namespaces, "web"), ""},
-		{"changed meanwhile", fixture.StaleVersion(), ""},
-		{"forbidden", fixture.DeniedByRBAC(), v1alpha1.ReasonForbidden},
-		{"webhook", fixture.WebhookFailed(1), v1alpha1.ReasonApplyFailed},
+		{"the Service is already deleted", apierrors.NewNotFound(fixture.Namespaces, "web"), ""},
+		{"the Service changed after it was read", fixture.StaleVersion(), ""},
+		{"the deletion is forbidden", fixture.DeniedByRBAC(), v1alpha1.ReasonForbidden},
+		{"a webhook fails", fixture.WebhookFailed(1), v1alpha1.ReasonApplyFailed},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			unexposed(s)
 			s.fails["delete Service"] = c.err
 			if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-				t.Errorf("the next try in %s, %v", next, err)
+				t.Errorf("retry in %s, %v", next, err)
 			}
 			if s.asked("apply status") != (c.synced != "") {
 				t.Fatalf("requests %v", s.requests)
@@ -63,10 +63,10 @@ func TestPruneErrors(t *testing.T) {
 				t.Errorf("Synced: %s, want %s", got.Reason, c.synced)
 			}
 			if apimeta.IsStatusConditionTrue(s.status.Conditions, "Stalled") {
-				t.Error("Stalled, though it is tried again")
+				t.Error("Stalled is true, although the deletion is retried")
 			}
 			if s.status.ServiceStatus == nil {
-				t.Error("the Service is there, and not reported")
+				t.Error("the Service still exists, but its status is missing")
 			}
 		})
 	}
@@ -74,7 +74,7 @@ func TestPruneErrors(t *testing.T) {
 
 // TestPruneForOldSpec: after a fail-over, or if etcd was put back to an older copy, the cache may show the Application as it was when it
 // wanted no Service, even if this process has written it.
-func TestPruneForOldSpec(t *testing.T) {
+func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	if err := reconcileWeb(t, r); err != nil || !s.asked("apply Service") {
 		t.Fatalf("requests %v, %v", s.requests, err)
@@ -83,7 +83,7 @@ func TestPruneForOldSpec(t *testing.T) {
 	current := s.stored["Application"].(*v1alpha1.Application)
 	current.Spec.Expose, current.Generation = v1alpha1.ExposeLoadBalancer, current.Generation+1
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-		t.Errorf("the next try in %s, %v", next, err)
+		t.Errorf("retry in %s, %v", next, err)
 	}
 	if s.asked("delete Service") {
 		t.Error("the Service that the spec asks for was deleted")
@@ -97,16 +97,16 @@ func TestPruneForOldSpec(t *testing.T) {
 }
 
 // TestPruneLeavesAlone what it need not or must not delete.
-func TestPruneLeavesAlone(t *testing.T) {
+func TestPruneSkipsService(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*server)
 		synced string
 	}{
-		{"somebody else's", func(s *server) { s.cached["Service"].SetOwnerReferences(nil) }, v1alpha1.ReasonSynced},
-		{"going", func(s *server) { s.cached["Service"].SetDeletionTimestamp(&metav1.Time{Time: fixture.Start}) }, v1alpha1.ReasonSynced},
-		{"not there", func(s *server) { delete(s.cached, "Service"); delete(s.stored, "Service") }, v1alpha1.ReasonSynced},
-		{"paused", func(s *server) { s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true }, v1alpha1.ReasonPaused},
+		{"the Application does not control the Service", func(s *server) { s.cached["Service"].SetOwnerReferences(nil) }, v1alpha1.ReasonSynced},
+		{"the Service is being deleted", func(s *server) { s.cached["Service"].SetDeletionTimestamp(&metav1.Time{Time: fixture.Start}) }, v1alpha1.ReasonSynced},
+		{"the Service does not exist", func(s *server) { delete(s.cached, "Service"); delete(s.stored, "Service") }, v1alpha1.ReasonSynced},
+		{"the Application is paused", func(s *server) { s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true }, v1alpha1.ReasonPaused},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -116,7 +116,7 @@ func TestPruneLeavesAlone(t *testing.T) {
 				t.Fatal(err)
 			}
 			if s.asked("delete Service") {
-				t.Error("it was deleted")
+				t.Error("the Service was deleted")
 			}
 			if got := fixture.Condition(t, s.status, "Synced").Reason; got != c.synced {
 				t.Errorf("Synced: %s, want %s", got, c.synced)
@@ -126,12 +126,12 @@ func TestPruneLeavesAlone(t *testing.T) {
 }
 
 // TestPruneReadsNothingOfOthers: where no Service is wanted, one of somebody else's costs no request.
-func TestPruneReadsNothingOfOthers(t *testing.T) {
+func TestPruneDoesNotReadForeignService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	unexposed(s)
 	delete(s.cached, "Service")
 	s.foreign["Service"] = fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) { o.OwnerReferences = nil })
-	s.fails["stored Service"] = errors.New("it was read")
+	s.fails["stored Service"] = errors.New("unexpected read of the Service")
 	if err := reconcileWeb(t, r); err != nil {
 		t.Error(err)
 	}
@@ -139,7 +139,7 @@ func TestPruneReadsNothingOfOthers(t *testing.T) {
 }
 
 // TestPaused: nothing is written to the children, not even to migrate one of an older operator, and the status says so.
-func TestPaused(t *testing.T) {
+func TestPausedApplicationWritesNoChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.has(fixture.Deployment(func(d *appsv1.Deployment) {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationUpdate, `{"f:spec":{"f:replicas":{}}}`)}

@@ -25,13 +25,13 @@ func renamedPort(t *testing.T) (*Reconciler, *server, *v1alpha1.Application) {
 
 // TestRefusedServiceIsFollowedInOrder: as long as the API server refuses the Service, neither child changes. After that the Deployment is
 // first, so that the Service never leads to a port that no pod may ever have.
-func TestRefusedServiceIsFollowedInOrder(t *testing.T) {
+func TestRejectedServiceBlocksDeployment(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = fixture.OverQuota()
 	for try := range 5 {
 		for range 3 { // events
 			if next, err := reconcileOnce(t, r); err != nil || next == 0 {
-				t.Fatalf("the next try in %s, %v", next, err)
+				t.Fatalf("retry in %s, %v", next, err)
 			}
 		}
 		if got := s.count("try Service"); got != try+1 || s.asked("apply Deployment") || s.asked("apply Service") {
@@ -40,7 +40,7 @@ func TestRefusedServiceIsFollowedInOrder(t *testing.T) {
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
 	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden || len(s.status.Conditions) != 4 {
-		t.Errorf("told %+v", s.status.Conditions)
+		t.Errorf("conditions %+v", s.status.Conditions)
 	}
 	delete(s.fails, "try Service")
 	s.requests = nil
@@ -51,7 +51,7 @@ func TestRefusedServiceIsFollowedInOrder(t *testing.T) {
 }
 
 // TestChangedServiceIsTriedAtOnce: what kept it from following may have been what somebody just changed.
-func TestChangedServiceIsTriedAtOnce(t *testing.T) {
+func TestChangedServiceIsRetriedAtOnce(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = fixture.OverQuota()
 	for range 2 {
@@ -66,7 +66,7 @@ func TestChangedServiceIsTriedAtOnce(t *testing.T) {
 }
 
 // TestServiceIsTriedWithItsDeployment: an event asks nothing again while the Deployment itself is refused.
-func TestServiceIsTriedWithItsDeployment(t *testing.T) {
+func TestServiceDryRunWaitsForRetryOfDeployment(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["apply Deployment"] = fixture.DeniedByRBAC()
 	for range 3 {
@@ -80,7 +80,7 @@ func TestServiceIsTriedWithItsDeployment(t *testing.T) {
 }
 
 // TestServiceThatCannotBeTried: an old webhook may not support dry runs. That refuses nothing.
-func TestServiceThatCannotBeTried(t *testing.T) {
+func TestUnsupportedDryRunDoesNotBlockApply(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = apierrors.NewBadRequest(`admission webhook "old.example.com" does not support dry run`)
 	if err := reconcileWeb(t, r); err != nil {
@@ -90,7 +90,7 @@ func TestServiceThatCannotBeTried(t *testing.T) {
 }
 
 // TestServiceRefusedForOthers: what others hold that makes the Service invalid is a conflict, or is yielded once the Deployment is updated.
-func TestServiceRefusedForOthers(t *testing.T) {
+func TestServiceInvalidatedByOtherManager(t *testing.T) {
 	for policy, want := range map[v1alpha1.ConflictPolicy][]string{
 		v1alpha1.ConflictAbort: {"try Service", "apply status"},
 		v1alpha1.ConflictYield: {"try Service", "apply Deployment", "apply Service"},
@@ -112,7 +112,7 @@ func TestServiceRefusedForOthers(t *testing.T) {
 				return
 			}
 			if next != 0 || len(s.status.Conflicts) != 1 || s.status.Conflicts[0].Manager != "other" {
-				t.Errorf("looked at again in %s; told %+v", next, s.status)
+				t.Errorf("retry in %s; status %+v", next, s.status)
 			}
 			// Time does not end it, nor does the progress of a load balancer.
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
@@ -129,14 +129,14 @@ func TestServiceRefusedForOthers(t *testing.T) {
 }
 
 // TestUnreadServiceIsWaitedFor: nothing tells whether it could follow, and it is not the Deployment that has to be corrected.
-func TestUnreadServiceIsWaitedFor(t *testing.T) {
+func TestDeploymentWaitsForUnreadableService(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.cached["Service"].SetManagedFields([]metav1.ManagedFieldsEntry{{FieldsV1: metav1.NewFieldsV1(`{"v:[` + strings.Repeat("0,", 60_000) + `0]":{}}`)}})
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
-		t.Errorf("the next try in %s, %v", next, err)
+		t.Errorf("retry in %s, %v", next, err)
 	}
 	expectRequests(t, s, "apply status")
 	if told := s.status.Message; !strings.Contains(told, "Service web cannot be updated") || !strings.Contains(told, "until the Service can follow") {
-		t.Errorf("told %q", told)
+		t.Errorf("message %q", told)
 	}
 }

@@ -35,7 +35,7 @@ func TestReconcileCreates(t *testing.T) {
 	}
 	expectRequests(t, s, "apply Deployment", "apply Service", "apply status")
 	if len(events.Events) > 0 {
-		t.Errorf("Events %v, before there is something to tell", events.Events)
+		t.Errorf("Events %v, want none before the rollout", events.Events)
 	}
 }
 
@@ -53,20 +53,20 @@ func TestReconcileErrors(t *testing.T) {
 		synced   string // reason of Synced, if a status is applied
 		events   []string
 	}{
-		{"the cache does not give the Application", map[string]error{"cached Application": surprise}, nil, surprise, "", nil},
-		{"the cache does not give the Deployment", map[string]error{"cached Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
-		{"the cache does not tell of foreign objects", map[string]error{"foreign Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
-		{"the server does not give the Application", map[string]error{"stored Application": surprise}, nil, nil, "", nil},
+		{"reading the Application from the cache fails", map[string]error{"cached Application": surprise}, nil, surprise, "", nil},
+		{"reading the Deployment from the cache fails", map[string]error{"cached Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
+		{"reading the cache of foreign objects fails", map[string]error{"foreign Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
+		{"reading the Application from the API server fails", map[string]error{"stored Application": surprise}, nil, nil, "", nil},
 		{"Deployment: 404", map[string]error{"apply Deployment": apierrors.NewNotFound(fixture.Namespaces, "shop")}, children, nil, "", nil},
 		{"Deployment: 503", map[string]error{"apply Deployment": fixture.Answered(503, "ServiceUnavailable", "later")}, children, nil, "", nil},
-		{"Deployment: stale", map[string]error{"apply Deployment": fixture.StaleVersion()}, children, nil, "", nil},
-		{"Deployment: somebody was faster", map[string]error{"apply Deployment": fixture.FieldConflict()}, children, nil, "", nil},
-		{"Service: uid", map[string]error{"apply Service": fixture.UIDMismatch()}, children, nil, "", nil},
-		{"Deployment: typed patch", map[string]error{"apply Deployment": fixture.Untyped()}, all, nil, v1alpha1.ReasonInvalid, []string{"Warning Invalid"}},
-		{"both invalid", map[string]error{"apply Deployment": fixture.Invalid(), "apply Service": fixture.Untyped()}, all, nil, v1alpha1.ReasonInvalid, []string{"Warning Invalid"}},
-		{"one invalid, one forbidden", map[string]error{"apply Deployment": fixture.Invalid(), "apply Service": fixture.OverQuota()}, all, nil, v1alpha1.ReasonForbidden, []string{"Warning Forbidden"}},
-		{"one invalid, one to be tried again", map[string]error{"apply Deployment": fixture.StaleVersion(), "apply Service": fixture.Invalid()}, children, nil, "", nil},
-		{"Service: webhook", map[string]error{"apply Service": fixture.WebhookFailed(1)}, all, nil, v1alpha1.ReasonApplyFailed, []string{"Warning ApplyFailed"}},
+		{"Deployment: stale resourceVersion", map[string]error{"apply Deployment": fixture.StaleVersion()}, children, nil, "", nil},
+		{"Deployment: a conflict that the cache does not show yet", map[string]error{"apply Deployment": fixture.FieldConflict()}, children, nil, "", nil},
+		{"Service: UID mismatch", map[string]error{"apply Service": fixture.UIDMismatch()}, children, nil, "", nil},
+		{"Deployment: schema violation", map[string]error{"apply Deployment": fixture.Untyped()}, all, nil, v1alpha1.ReasonInvalid, []string{"Warning Invalid"}},
+		{"both children are invalid", map[string]error{"apply Deployment": fixture.Invalid(), "apply Service": fixture.Untyped()}, all, nil, v1alpha1.ReasonInvalid, []string{"Warning Invalid"}},
+		{"one child is invalid, and the other forbidden", map[string]error{"apply Deployment": fixture.Invalid(), "apply Service": fixture.OverQuota()}, all, nil, v1alpha1.ReasonForbidden, []string{"Warning Forbidden"}},
+		{"one child is invalid, and the other loses a race", map[string]error{"apply Deployment": fixture.StaleVersion(), "apply Service": fixture.Invalid()}, children, nil, "", nil},
+		{"Service: a webhook fails", map[string]error{"apply Service": fixture.WebhookFailed(1)}, all, nil, v1alpha1.ReasonApplyFailed, []string{"Warning ApplyFailed"}},
 		{"namespace terminating", map[string]error{"apply Deployment": fixture.NamespaceTerminating(), "apply Service": fixture.NamespaceTerminating()}, all, nil, v1alpha1.ReasonTerminating, nil},
 		{"status: 500", map[string]error{"apply status": fixture.Answered(500, "InternalError", "boom")}, all, fixture.Answered(500, "InternalError", "boom"), v1alpha1.ReasonSynced, nil},
 		{"status: 422", map[string]error{"apply status": fixture.Invalid()}, all, fixture.Invalid(), v1alpha1.ReasonSynced, nil},
@@ -82,11 +82,11 @@ func TestReconcileErrors(t *testing.T) {
 			next, err := reconcileOnce(t, r)
 			switch {
 			case c.returned == nil && (err != nil || next == 0):
-				t.Errorf("returned %v, and the next try in %s", err, next)
+				t.Errorf("returned %v, retry in %s", err, next)
 			case c.returned != nil && (err == nil || !strings.Contains(err.Error(), c.returned.Error())):
 				t.Errorf("returned %v, want %v", err, c.returned)
 			case errors.Is(err, reconcile.TerminalError(nil)):
-				t.Errorf("%v is not tried again", err)
+				t.Errorf("%v is not retried", err)
 			}
 			expectRequests(t, s, c.requests...)
 			if c.synced != "" {
@@ -102,7 +102,7 @@ func TestReconcileErrors(t *testing.T) {
 }
 
 // TestReconcileWaitsForTheNextTry: an event that changes nothing about a refused write does not bring it forward.
-func TestReconcileWaitsForTheNextTry(t *testing.T) {
+func TestEventDoesNotAdvanceRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["apply Deployment"] = fixture.Invalid()
@@ -112,10 +112,10 @@ func TestReconcileWaitsForTheNextTry(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.requests = nil
-	s.fails["stored Application"] = errors.New("asked whether the Application is there, for a write that is not sent")
+	s.fails["stored Application"] = errors.New("unexpected read of the Application during the back-off")
 	for range 3 {
 		if again, err := reconcileOnce(t, r); err != nil || again != next {
-			t.Errorf("the next try in %s, then in %s; %v", next, again, err)
+			t.Errorf("retry in %s, then in %s; %v", next, again, err)
 		}
 	}
 	if s.asked("apply Deployment") {
@@ -124,19 +124,19 @@ func TestReconcileWaitsForTheNextTry(t *testing.T) {
 	delete(s.fails, "stored Application")
 	s.clock.SetTime(fixture.Start.Add(next))
 	if later, err := reconcileOnce(t, r); err != nil || later <= next || !s.asked("apply Deployment") {
-		t.Errorf("requests %v, the next try in %s; %v", s.requests, later, err)
+		t.Errorf("requests %v, retry in %s; %v", s.requests, later, err)
 	}
 }
 
 // TestLostRace: that somebody has just taken a field is told once the change is seen, and not any more once the field is released.
-func TestLostRace(t *testing.T) {
+func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(3))
 	s.fails["apply Deployment"] = fixture.FieldConflict()
 	released := appliedDeployment()
 	s.has(released)
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 || s.asked("apply status") {
-		t.Fatalf("requests %v, the next try in %s, %v", s.requests, next, err)
+		t.Fatalf("requests %v, retry in %s, %v", s.requests, next, err)
 	}
 	scaled := released.DeepCopy()
 	scaled.ResourceVersion, scaled.Spec.Replicas = "201", new(int32(5))
@@ -165,11 +165,11 @@ func TestLostRace(t *testing.T) {
 
 // TestConflictWithWhatIsGone: somebody made the child a moment before the operator, and deletes it later. What the API server said
 // then must not keep the operator from making another.
-func TestConflictWithWhatIsGone(t *testing.T) {
+func TestChildIsCreatedAfterForeignObjectIsDeleted(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.FieldConflict()
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-		t.Fatalf("the next try in %s, %v", next, err)
+		t.Fatalf("retry in %s, %v", next, err)
 	}
 	s.foreign["Deployment"] = fixture.ForeignObject(func(*metav1.PartialObjectMetadata) {})
 	s.stored["Deployment"] = fixture.Deployment(func(d *appsv1.Deployment) { d.OwnerReferences = nil })
@@ -187,7 +187,7 @@ func TestConflictWithWhatIsGone(t *testing.T) {
 
 // TestPausedBetweenTheCaches: a child that has just lost the label that keeps it in the cache is not in the cache of foreign objects
 // yet. While paused, no apply would find it, and the status must not tell that it is gone.
-func TestPausedBetweenTheCaches(t *testing.T) {
+func TestUncachedChildIsFoundDuringPause(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true
 	s.stored["Deployment"] = fixture.Deployment()
@@ -195,7 +195,7 @@ func TestPausedBetweenTheCaches(t *testing.T) {
 		t.Fatal(err)
 	}
 	if s.status.DeploymentStatus == nil {
-		t.Errorf("the Deployment is told to be gone: %+v", s.status.Conditions)
+		t.Errorf("the Deployment is reported as missing: %+v", s.status.Conditions)
 	}
 	expectRequests(t, s, "apply status")
 }
@@ -207,7 +207,7 @@ func wasReported(s *server) {
 
 // TestReconcileOfWhatIsGone: no child is written for an Application that is gone, going or replaced. Whatever were created
 // would outlive it.
-func TestReconcileOfWhatIsGone(t *testing.T) {
+func TestNoChildIsWrittenForDeletedApplication(t *testing.T) {
 	deleting := fixture.App()
 	deleting.DeletionTimestamp, deleting.Finalizers = &metav1.Time{Time: fixture.Start}, []string{"example.com/guard"}
 	successor := fixture.App()
@@ -218,16 +218,16 @@ func TestReconcileOfWhatIsGone(t *testing.T) {
 		done     bool
 		requests []string
 	}{
-		{"gone", func(s *server) { delete(s.cached, "Application") }, true, nil},
-		{"going", func(s *server) { s.cached["Application"] = deleting }, true, []string{"apply status"}},
-		{"gone, but the cache does not know", func(s *server) { delete(s.stored, "Application") }, false, nil},
-		{"going, but the cache does not know", func(s *server) { s.stored["Application"] = deleting }, false, nil},
-		{"replaced, but the cache does not know", func(s *server) { s.stored["Application"] = successor }, false, nil},
-		{"new, and gone before the cache knows", func(s *server) {
+		{"the Application is deleted", func(s *server) { delete(s.cached, "Application") }, true, nil},
+		{"the Application is being deleted", func(s *server) { s.cached["Application"] = deleting }, true, []string{"apply status"}},
+		{"the Application is deleted, but the cache is stale", func(s *server) { delete(s.stored, "Application") }, false, nil},
+		{"the Application is being deleted, but the cache is stale", func(s *server) { s.stored["Application"] = deleting }, false, nil},
+		{"the Application is replaced, but the cache is stale", func(s *server) { s.stored["Application"] = successor }, false, nil},
+		{"a new Application is deleted, but the cache is stale", func(s *server) {
 			s.cached["Application"].(*v1alpha1.Application).Status.ObservedGeneration = -1
 			delete(s.stored, "Application") // the garbage collector removes what is made a moment too late
 		}, true, []string{"apply Deployment", "apply Service", "apply status"}},
-		{"gone before the status", func(s *server) { s.fails["apply status"] = apierrors.NewNotFound(fixture.Deployments, "web") }, false, []string{"apply Deployment", "apply Service", "apply status"}},
+		{"the Application is deleted before its status is applied", func(s *server) { s.fails["apply status"] = apierrors.NewNotFound(fixture.Deployments, "web") }, false, []string{"apply Deployment", "apply Service", "apply status"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -235,14 +235,14 @@ func TestReconcileOfWhatIsGone(t *testing.T) {
 			c.arrange(s)
 			// What only the cache does not know is looked at again, lest the answer was wrong.
 			if next, err := reconcileOnce(t, r); err != nil || (next == 0) != c.done {
-				t.Errorf("the next try in %s, %v", next, err)
+				t.Errorf("retry in %s, %v", next, err)
 			}
 			expectRequests(t, s, c.requests...)
 		})
 	}
 }
 
-func TestReconcileForgets(t *testing.T) {
+func TestMemoryOfDeletedApplicationIsFreed(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	remembered(r, fixture.App())
 	delete(s.cached, "Application")
@@ -255,7 +255,7 @@ func TestReconcileForgets(t *testing.T) {
 }
 
 // TestRefuse: who is in the way, and whether that passes by itself.
-func TestRefuse(t *testing.T) {
+func TestNameTakenByForeignObject(t *testing.T) {
 	owner := func(apiVersion, kind, name string) []metav1.OwnerReference {
 		return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: name, UID: "other", Controller: new(true)}}
 	}
@@ -268,13 +268,13 @@ func TestRefuse(t *testing.T) {
 		stalled  bool
 		says     string
 	}{
-		{"nobody's", nil, false, v1alpha1.ReasonResourceExists, true, "give the Application another name"},
-		{"somebody's", owner("example.com/v1", "Site", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Site front"},
-		{"another Application's", owner(ours, "Application", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application front"},
-		{"another group's Application", owner("argoproj.io/v1alpha1", "Application", "web"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application web"},
+		{"the object has no controller", nil, false, v1alpha1.ReasonResourceExists, true, "give the Application another name"},
+		{"another kind controls the object", owner("example.com/v1", "Site", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Site front"},
+		{"another Application controls the object", owner(ours, "Application", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application front"},
+		{"an Application of another API group controls the object", owner("argoproj.io/v1alpha1", "Application", "web"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application web"},
 		// The garbage collector removes it. Nobody need act, so this must not be taken for failure.
-		{"a former Application's", owner(ours, "Application", "web"), false, v1alpha1.ReasonTerminating, false, "belongs to an earlier Application"},
-		{"nobody's, and going", nil, true, v1alpha1.ReasonTerminating, false, "is being deleted"},
+		{"an earlier Application with the same name controls the object", owner(ours, "Application", "web"), false, v1alpha1.ReasonTerminating, false, "belongs to an earlier Application"},
+		{"the object has no controller and is being deleted", nil, true, v1alpha1.ReasonTerminating, false, "is being deleted"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -290,7 +290,7 @@ func TestRefuse(t *testing.T) {
 				t.Fatal(err)
 			}
 			if s.asked("apply Deployment") {
-				t.Error("it was touched")
+				t.Error("the foreign Deployment was applied")
 			}
 			synced := fixture.Condition(t, s.status, "Synced")
 			if synced.Reason != c.reason || !strings.Contains(synced.Message, c.says) || !strings.Contains(synced.Message, "Deployment web") {
@@ -300,10 +300,10 @@ func TestRefuse(t *testing.T) {
 				t.Errorf("Stalled: %t, want %t", got, c.stalled)
 			}
 			if s.status.DeploymentStatus != nil {
-				t.Error("somebody else's Deployment is reported as this Application's")
+				t.Error("the status includes that of the foreign Deployment")
 			}
 			if !slices.Contains(s.requests, "apply Service") {
-				t.Error("the Service was held up")
+				t.Error("the Service was not applied")
 			}
 		})
 	}

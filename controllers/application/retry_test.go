@@ -22,13 +22,13 @@ func TestRetryOfChild(t *testing.T) {
 		err  error
 		told int // from which failure in a row on
 	}{
-		{"stale", fixture.StaleVersion(), 3},
+		{"stale resourceVersion", fixture.StaleVersion(), 3},
 		{"unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), 3},
 		{"not found", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), 3},
-		{"network", fmt.Errorf("read tcp 10.0.0.7:40522: %w", context.DeadlineExceeded), 3},
+		{"network timeout", fmt.Errorf("read tcp 10.0.0.7:40522: %w", context.DeadlineExceeded), 3},
 		{"invalid", fixture.Invalid(), 1},
 		{"forbidden", fixture.DeniedByRBAC(), 1},
-		{"webhook", fixture.WebhookFailed(1), 1},
+		{"failing webhook", fixture.WebhookFailed(1), 1},
 		{"terminating", fixture.NamespaceTerminating(), 1},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -66,7 +66,7 @@ func TestRetryOfChild(t *testing.T) {
 }
 
 // TestHeldForLonger: an answer that still holds when the next try is due is no reason to look again at once.
-func TestHeldForLonger(t *testing.T) {
+func TestRecurringConflictErrorBacksOff(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.has(fixture.Deployment(withReplicas))
 	s.fails["hand over Deployment"] = fixture.FieldConflict()
@@ -78,7 +78,7 @@ func TestHeldForLonger(t *testing.T) {
 		s.clock.SetTime(s.clock.Now().Add(next))
 	}
 	if took := s.clock.Since(fixture.Start); took < time.Minute {
-		t.Errorf("20 looks in %s", took)
+		t.Errorf("20 reconciles in %s", took)
 	}
 }
 
@@ -97,7 +97,7 @@ func TestDeletedApplicationIsNotReported(t *testing.T) {
 }
 
 // TestSoonerRetry: a status that has to wait holds up no child.
-func TestSoonerRetry(t *testing.T) {
+func TestThrottledStatusDoesNotDelayChildRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.Invalid()
 	app := fixture.App()
@@ -105,7 +105,7 @@ func TestSoonerRetry(t *testing.T) {
 	mem.fill(r.WriteBudget, desiredBy(t, r, app).Spec())
 	afford(&mem.reported.Budget, pace.Required, fixture.Start)
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 || next > r.Pacer.Min {
-		t.Errorf("the next try in %s, %v, want the one of the Deployment", next, err)
+		t.Errorf("retry in %s, %v, want the retry of the Deployment", next, err)
 	}
 }
 
@@ -118,7 +118,7 @@ func afford(b *pace.Budget, why pace.Priority, now time.Time) (writes int) {
 }
 
 // TestCorrectedSpecBeginsAnew: one passing fault does not hold it up for as long as the spec that was refused before it.
-func TestCorrectedSpecBeginsAnew(t *testing.T) {
+func TestNewSpecResetsBackOff(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.Invalid()
 	for range 12 {
@@ -135,10 +135,10 @@ func TestCorrectedSpecBeginsAnew(t *testing.T) {
 	s.requests = nil
 	next, err := reconcileOnce(t, r)
 	if err != nil || next == 0 || next > r.Pacer.Min {
-		t.Errorf("the next try in %s, %v", next, err)
+		t.Errorf("retry in %s, %v", next, err)
 	}
 	if !s.asked("apply Deployment") || s.asked("apply status") {
-		t.Errorf("requests %v: one fault that passes is not told", s.requests)
+		t.Errorf("requests %v: a single transient error must not be reported", s.requests)
 	}
 	for range 6 { // the Service waits for the Deployment, and has tries of its own
 		s.clock.SetTime(s.clock.Now().Add(next))
@@ -147,13 +147,13 @@ func TestCorrectedSpecBeginsAnew(t *testing.T) {
 		}
 	}
 	if !s.asked("apply status") {
-		t.Errorf("requests %v: three are told", s.requests)
+		t.Errorf("requests %v: three transient errors must be reported", s.requests)
 	}
 }
 
 // TestReplicasOutliveAFailure: a Deployment was deleted while no operator ran, and a webhook fails when it is to be created anew. The status
 // then tells of no Deployment any more, and so not of its replicas.
-func TestReplicasOutliveAFailure(t *testing.T) {
+func TestReplicaCountSurvivesFailedRecreation(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.Replicas, app.Status.DeploymentStatus = nil, &appsv1.DeploymentStatus{Replicas: 20}
@@ -166,12 +166,12 @@ func TestReplicasOutliveAFailure(t *testing.T) {
 	user := author{t, r, s}
 	user.looks()
 	if s.status.DeploymentStatus != nil || restored {
-		t.Fatalf("told %+v", s.status)
+		t.Fatalf("status %+v", s.status)
 	}
 	clear(s.fails)
 	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	user.looks()
 	if !restored {
-		t.Errorf("comes back with other replicas: %v", s.requests)
+		t.Errorf("the Deployment was re-created with another replica count: %v", s.requests)
 	}
 }

@@ -123,7 +123,7 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 		Delete: func(_ context.Context, _ client.WithWatch, object client.Object, options ...client.DeleteOption) error {
 			only := new(client.DeleteOptions).ApplyOptions(options).Preconditions
 			if only == nil || only.UID == nil || *only.UID != object.GetUID() || only.ResourceVersion == nil || *only.ResourceVersion != object.GetResourceVersion() {
-				t.Errorf("deletes with the preconditions %v: it could be another object by now", only)
+				t.Errorf("deleted with the preconditions %v, want the UID and the resourceVersion", only)
 			}
 			return s.write("delete "+kindOf(object), nil)
 		},
@@ -251,7 +251,7 @@ func reconcileWeb(t testing.TB, r *Reconciler) error {
 	t.Helper()
 	next, err := reconcileOnce(t, r)
 	if next != 0 {
-		t.Errorf("is to be looked at again in %s: the operator waits for events, not for time", next)
+		t.Errorf("retry in %s, want none: the operator should wait for an event", next)
 	}
 	return err
 }

@@ -14,21 +14,21 @@ import (
 
 // TestSettled: for children that were found to match the spec, and are still the same, what it wants is not worked out again.
 // Whatever changed, the children or the spec, is noticed.
-func TestSettled(t *testing.T) {
+func TestDesiredStateIsBuiltOnlyAfterChange(t *testing.T) {
 	deployment := func(s *server) *appsv1.Deployment { return s.cached["Deployment"].(*appsv1.Deployment) }
 	for name, c := range map[string]struct {
 		change   func(s *server)
 		requests []string
 	}{
-		"nothing":           {func(*server) {}, nil},
-		"a roll-out":        {func(s *server) { deployment(s).ResourceVersion = "201" }, nil},
-		"a label of others": {func(s *server) { deployment(s).Labels["example.com/team"] = "shop" }, nil},
-		"a label less":      {func(s *server) { delete(deployment(s).Labels, "owner") }, []string{"apply Deployment"}},
-		"a value":           {func(s *server) { deployment(s).Spec.Template.Spec.Containers[0].Image = "other" }, []string{"apply Deployment"}},
-		"an owner less":     {func(s *server) { deployment(s).ManagedFields = nil }, []string{"apply Deployment"}},
-		"a Service":         {func(s *server) { s.cached["Service"].(*corev1.Service).Spec.Type = "NodePort" }, []string{"apply Service"}},
-		"no Service":        {func(s *server) { delete(s.cached, "Service"); delete(s.stored, "Service") }, []string{"apply Service"}},
-		"the spec":          {func(s *server) { s.cached["Application"].(*v1alpha1.Application).Spec.Image = "other" }, []string{"apply Deployment"}},
+		"nothing changes":                  {func(*server) {}, nil},
+		"only the resourceVersion changes": {func(s *server) { deployment(s).ResourceVersion = "201" }, nil},
+		"another client adds a label":      {func(s *server) { deployment(s).Labels["example.com/team"] = "shop" }, nil},
+		"a desired label is removed":       {func(s *server) { delete(deployment(s).Labels, "owner") }, []string{"apply Deployment"}},
+		"a desired value changes":          {func(s *server) { deployment(s).Spec.Template.Spec.Containers[0].Image = "other" }, []string{"apply Deployment"}},
+		"managedFields are cleared":        {func(s *server) { deployment(s).ManagedFields = nil }, []string{"apply Deployment"}},
+		"the type of the Service changes":  {func(s *server) { s.cached["Service"].(*corev1.Service).Spec.Type = "NodePort" }, []string{"apply Service"}},
+		"the Service is deleted":           {func(s *server) { delete(s.cached, "Service"); delete(s.stored, "Service") }, []string{"apply Service"}},
+		"the spec changes":                 {func(s *server) { s.cached["Application"].(*v1alpha1.Application).Spec.Image = "other" }, []string{"apply Deployment"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, s := appAtRest(t, false)
@@ -55,7 +55,7 @@ func TestSettled(t *testing.T) {
 }
 
 // TestChildThatNoCacheShows: somebody removes the label that the caches select by, and the operator looks in between.
-func TestChildThatNoCacheShows(t *testing.T) {
+func TestChildMissingFromBothCachesIsNotRecreated(t *testing.T) {
 	r, s := appAtRest(t, false)
 	delete(s.cached, "Deployment")
 	delete(s.cached, "Service")
@@ -66,7 +66,7 @@ func TestChildThatNoCacheShows(t *testing.T) {
 }
 
 // TestNewChildThatNoCacheShows: the caches are behind once the operator has created the children.
-func TestNewChildThatNoCacheShows(t *testing.T) {
+func TestNewChildIsNotCreatedTwice(t *testing.T) {
 	r, s := appAtRest(t, false)
 	stored := maps.Clone(s.stored)
 	for _, kind := range []string{"Deployment", "Service"} {
@@ -85,13 +85,13 @@ func TestNewChildThatNoCacheShows(t *testing.T) {
 }
 
 // TestRefusedCreation: the caches may stay behind. That there is something was just said, so the API server is asked for it.
-func TestRefusedCreation(t *testing.T) {
+func TestChildIsReadUncachedAfterRejectedCreation(t *testing.T) {
 	r, s := appAtRest(t, false)
 	delete(s.cached, "Deployment")
 	r.memories.of = nil
 	s.fails["apply Deployment"] = fixture.StaleVersion()
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
-		t.Errorf("the next try in %s, %v", next, err)
+		t.Errorf("retry in %s, %v", next, err)
 	}
 	expectRequests(t, s, "apply Deployment")
 	if err := reconcileWeb(t, r); err != nil {
@@ -101,7 +101,7 @@ func TestRefusedCreation(t *testing.T) {
 }
 
 // TestSettledWithoutService: that there is none, and is to be none, is remembered as well.
-func TestSettledWithoutService(t *testing.T) {
+func TestDesiredStateIsNotRebuiltWithoutService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()
 	app.Spec.Expose = ""

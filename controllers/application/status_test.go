@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestDroppedVersion(t *testing.T) {
+func TestDroppedVersionIsReportedInEvent(t *testing.T) {
 	dropped := fixture.Answered(http.StatusInternalServerError, "", "request to convert CR to an invalid group/version: application.mycompany.io/v1alpha0")
 	r, s, recorder := newReconciler(t)
 	app := fixture.App()
@@ -29,10 +29,10 @@ func TestDroppedVersion(t *testing.T) {
 
 	err := reconcileWeb(t, r)
 	if err == nil || errors.Is(err, reconcile.TerminalError(nil)) {
-		t.Errorf("got %v: a child that failed would not be tried again", err)
+		t.Errorf("got %v: want an error that is retried", err)
 	}
 	if !s.asked("apply Deployment") || !s.asked("apply Service") {
-		t.Errorf("requests %v: the children are none of it", s.requests)
+		t.Errorf("requests %v: the children must still be applied", s.requests)
 	}
 	if len(recorder.Events) != 1 || !strings.Contains(recorder.Events[0], v1alpha1.ReasonVersionDropped) {
 		t.Fatalf("Events %v", recorder.Events)
@@ -45,12 +45,12 @@ func TestDroppedVersion(t *testing.T) {
 }
 
 // TestNoRoomForStatus: whoever fills an Application up to the limit of the store is told, and no alert of the operator's fires.
-func TestNoRoomForStatus(t *testing.T) {
+func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	r, s, recorder := newReconciler(t)
 	s.has(fixture.App())
 	s.fails["apply status"] = fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large")
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
-		t.Errorf("got %v, %v: want another try, and no error", next, err)
+		t.Errorf("got %v, %v: want a retry, and no error", next, err)
 	}
 	if len(recorder.Events) != 1 || recorder.Events[0] != "Warning Invalid" || !strings.Contains(recorder.Notes[0], "no room for its status") {
 		t.Errorf("Events %v: %v", recorder.Events, recorder.Notes)
@@ -66,10 +66,10 @@ func TestReclaimStatus(t *testing.T) {
 		answer   error
 		returned error
 	}{
-		{"accepted", nil, nil},
-		{"gone", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), nil},
-		{"changed meanwhile", fixture.StaleVersion(), nil},
-		{"failed", surprise, surprise},
+		{"the patch is accepted", nil, nil},
+		{"the Application is deleted", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), nil},
+		{"the Application changed after it was read", fixture.StaleVersion(), nil},
+		{"the patch fails", surprise, surprise},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
@@ -79,7 +79,7 @@ func TestReclaimStatus(t *testing.T) {
 			s.has(app, fixture.Deployment(), fixture.Service())
 			s.fails["patch Application"] = c.answer
 			if next, err := reconcileOnce(t, r); !errors.Is(err, c.returned) || (next == 0) != (err != nil) {
-				t.Errorf("the next try in %s, %v", next, err)
+				t.Errorf("retry in %s, %v", next, err)
 			}
 			if !s.asked("patch Application") || s.asked("apply status") {
 				t.Errorf("requests %v", s.requests)
@@ -93,7 +93,7 @@ func TestReclaimStatus(t *testing.T) {
 }
 
 // TestNumbersAreCoalesced: what a roll-out counts is told about once a second, and the last of it always is. All else is told at once.
-func TestNumbersAreCoalesced(t *testing.T) {
+func TestPodCountsAreCoalesced(t *testing.T) {
 	r, s := appAtRest(t, false)
 	// counts makes the Deployment report, and returns when the Application is to be looked at again.
 	counts := func(total, updated, available int32) time.Duration {
@@ -116,16 +116,16 @@ func TestNumbersAreCoalesced(t *testing.T) {
 	}
 	s.requests = nil
 	if next := counts(9, 2, 9); next != 800*time.Millisecond || len(s.requests) > 0 {
-		t.Errorf("requests %v, the next look in %s", s.requests, next)
+		t.Errorf("requests %v, retry in %s", s.requests, next)
 	}
 	s.clock.SetTime(s.clock.Now().Add(600 * time.Millisecond))
 	if next := counts(9, 3, 9); next != 200*time.Millisecond || len(s.requests) > 0 {
-		t.Errorf("requests %v, the next look in %s", s.requests, next)
+		t.Errorf("requests %v, retry in %s", s.requests, next)
 	}
 	s.clock.SetTime(s.clock.Now().Add(200 * time.Millisecond))
 	counts(9, 3, 9)
 	expectRequests(t, s, "apply status")
 	if got := s.status.DeploymentStatus.UpdatedReplicas; got != 3 {
-		t.Errorf("%d updated replicas are told", got)
+		t.Errorf("the status has %d updated replicas", got)
 	}
 }
