@@ -47,14 +47,14 @@ func TestDetectDrift(t *testing.T) {
 		drift    float64
 		restored int
 	}{
-		{"somebody changed a field", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Configured, Difference: changed("paused")}, spec, 1, 1},
-		{"somebody deleted it", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Created, Difference: changed("paused")}, spec, 1, 0},
-		{"nothing came of the apply", outcome.Result{Outcome: outcome.Created}, outcome.Result{Outcome: outcome.Unchanged, Difference: changed("paused")}, spec, 0, 0},
+		{"another client changed a field", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Configured, Difference: changed("paused")}, spec, 1, 1},
+		{"another client deleted the child", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Created, Difference: changed("paused")}, spec, 1, 0},
+		{"the apply changed nothing", outcome.Result{Outcome: outcome.Created}, outcome.Result{Outcome: outcome.Unchanged, Difference: changed("paused")}, spec, 0, 0},
 		{"the spec is new", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Configured, Difference: changed("paused")}, newer, 0, 0},
 		{"a conflict has ended", outcome.Result{Outcome: outcome.Conflict, Conflicts: others}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
-		{"a field is taken back", outcome.Result{Outcome: outcome.Unchanged, Conflicts: others}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
-		{"a field is given up", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Configured, Conflicts: others, Difference: changed("replicas", "paused")}, spec, 1, 1},
-		{"a webhook has ended", outcome.Result{Outcome: outcome.Unchanged, Mutated: &mutated}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
+		{"a yielded field is taken back", outcome.Result{Outcome: outcome.Unchanged, Conflicts: others}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
+		{"one field is yielded and another is restored", outcome.Result{Outcome: outcome.Unchanged}, outcome.Result{Outcome: outcome.Configured, Conflicts: others, Difference: changed("replicas", "paused")}, spec, 1, 1},
+		{"a webhook has stopped mutating a field", outcome.Result{Outcome: outcome.Unchanged, Mutated: &mutated}, outcome.Result{Outcome: outcome.Configured, Difference: changed("replicas")}, spec, 0, 0},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s, mem := &Syncer{Metrics: metrics.New()}, &Memory{}
@@ -73,7 +73,7 @@ func TestDetectDrift(t *testing.T) {
 }
 
 // A child that comes back with an earlier spec was deleted by the operator.
-func TestReturnToEarlierSpecIsNoDrift(t *testing.T) {
+func TestReturnToEarlierSpecIsNotDrift(t *testing.T) {
 	s, mem := &Syncer{Metrics: metrics.New()}, &Memory{}
 	for _, step := range []struct {
 		spec   byte

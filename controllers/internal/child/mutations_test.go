@@ -13,7 +13,7 @@ import (
 )
 
 // TestRecoverMutationsOfService: what the status holds of the pods says nothing of the Service.
-func TestRecoverMutationsOfService(t *testing.T) {
+func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 	app := &v1alpha1.Application{Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-5678",
 		Conditions:     []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonFieldsMutated}},

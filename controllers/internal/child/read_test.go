@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestReplicasBefore(t *testing.T) {
+func TestLastKnownReplicaCount(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		seen  *int32
@@ -20,12 +20,12 @@ func TestReplicasBefore(t *testing.T) {
 		ready metav1.ConditionStatus
 		want  int32
 	}{
-		{"there was none", nil, nil, metav1.ConditionFalse, 1},
-		{"seen", ptr.To[int32](20), &appsv1.DeploymentStatus{Replicas: 25}, metav1.ConditionFalse, 20},
-		{"seen at zero", ptr.To[int32](0), &appsv1.DeploymentStatus{Replicas: 3}, metav1.ConditionFalse, 0},
-		{"gone before this process came", nil, &appsv1.DeploymentStatus{Replicas: 20}, metav1.ConditionFalse, 20},
-		{"the same, without pods yet", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionFalse, 1},
-		{"the same, at zero", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionTrue, 0},
+		{"no Deployment has existed", nil, nil, metav1.ConditionFalse, 1},
+		{"the Deployment was observed", ptr.To[int32](20), &appsv1.DeploymentStatus{Replicas: 25}, metav1.ConditionFalse, 20},
+		{"the Deployment was observed with zero replicas", ptr.To[int32](0), &appsv1.DeploymentStatus{Replicas: 3}, metav1.ConditionFalse, 0},
+		{"only the status has a count", nil, &appsv1.DeploymentStatus{Replicas: 20}, metav1.ConditionFalse, 20},
+		{"the status has no pods, and is not Ready", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionFalse, 1},
+		{"the status has no pods, and is Ready", nil, &appsv1.DeploymentStatus{ObservedGeneration: 1}, metav1.ConditionTrue, 0},
 	} {
 		app, live, mem := fixture.App(), fixture.Deployment(), &Memory{}
 		set := new(Syncer).newSet(t.Context(), app, &Desired{}, mem)
