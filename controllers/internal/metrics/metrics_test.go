@@ -105,16 +105,16 @@ func TestApplicationsAreCounted(t *testing.T) {
 	}
 
 	if got, _ := fixture.Gather(t, NewApplications(reader, make(chan struct{}))); len(got) > 0 {
-		t.Errorf("a replica that does not lead reports %v", got)
+		t.Errorf("a replica that is not the leader reports %v", got)
 	}
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(NewApplications(&applicationList{err: errors.New("no cache")}, elected()))
 	if _, err := registry.Gather(); err == nil {
-		t.Error("a cache that does not answer counts as empty")
+		t.Error("a failing cache was counted as empty")
 	}
 }
 
-func TestLatency(t *testing.T) {
+func TestLatencyIsObservedOncePerGeneration(t *testing.T) {
 	written := metav1.NewTime(fixture.Start.Add(-10 * time.Second))
 	at := func(generation, observed int64, uid string) *v1alpha1.Application {
 		app := fixture.App()
@@ -141,13 +141,13 @@ func TestLatency(t *testing.T) {
 		synced, ready uint64
 	}{
 		{"a generation that an earlier process reported", at(1, 1, ""), status("True", "False"), 0, 0},
-		{"and that becomes Ready now", at(1, 1, ""), status("True", "True"), 0, 0},
-		{"a new one, not Synced yet", at(2, 1, ""), status("False", "False"), 0, 0},
-		{"Synced", at(2, 2, ""), status("True", "False"), 1, 0},
-		{"contested", at(2, 2, ""), status("False", "False"), 1, 0},
-		{"Synced again: it was before", at(2, 2, ""), status("True", "True"), 1, 1},
-		{"at once", at(3, 2, ""), status("True", "True"), 2, 2},
-		{"an Application of the same name, seen first when all was done", at(3, 3, "another"), status("True", "True"), 2, 2},
+		{"that generation becomes Ready", at(1, 1, ""), status("True", "True"), 0, 0},
+		{"a new generation is not Synced yet", at(2, 1, ""), status("False", "False"), 0, 0},
+		{"the new generation becomes Synced", at(2, 2, ""), status("True", "False"), 1, 0},
+		{"the new generation gets a conflict", at(2, 2, ""), status("False", "False"), 1, 0},
+		{"the new generation is Synced a second time, and becomes Ready", at(2, 2, ""), status("True", "True"), 1, 1},
+		{"a third generation is Synced and Ready at once", at(3, 2, ""), status("True", "True"), 2, 2},
+		{"a recreated Application is already Ready when first seen", at(3, 3, "another"), status("True", "True"), 2, 2},
 	} {
 		if step.app.UID != fixture.AppUID {
 			progress = &Progress{}
@@ -173,7 +173,7 @@ func TestKnownManagers(t *testing.T) {
 		}
 	}
 	if !slices.IsSorted(knownManagers[4:]) {
-		t.Error("the managers of others are not sorted")
+		t.Error("the third-party managers are not sorted")
 	}
 	if got := outcome.KnownOr(v1alpha1.ReasonSynced, outcome.ConditionReasons); got != v1alpha1.ReasonSynced {
 		t.Errorf("Synced counts as %q", got)
