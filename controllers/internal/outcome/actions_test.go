@@ -14,7 +14,7 @@ import (
 )
 
 // TestVocabularyIsComplete: a reason that the API has and the vocabulary lacks would be counted as one of somebody else's.
-func TestVocabularyIsComplete(t *testing.T) {
+func TestConditionReasonsAreComplete(t *testing.T) {
 	reasons := constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason")
 	if len(reasons) < 15 {
 		t.Fatalf("only %v", reasons)
@@ -22,13 +22,13 @@ func TestVocabularyIsComplete(t *testing.T) {
 	ofEvents := []string{v1alpha1.ReasonChildrenLost, v1alpha1.ReasonDefinitionOutdated, v1alpha1.ReasonRestored, v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonClaimDropped}
 	for _, reason := range reasons {
 		if !slices.Contains(ConditionReasons, reason) && !slices.Contains(ofEvents, reason) {
-			t.Errorf("%s is not in the vocabulary", reason)
+			t.Errorf("%s is not in ConditionReasons", reason)
 		}
 	}
 }
 
 // TestVocabularyInOnePlace: no other file invents an outcome, a reason or a key of the log.
-func TestVocabularyInOnePlace(t *testing.T) {
+func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 	words := map[string]bool{}
 	for _, word := range constants(t, "actions.go", "") {
 		words[strconv.Quote(word)] = true
@@ -43,7 +43,7 @@ func TestVocabularyInOnePlace(t *testing.T) {
 		ast.Inspect(file, func(node ast.Node) bool {
 			literal, ok := node.(*ast.BasicLit)
 			if ok && literal.Kind == token.STRING && words[literal.Value] {
-				t.Errorf("%s spells %s out", path, literal.Value)
+				t.Errorf("%s uses the literal %s instead of its constant", path, literal.Value)
 			}
 			return true
 		})

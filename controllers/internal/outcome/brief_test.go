@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestBrief(t *testing.T) {
+func TestBriefTruncatesLargeErrors(t *testing.T) {
 	for _, short := range []error{nil, errors.New("local"), fixture.Invalid(), fixture.FieldConflict()} {
 		if got := Brief(short); !errors.Is(got, short) {
 			t.Errorf("%v became %v", short, got)
@@ -39,15 +39,15 @@ func TestBrief(t *testing.T) {
 		t.Errorf("%d fields are left: %v", len(got), got[:1])
 	}
 	if Classify(first) != FailureInvalid {
-		t.Errorf("it is %s now", Classify(first))
+		t.Errorf("the class changed to %s", Classify(first))
 	}
 	if !apierrors.HasStatusCause(first, CauseTruncated) {
-		t.Error("nobody can tell that fields are missing")
+		t.Error("the error is not marked as truncated")
 	}
 	// What a webhook answers need not fit together.
 	for name, causes := range map[string][]metav1.StatusCause{
-		"many short fields":   slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerText),
-		"one field with much": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerText)}},
+		"many short fields":             slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerText),
+		"one field with a long message": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerText)}},
 	} {
 		denied := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, "no")
 		denied.ErrStatus.Details = &metav1.StatusDetails{Causes: causes}
@@ -57,7 +57,7 @@ func TestBrief(t *testing.T) {
 	}
 	slices.Reverse(refused)
 	if second := Brief(answer()); !slices.Equal(RejectedFields(first), RejectedFields(second)) {
-		t.Error("in another order, other fields are left")
+		t.Error("the order of the causes changes which fields are kept")
 	}
 }
 

@@ -14,12 +14,12 @@ func TestCause(t *testing.T) {
 	}{
 		{"quota", fixture.OverQuota(), "by quota q for count/deployments.apps"},
 		{"a quota of several resources", fixture.Answered(403, "", `services "web" is forbidden: exceeded quota: q, requested: services=1,services.loadbalancers=1, used: services=10,services.loadbalancers=0, limited: services=10,services.loadbalancers=0`), "by quota q for services,services.loadbalancers"},
-		{"rights", fixture.DeniedByRBAC(), "without the right to patch deployments"},
+		{"a missing permission", fixture.DeniedByRBAC(), "without the right to patch deployments"},
 		{"a policy", fixture.Answered(422, "", `deployments.apps "web" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`), "by ValidatingAdmissionPolicy 'p'"},
 		{"a webhook", fixture.Answered(403, "", `admission webhook "a" denied the request: x "y" is forbidden: exceeded quota: q, r`), `by admission webhook "a"`},
 		{"a webhook that hangs", fixture.Answered(500, "InternalError", `Internal error occurred: failed calling webhook "a.b": failed to call webhook: x`), `at webhook "a.b"`},
-		{"invalid", fixture.Invalid(), ""},
-		{"unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), ""},
+		{"an invalid object", fixture.Invalid(), ""},
+		{"an unavailable API server", fixture.Answered(503, "ServiceUnavailable", "later"), ""},
 	} {
 		if got := Cause(c.err); got != c.want {
 			t.Errorf("%s: %v, want %q", c.name, got, c.want)
@@ -44,7 +44,7 @@ func TestHasSameCause(t *testing.T) {
 		{"the same invalid field", fixture.Invalid(), fixture.Invalid(), true},
 		{"another webhook", denied("a", "no"), denied("b", "no"), false},
 		{"a quota after a missing right", fixture.DeniedByRBAC(), fixture.OverQuota(), false},
-		{"a webhook that names another", denied("a", "no"), denied("a", `admission webhook "b" denied the request: no`), true},
+		{"a webhook whose message names another webhook", denied("a", "no"), denied("a", `admission webhook "b" denied the request: no`), true},
 		{"other amounts of a quota", fixture.OverQuota(), overQuota("q", "count/deployments.apps=2"), true},
 		{"another quota", fixture.OverQuota(), overQuota("b", "count/deployments.apps=1"), false},
 		{"another resource of a quota", fixture.OverQuota(), overQuota("q", "pods=1"), false},

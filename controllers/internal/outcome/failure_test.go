@@ -34,10 +34,10 @@ var failureCases = []struct {
 }{
 	{"409, stale resourceVersion", fixture.StaleVersion(), FailureTransient},
 	{"409, field conflict", fixture.FieldConflict(), FailureTransient},
-	{"409, uid", fixture.UIDMismatch(), FailureTransient},
-	{"422, uid", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web",
+	{"409, UID mismatch", fixture.UIDMismatch(), FailureTransient},
+	{"422, UID mismatch", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web",
 		field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), "child-uid", "field is immutable")}), FailureTransient},
-	{"409, exists", apierrors.NewAlreadyExists(fixture.Deployments, "web"), FailureTransient},
+	{"409, already exists", apierrors.NewAlreadyExists(fixture.Deployments, "web"), FailureTransient},
 	{"429", apierrors.NewTooManyRequestsError("slow down"), FailureTransient},
 	{"429, from a proxy", fixture.Answered(http.StatusTooManyRequests, "", "slow down"), FailureTransient},
 	{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), FailureTransient},
@@ -48,31 +48,31 @@ var failureCases = []struct {
 	{"connection refused", &url.Error{Op: "Patch", URL: "https://api", Err: &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}}, FailureTransient},
 	{"connection lost", &url.Error{Op: "Patch", URL: "https://api", Err: io.ErrUnexpectedEOF}, FailureTransient},
 	{"no such host", &net.DNSError{Err: "no such host", Name: "api"}, FailureTransient},
-	{"deadline", fmt.Errorf("client rate limiter: %w", context.DeadlineExceeded), FailureTransient},
-	{"deadline, while the server answers", errors.Join(fixture.Invalid(), context.DeadlineExceeded), FailureTransient},
+	{"deadline exceeded", fmt.Errorf("client rate limiter: %w", context.DeadlineExceeded), FailureTransient},
+	{"deadline exceeded together with a 422", errors.Join(fixture.Invalid(), context.DeadlineExceeded), FailureTransient},
 	{"cancelled", context.Canceled, FailureTransient},
-	{"unknown", errors.New("surprise"), FailureTransient},
+	{"an unknown error", errors.New("surprise"), FailureTransient},
 
 	{"500, webhook", fixture.WebhookFailed(40522), FailureServer},
 	{"500, etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request timed out"), FailureServer},
 	{"a panic of the operator", ErrPanicked, FailureServer},
 
 	{"422", fixture.Invalid(), FailureInvalid},
-	{"B5: a value that looks like a policy", invalidLabel("ValidatingAdmissionPolicy x"), FailureInvalid},
-	{"B5: a value that looks like a denial", invalidLabel(`x "y" is forbidden: admission webhook "z" denied the request`), FailureInvalid},
-	{"B5: too large for etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large"), FailureInvalid},
-	{"B5: too large for the etcd client", fixture.Answered(http.StatusInternalServerError, "",
+	{"422, a value that looks like a policy's denial", invalidLabel("ValidatingAdmissionPolicy x"), FailureInvalid},
+	{"422, a value that looks like a webhook's denial", invalidLabel(`x "y" is forbidden: admission webhook "z" denied the request`), FailureInvalid},
+	{"500, too large for etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large"), FailureInvalid},
+	{"500, too large for the etcd client", fixture.Answered(http.StatusInternalServerError, "",
 		"rpc error: code = ResourceExhausted desc = trying to send message larger than max (2200000 vs. 2097152)"), FailureInvalid},
 	{"400", apierrors.NewBadRequest("Deployment in version v1 cannot be handled as a Deployment"), FailureInvalid},
 	{"413", apierrors.NewRequestEntityTooLargeError("limit is 3145728"), FailureInvalid},
 	{"500, typed patch", fixture.Untyped(), FailureInvalid},
-	{"does not fit the schema here", fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid), FailureInvalid},
+	{"a schema violation that the operator finds itself", fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid), FailureInvalid},
 
 	{"403, RBAC", fixture.DeniedByRBAC(), FailureForbidden},
 	{"403, quota", fixture.OverQuota(), FailureForbidden},
 	{"403, webhook", fixture.Answered(http.StatusForbidden, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
 	{"400, webhook", fixture.Answered(http.StatusBadRequest, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
-	{"400, about a webhook", fixture.Answered(http.StatusBadRequest, "", `admission webhook "check.example.com" is no name`), FailureInvalid},
+	{"400, a message that only mentions a webhook", fixture.Answered(http.StatusBadRequest, "", `admission webhook "check.example.com" is no name`), FailureInvalid},
 	{"422, admission policy", fixture.DeniedByAdmissionPolicy(), FailureForbidden},
 
 	{"403, namespace terminating", fixture.NamespaceTerminating(), FailureTerminating},
@@ -88,7 +88,7 @@ func TestClassify(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			for _, err := range []error{c.err, fmt.Errorf("applying: %w", c.err)} {
 				if got := Classify(err); got != c.want {
-					t.Errorf("classify(%v) = %s, want %s", err, got, c.want)
+					t.Errorf("Classify(%v) = %s, want %s", err, got, c.want)
 				}
 			}
 		})
@@ -153,25 +153,25 @@ func TestSchedule(t *testing.T) {
 }
 
 // TestEventsToCome: what an event ends needs no try before it.
-func TestEventsToCome(t *testing.T) {
+func TestIsLostRaceAndIsLocal(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		err             error
 		isAwaited, ends bool
 	}{
-		{"read from a cache that is behind", fmt.Errorf("reading: %w", ErrStale), true, false},
+		{"a read from a stale cache", fmt.Errorf("reading: %w", ErrStale), true, false},
 		{"409, stale resourceVersion", fixture.StaleVersion(), true, false},
 		{"404", apierrors.NewNotFound(fixture.Deployments, "web"), true, false},
 		{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), false, false},
 		{"409, denied by a webhook", fixture.Answered(http.StatusConflict, metav1.StatusReasonConflict, `admission webhook "check.example.com" denied the request: no`), false, false},
-		{"does not fit the schema here", fmt.Errorf("%w: duplicate", ownership.ErrInvalid), false, true},
+		{"a schema violation that the operator finds itself", fmt.Errorf("%w: duplicate", ownership.ErrInvalid), false, true},
 		{"a partial object that cannot be read", fmt.Errorf("reading: %w", &partial.InvalidError{}), false, true},
 	} {
 		if got := IsLostRace(c.err); got != c.isAwaited {
-			t.Errorf("%s: an event is on its way: %t", c.name, got)
+			t.Errorf("%s: IsLostRace is %t", c.name, got)
 		}
 		if got := IsLocal(c.err); got != c.ends {
-			t.Errorf("%s: only an event can end it: %t", c.name, got)
+			t.Errorf("%s: IsLocal is %t", c.name, got)
 		}
 	}
 }
@@ -191,12 +191,12 @@ func TestFailureReason(t *testing.T) {
 }
 
 // TestServerWords: what was wrapped around them on the way says nothing to users.
-func TestServerWords(t *testing.T) {
+func TestServerMessageOmitsWrapping(t *testing.T) {
 	if got, want := ServerMessage(fmt.Errorf("applying: %w", fixture.OverQuota())), fixture.OverQuota().Error(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	if got := ServerMessage(fixture.Answered(http.StatusInternalServerError, "", "")); got != fixture.Answered(http.StatusInternalServerError, "", "").Error() {
-		t.Errorf("an answer without words: %q", got)
+		t.Errorf("a response without a message: %q", got)
 	}
 	if got := ServerMessage(errors.New("plain")); got != "plain" {
 		t.Errorf("got %q", got)
