@@ -38,7 +38,7 @@ func TestBudget(t *testing.T) {
 
 	throttled := (*ThrottledError)(nil)
 	if err := b.Spend(Deferrable, later); !errors.As(err, &throttled) || throttled.Wait != 11*options.Interval {
-		t.Errorf("refused with %v, want to wait for one more than the rest", err)
+		t.Errorf("got %v, want to wait until one write more than the reserve is available", err)
 	}
 	if err := b.Spend(Deferrable, later.Add(throttled.Wait)); err != nil {
 		t.Errorf("after the wait: %v", err)
@@ -48,14 +48,14 @@ func TestBudget(t *testing.T) {
 
 	b.Fill(options, [sha256.Size]byte{1})
 	if got := afford(b, Required, later); got != 0 {
-		t.Errorf("the same spec brings %d writes", got)
+		t.Errorf("the same spec allows %d writes", got)
 	}
 	b.Fill(options, [sha256.Size]byte{2})
 	if got := afford(b, Required, later); got != options.Burst {
-		t.Errorf("a new spec brings %d writes, want %d", got, options.Burst)
+		t.Errorf("a new spec allows %d writes, want %d", got, options.Burst)
 	}
 	if got := afford(b, Required, later.Add(time.Hour)); got != options.Burst {
-		t.Errorf("%d writes after a long rest: it is to have a bound", got)
+		t.Errorf("%d writes after a long idle time, want the burst", got)
 	}
 }
 

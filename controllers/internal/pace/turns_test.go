@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-func TestTurns(t *testing.T) {
+func TestSlowNamespacesDoNotBlockOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		key := func(namespace, name string) client.ObjectKey {
 			return client.ObjectKey{Namespace: namespace, Name: name}
@@ -19,7 +19,7 @@ func TestTurns(t *testing.T) {
 			begun := time.Now()
 			wait, ok := turns.Take(key(namespace, name))
 			if ok != want || ok && wait != 0 || !ok && (wait < slow/2 || wait > slow) {
-				t.Errorf("%s/%s: %t, to ask again in %s", namespace, name, ok, wait)
+				t.Errorf("%s/%s: %t, retry in %s", namespace, name, ok, wait)
 			}
 			if waited := time.Since(begun); waited != waits {
 				t.Errorf("%s/%s: waited %s, want %s", namespace, name, waited, waits)
@@ -60,13 +60,13 @@ func TestTurns(t *testing.T) {
 		}
 		end("hangs", "a", "b", "c", "d")
 		if len(turns.running) > 0 || len(turns.slots) > 0 || len(turns.slowUntil) > 0 {
-			t.Errorf("left: %v", turns)
+			t.Errorf("state is left after all turns have ended: %v", turns)
 		}
 	})
 }
 
 // TestSlowNamespaces: one slow reconcile at a time is always allowed, and who was slow is remembered.
-func TestSlowNamespaces(t *testing.T) {
+func TestSlowNamespaceGetsOneTurn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		first, second := client.ObjectKey{Namespace: "hangs", Name: "a"}, client.ObjectKey{Namespace: "hangs", Name: "b"}
 		other := client.ObjectKey{Namespace: "works", Name: "a"}
@@ -76,11 +76,11 @@ func TestSlowNamespaces(t *testing.T) {
 		turns.End(first)
 		turns.Take(other)
 		if _, ok := turns.Take(first); !ok {
-			t.Error("a fast reconcile holds up the slow namespace")
+			t.Error("a fast reconcile blocks the slow namespace")
 		}
 		turns.End(other)
 		if _, ok := turns.Take(second); ok {
-			t.Error("it is forgotten that the namespace is slow")
+			t.Error("the slow namespace got a second turn")
 		}
 		turns.End(first)
 	})
@@ -89,7 +89,7 @@ func TestSlowNamespaces(t *testing.T) {
 		turns := NewTurns(1)
 		for range 2 {
 			if _, ok := turns.Take(only); !ok {
-				t.Error("where one is reconciled at a time, a slow namespace gets no turn")
+				t.Error("with a single slot, a slow namespace gets no turn")
 			}
 			time.Sleep(slow)
 			turns.End(only)
