@@ -97,7 +97,7 @@ func (l *lister) List(_ context.Context, list client.ObjectList, options ...clie
 	return l.err
 }
 
-func TestSchedule(t *testing.T) {
+func TestPodsAreListedWithBackOff(t *testing.T) {
 	api := &lister{pods: []corev1.Pod{podWith(t, container(pulling))}}
 	deployment := &appsv1.Deployment{
 		Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "web"}}},
