@@ -63,7 +63,7 @@ func (s *story) conflicts(managers ...string) {
 func TestAnnounceConflict(t *testing.T) {
 	s := newStory(t)
 	s.deployment.Outcome, s.deployment.Live = outcome.Created, fixture.Deployment(fixture.Counts(0, 0, 0))
-	s.step("first sync, pods to come")
+	s.step("first sync, before the pods exist")
 	s.deployment.Outcome, s.deployment.Live = outcome.Unchanged, fixture.Deployment()
 	s.step("rolled out", "Normal RolledOut")
 	s.conflicts("kubectl")
@@ -71,16 +71,16 @@ func TestAnnounceConflict(t *testing.T) {
 	s.conflicts("hpa", "kubectl")
 	s.step("one more manager", "Warning FieldConflict")
 	s.conflicts("hpa")
-	s.step("one manager less", "Warning FieldConflict")
+	s.step("one manager fewer", "Warning FieldConflict")
 	s.conflicts()
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1))
-	s.step("cleared, and the change that it held up rolls out", "Normal Synced")
+	s.step("the conflict is resolved, and the blocked change rolls out", "Normal Synced")
 	s.deployment.Live = fixture.Deployment()
 	s.step("rolled out", "Normal RolledOut")
 }
 
 func TestAnnounceFirstSync(t *testing.T) {
-	newStory(t).step("all there already, as after an upgrade from another operator", "Normal RolledOut")
+	newStory(t).step("the children are already rolled out, as after an upgrade from another operator", "Normal RolledOut")
 
 	s := newStory(t)
 	s.conflicts("kubectl")
@@ -91,48 +91,48 @@ func TestAnnounceSynced(t *testing.T) {
 	s := newStory(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Outcome, s.deployment.Message = outcome.NameTaken, "exists"
-	s.step("refused", "Warning ResourceExists")
+	s.step("the name is taken", "Warning ResourceExists")
 	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.DeniedByRBAC()
 	s.step("forbidden", "Warning Forbidden")
 	s.deployment.Err = fixture.WebhookFailed(1)
 	s.step("server failed", "Warning ApplyFailed")
 	s.deployment.Outcome = outcome.Terminating
-	s.step("terminating: nobody could read them")
+	s.step("a terminating namespace gets no Events")
 	s.deployment.Outcome = outcome.Paused
-	s.step("paused is not alarming", "Normal Paused")
+	s.step("a pause is not a warning", "Normal Paused")
 	s.deployment.Outcome = outcome.Unchanged
 	s.app.Spec.Paused = true
-	s.step("paused, but as wanted", "Normal Paused", "Normal RolledOut")
+	s.step("paused with children in sync", "Normal Paused", "Normal RolledOut")
 	s.app.Spec.Paused = false
 	s.step("no longer paused", "Normal Synced")
 	s.app.Generation++
 	s.service.Outcome = outcome.Deleted
-	s.step("another spec is applied, which only changes the message")
+	s.step("a new spec changes only the message")
 	s.service.Outcome, s.service.Err = outcome.Rejected, fixture.Invalid()
-	s.step("the Service counts as well", "Warning Invalid")
+	s.step("the Service is invalid", "Warning Invalid")
 }
 
 func TestAnnounceReady(t *testing.T) {
 	s := newStory(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1))
-	s.step("rolling out: no Event for what is usual")
+	s.step("a rollout in progress causes no Event")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1), fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
-	s.step("stuck", "Warning ProgressDeadlineExceeded")
+	s.step("the rollout is stuck", "Warning ProgressDeadlineExceeded")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 2, 2), fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
-	s.step("still stuck, with other numbers")
+	s.step("the rollout is still stuck, with other counts")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate"))
-	s.step("pods refused", "Warning ReplicaFailure")
+	s.step("pods are rejected", "Warning ReplicaFailure")
 	s.deployment.Live = fixture.Deployment()
 	s.step("rolled out", "Normal RolledOut")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
-	s.step("scaled to zero: as ready as before, if for another reason")
+	s.step("a scale to zero leaves the Application Ready")
 	s.deployment.Live = nil
-	s.step("the Deployment is gone: another is created at once")
+	s.step("a deleted Deployment causes no Event")
 }
 
 // TestU6EventOnTheChild: describe shows on a child that it is contested.
-func TestU6EventOnTheChild(t *testing.T) {
+func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
 	s := newStory(t)
@@ -151,7 +151,7 @@ func TestU6EventOnTheChild(t *testing.T) {
 }
 
 // TestEventOnUndoneChild: somebody can undo the operator's writes without owning a field.
-func TestEventOnUndoneChild(t *testing.T) {
+func TestEventIsRepeatedOnRevertedChild(t *testing.T) {
 	for word, want := range map[outcome.Action]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
 		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: word, Live: fixture.Deployment()}}
 		(&Reporter{Recorder: recorder}).announceContested(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
@@ -175,7 +175,7 @@ func TestLogNamesConflicts(t *testing.T) {
 }
 
 // TestAnnounceNote: the API server refuses Events whose note is longer than 1024 bytes.
-func TestAnnounceNote(t *testing.T) {
+func TestEventNoteIsTruncated(t *testing.T) {
 	for _, message := range []string{strings.Repeat("ä", 1000), "odd" + strings.Repeat("ä", 1000), strings.Repeat("100%s ", 400)} {
 		recorder := &fixture.Recorder{T: t}
 		(&Reporter{Recorder: recorder}).announce(t.Context(), fixture.App(), &v1alpha1.ApplicationStatus{}, "Warning", &metav1.Condition{Reason: "Invalid", Message: message})
@@ -191,7 +191,7 @@ func TestAnnounceNote(t *testing.T) {
 }
 
 // TestAnnounceOnce: where another manager holds a part of the status, the live status never becomes the derived one.
-func TestAnnounceOnce(t *testing.T) {
+func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
 	s := newStory(t)
@@ -206,7 +206,7 @@ func TestAnnounceOnce(t *testing.T) {
 }
 
 // TestAnnounceNextFailure: a mistake in the spec may follow another, but the API server may answer in other words at each try.
-func TestAnnounceNextFailure(t *testing.T) {
+func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
 	s := newStory(t)
 	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.Answered(422, "", "mistake A")
 	s.step("a mistake", "Warning Invalid")
@@ -223,7 +223,7 @@ func TestAnnounceNextFailure(t *testing.T) {
 }
 
 // TestAnnounceRollOutOnce: pods come and go, and only a new spec, or the end of a failure, makes a roll-out of that.
-func TestAnnounceRollOutOnce(t *testing.T) {
+func TestRolloutIsAnnouncedOnce(t *testing.T) {
 	recorder, mem, s := &fixture.Recorder{T: t}, &Memory{}, newStory(t)
 	s.app.Generation = 1
 	stuck := fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")
@@ -233,18 +233,18 @@ func TestAnnounceRollOutOnce(t *testing.T) {
 		live       *appsv1.Deployment
 		want       []string
 	}{
-		{"first pods", 1, fixture.Deployment(fixture.Counts(0, 0, 0)), nil},
+		{"the first pods are pending", 1, fixture.Deployment(fixture.Counts(0, 0, 0)), nil},
 		{"rolled out", 1, fixture.Deployment(), []string{"Normal RolledOut"}},
 		{"a pod restarts", 1, fixture.Deployment(fixture.Counts(4, 4, 3)), nil},
-		{"it is back", 1, fixture.Deployment(), nil},
+		{"the pod is available again", 1, fixture.Deployment(), nil},
 		{"a spec that changes no pod", 2, fixture.Deployment(), nil},
 		{"a pod restarts again", 2, fixture.Deployment(fixture.Counts(4, 4, 3)), nil},
-		{"and is back", 2, fixture.Deployment(), nil},
+		{"the pod is available once more", 2, fixture.Deployment(), nil},
 		{"another image", 3, fixture.Deployment(fixture.Counts(4, 1, 1)), nil},
-		{"rolled out, too", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
-		{"stuck", 3, fixture.Deployment(fixture.Counts(4, 1, 1), stuck), []string{"Warning ProgressDeadlineExceeded"}},
-		{"on its way", 3, fixture.Deployment(fixture.Counts(4, 1, 1)), nil},
-		{"recovered", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
+		{"the new image has rolled out", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
+		{"the rollout is stuck", 3, fixture.Deployment(fixture.Counts(4, 1, 1), stuck), []string{"Warning ProgressDeadlineExceeded"}},
+		{"the rollout resumes", 3, fixture.Deployment(fixture.Counts(4, 1, 1)), nil},
+		{"the rollout has recovered", 3, fixture.Deployment(), []string{"Normal RolledOut"}},
 	} {
 		s.app.Generation, s.deployment.Live, recorder.Events = step.generation, step.live, nil
 		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
@@ -257,7 +257,7 @@ func TestAnnounceRollOutOnce(t *testing.T) {
 }
 
 // TestAnnounceConflictSet: Events that differ in nothing but their note are folded into one by the API machinery.
-func TestAnnounceConflictSet(t *testing.T) {
+func TestConflictSetsHaveDistinctReferences(t *testing.T) {
 	conflict := func(kind, field string) v1alpha1.FieldConflict {
 		return v1alpha1.FieldConflict{Kind: kind, Name: "web", Field: field, Manager: "kubectl"}
 	}
@@ -277,6 +277,6 @@ func TestAnnounceConflictSet(t *testing.T) {
 		t.Errorf("with a second owner, and a field of another object (-want +got):\n%s", diff)
 	}
 	if two := about(conflict("Deployment", ".spec.paused"), conflict("Deployment", ".spec.replicas")); cmp.Equal(one, two) {
-		t.Error("another set of conflicts is about the same")
+		t.Error("a different set of conflicts has the same reference")
 	}
 }

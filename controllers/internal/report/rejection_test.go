@@ -34,7 +34,7 @@ func TestIsDroppedVersion(t *testing.T) {
 }
 
 // TestDroppedVersionMessage: whatever the names are, the command that helps fits into an Event.
-func TestDroppedVersionMessage(t *testing.T) {
+func TestDroppedVersionMessageFitsIntoEvent(t *testing.T) {
 	app := fixture.App()
 	app.Name, app.Namespace = strings.Repeat("n", 63), strings.Repeat("s", 63)
 	for range 10 {
@@ -43,7 +43,7 @@ func TestDroppedVersionMessage(t *testing.T) {
 	for _, words := range []string{"", "request to convert CR to an invalid group/version: " + app.ManagedFields[0].APIVersion} {
 		message := droppedVersionMessage(app, words)
 		if strings.Contains(message, "managedFields, of ") != (words != "") {
-			t.Errorf("entries are to be named exactly if the answer %q has their version: %s", words, message)
+			t.Errorf("the message must name entries if and only if the response %q has their version: %s", words, message)
 		}
 		if len(message) > maxNote || !strings.HasSuffix(message, " | kubectl replace -f -") {
 			t.Errorf("%d bytes: %s", len(message), message)

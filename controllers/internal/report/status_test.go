@@ -13,7 +13,7 @@ import (
 )
 
 // TestContestedStatusIsOthersOwn: a condition of another controller, and what it needs to have one, is no contest.
-func TestContestedStatusIsOthersOwn(t *testing.T) {
+func TestStatusConflictsIgnoreForeignConditions(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
 		t.Fatal(err)
@@ -40,22 +40,22 @@ func TestContestedStatusIsOthersOwn(t *testing.T) {
 		fields = append(fields, c.Field)
 	}
 	if len(fields) != 2 || fields[0] != ".status.conditions[type=\"Stalled\"]" || fields[1] != ".status.phase" {
-		t.Errorf("contested are %v, want the condition Stalled as a whole, and the phase", fields)
+		t.Errorf("the conflicting fields are %v, want the condition Stalled as a whole, and the phase", fields)
 	}
 }
 
 // TestPurpose: that the Deployment controller has seen a change is no write of its own, but told with the first counts.
-func TestPurpose(t *testing.T) {
+func TestPriorityOfStatusChange(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		change func(*v1alpha1.ApplicationStatus)
 		want   pace.Priority
 	}{
-		{"a condition is of a newer generation", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].ObservedGeneration++ }, pace.Deferrable},
-		{"the status is", func(s *v1alpha1.ApplicationStatus) { s.ObservedGeneration++ }, pace.Required},
-		{"another reason", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Reason = "Other" }, pace.Required},
-		{"another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.Required},
-		{"a condition less", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.Required},
+		{"a condition has a newer generation", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].ObservedGeneration++ }, pace.Deferrable},
+		{"the status has a newer generation", func(s *v1alpha1.ApplicationStatus) { s.ObservedGeneration++ }, pace.Required},
+		{"a condition has another reason", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Reason = "Other" }, pace.Required},
+		{"a condition has another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.Required},
+		{"a condition is removed", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.Required},
 	} {
 		live := &v1alpha1.ApplicationStatus{ObservedGeneration: 2, Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, ObservedGeneration: 1}}}
 		derived := live.DeepCopy()
