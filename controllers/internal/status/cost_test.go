@@ -22,7 +22,7 @@ func list(size int, format string) string {
 }
 
 // TestC4: what is told of a child takes memory in proportion to the spec, whatever stands in that.
-func TestC4(t *testing.T) {
+func TestDeriveAllocatesLinearly(t *testing.T) {
 	inContainers := func(app *v1alpha1.Application, containers string) {
 		app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":` + containers + `}}}}`)
 	}
@@ -35,12 +35,12 @@ func TestC4(t *testing.T) {
 			inContainers(app, list(size, `{"name":"c#","tty":true}`))
 			return nil
 		}},
-		{"ports of a Service that lead nowhere", 200, func(app *v1alpha1.Application, size int) []ownership.Conflict {
+		{"Service ports without a target", 200, func(app *v1alpha1.Application, size int) []ownership.Conflict {
 			inContainers(app, list(size, `{"name":"c#","image":"i"}`))
 			app.Spec.Service = fixture.RawJSON(`{"spec":{"ports":` + list(size, `{"name":"p#","port":1#,"targetPort":"none"}`) + `}}`)
 			return nil
 		}},
-		{"contested annotations", 200, func(app *v1alpha1.Application, size int) (conflicts []ownership.Conflict) {
+		{"conflicting annotations", 200, func(app *v1alpha1.Application, size int) (conflicts []ownership.Conflict) {
 			annotations := map[string]string{}
 			for n := range size {
 				annotations[fmt.Sprintf("a%d", n)] = "v"

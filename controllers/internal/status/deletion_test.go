@@ -12,7 +12,7 @@ import (
 )
 
 // TestR14: an Application that is being deleted is not ready, and names what it waits for.
-func TestR14(t *testing.T) {
+func TestDeletionStatusNamesPendingFinalizers(t *testing.T) {
 	service := fixture.Service()
 	service.SetGroupVersionKind(desired.ServiceKind.GroupVersionKind)
 	service.Finalizers = []string{metav1.FinalizerDeleteDependents, "service.kubernetes.io/load-balancer-cleanup"}
@@ -24,13 +24,13 @@ func TestR14(t *testing.T) {
 		children   []ownership.Object
 		message    string
 	}{
-		{"in the foreground", []string{metav1.FinalizerDeleteDependents}, []ownership.Object{service}, "for the garbage collector to delete its children first: " +
+		{"foreground deletion, with a child that has a finalizer", []string{metav1.FinalizerDeleteDependents}, []ownership.Object{service}, "for the garbage collector to delete its children first: " +
 			"Service web (with the finalizer service.kubernetes.io/load-balancer-cleanup)"},
-		{"with a child that only has to go", []string{metav1.FinalizerDeleteDependents}, []ownership.Object{deployment},
+		{"foreground deletion, with a child that has no finalizer", []string{metav1.FinalizerDeleteDependents}, []ownership.Object{deployment},
 			"for the garbage collector to delete its children first: Deployment web"},
-		{"its children are gone", []string{metav1.FinalizerDeleteDependents}, nil, "for the garbage collector to delete its children first"},
-		{"leaving them", []string{metav1.FinalizerOrphanDependents}, []ownership.Object{service}, "for the garbage collector to orphan its children"},
-		{"by others", []string{"example.com/guard", "example.com/backup"}, nil,
+		{"foreground deletion, after the children are gone", []string{metav1.FinalizerDeleteDependents}, nil, "for the garbage collector to delete its children first"},
+		{"the garbage collector orphans the children", []string{metav1.FinalizerOrphanDependents}, []ownership.Object{service}, "for the garbage collector to orphan its children"},
+		{"finalizers of other controllers", []string{"example.com/guard", "example.com/backup"}, nil,
 			"for the owner of the finalizer example.com/backup to remove it, and for the owner of the finalizer example.com/guard to remove it"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -23,60 +23,60 @@ func TestHints(t *testing.T) {
 		name, spec string
 		want       []string
 	}{
-		{"nothing", `{image: a, port: 80, expose: ClusterIP, readinessProbe: {httpGet: {port: app}}, livenessProbe: {tcpSocket: {port: 81}}}`, nil},
-		{"a probe of a port that is called otherwise", `{image: a, port: 80, readinessProbe: {httpGet: {port: http}}, livenessProbe: {tcpSocket: {port: http}}}`, []string{noHTTP}},
+		{"a spec without problems", `{image: a, port: 80, expose: ClusterIP, readinessProbe: {httpGet: {port: app}}, livenessProbe: {tcpSocket: {port: 81}}}`, nil},
+		{"a probe that uses an unknown port name", `{image: a, port: 80, readinessProbe: {httpGet: {port: http}}, livenessProbe: {tcpSocket: {port: http}}}`, []string{noHTTP}},
 		{
 			"a port that spec.deployment renames",
 			`{image: a, port: 80, readinessProbe: {httpGet: {port: app}}, deployment: {spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 80, name: http}]}]}}}}}`,
 			[]string{"A probe of container app uses port app, but the container has only http: set spec.portName to it, or correct the probe"},
 		},
-		{"a probe by TCP", `{image: a, port: 80, livenessProbe: {tcpSocket: {port: http}}}`, []string{noHTTP}},
+		{"a TCP probe that uses an unknown port name", `{image: a, port: 80, livenessProbe: {tcpSocket: {port: http}}}`, []string{noHTTP}},
 		{
-			"a probe without a port", `{image: a, readinessProbe: {httpGet: {port: http}}}`,
+			"a probe of a container without ports", `{image: a, readinessProbe: {httpGet: {port: http}}}`,
 			[]string{"A probe of container app uses port http, but the container has no port with a name: give a port of the container that name, or correct the probe"},
 		},
 		{
-			"a probe of another container",
+			"a probe of a second container",
 			`{image: a, port: 80, deployment: {spec: {template: {spec: {containers: [{name: side, image: b, startupProbe: {httpGet: {port: stop}}}]}}}}}`,
 			[]string{"A probe of container side uses port stop, but the container has no port with a name: give a port of the container that name, or correct the probe"},
 		},
 		{
-			"a Service that leads nowhere", `{image: a, port: 80, expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90, targetPort: metrics}]}}}`,
+			"a Service port whose target does not exist", `{image: a, port: 80, expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90, targetPort: metrics}]}}}`,
 			[]string{"Port 90 of Service web leads to TCP port metrics, which no container has: give a port of a container that name, or correct targetPort"},
 		},
-		{"a port by its number, beside one without a name", `{image: a, port: 8080, portName: "", expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90}]}}}`, nil},
-		{"a Service of other pods", `{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: proxy}, ports: [{name: m, port: 90, targetPort: metrics}]}}}`, nil},
+		{"a numeric target beside an unnamed container port", `{image: a, port: 8080, portName: "", expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90}]}}}`, nil},
+		{"a Service that selects other pods", `{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: proxy}, ports: [{name: m, port: 90, targetPort: metrics}]}}}`, nil},
 		{
-			"a second port to the same", `{image: a, port: 8080, expose: LoadBalancer, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}`,
+			"two Service ports with the same target", `{image: a, port: 8080, expose: LoadBalancer, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}`,
 			[]string{"Ports 80 and 8080 of Service web both lead to spec.port: to have only the first, set spec.servicePort to 80; to have both, set it to 8080"},
 		},
-		{"both on purpose", `{image: a, port: 8080, servicePort: 8080, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 80, targetPort: 8080}]}}}`, nil},
+		{"two Service ports with the same target, and an explicit servicePort", `{image: a, port: 8080, servicePort: 8080, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 80, targetPort: 8080}]}}}`, nil},
 		{
-			"a port of another protocol than the one of that name", `{image: a, port: 8443, expose: ClusterIP, service: {spec: {ports: [{name: h3, port: 443, protocol: UDP, targetPort: app}]}}}`,
+			"a Service port whose named target has another protocol", `{image: a, port: 8443, expose: ClusterIP, service: {spec: {ports: [{name: h3, port: 443, protocol: UDP, targetPort: app}]}}}`,
 			[]string{"Port 443 of Service web leads to UDP port app, which no container has: give a port of a container that name, or correct targetPort"},
 		},
-		{"two protocols", `{image: a, port: 5353, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 53, protocol: UDP, targetPort: 5353}]}}}`, nil},
+		{"two Service ports with the same target and different protocols", `{image: a, port: 5353, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 53, protocol: UDP, targetPort: 5353}]}}}`, nil},
 		{
-			"another port of a headless Service", `{image: a, port: 8080, servicePort: 80, expose: ClusterIP, service: {spec: {clusterIP: None}}}`,
+			"a headless Service whose servicePort differs from port", `{image: a, port: 8080, servicePort: 80, expose: ClusterIP, service: {spec: {clusterIP: None}}}`,
 			[]string{"Service web is headless, so its clients reach port 8080 of the pods, not 80: set spec.servicePort to 8080"},
 		},
 		{
-			"another port of a headless Service, in spec.service",
+			"a headless Service with a port in spec.service that differs from its target",
 			`{image: a, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None, ports: [{name: m, port: 90, targetPort: 9090}]}}}`,
 			[]string{"Service web is headless, so its clients reach port 9090 of the pods, not 90: correct it in spec.service"},
 		},
 		{
-			"the main port of a headless Service, led elsewhere by spec.service",
+			"a headless Service whose main port is retargeted by spec.service",
 			`{image: a, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None, ports: [{port: 8080, targetPort: 9090}]}}}`,
 			[]string{"Service web is headless, so its clients reach port 9090 of the pods, not 8080: correct it in spec.service"},
 		},
-		{"the same port of a headless Service", `{image: a, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None, ports: [{name: m, port: 90}]}}}`, nil},
+		{"a headless Service whose ports equal their targets", `{image: a, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None, ports: [{name: m, port: 90}]}}}`, nil},
 		{
-			"the main container under another name", `{image: a, deployment: {spec: {template: {spec: {containers: [{name: web, tty: true}]}}}}}`,
+			"a second container without an image", `{image: a, deployment: {spec: {template: {spec: {containers: [{name: web, tty: true}]}}}}}`,
 			[]string{"Container web has no image, and the one that runs spec.image is called app: write name: app, or set spec.containerName to web"},
 		},
 		{
-			"the same, with its image", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a, args: [b], env: [{name: A, value: a}]}]}}}}}`,
+			"a second container with the same image and arguments", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a, args: [b], env: [{name: A, value: a}]}]}}}}}`,
 			[]string{"Containers app and web both run spec.image: to have only the second, set spec.containerName to web, and remove its image from spec.deployment"},
 		},
 		{
@@ -85,7 +85,7 @@ func TestHints(t *testing.T) {
 				"remove it with the next release, because a change of the pod template replaces the pods"},
 		},
 		{
-			"annotations of controllers",
+			"annotations that controllers update",
 			`{image: a, port: 80, expose: ClusterIP, deployment: {metadata: {annotations: {deployment.kubernetes.io/revision: "3"}}}, service: {metadata: {annotations: {cloud.google.com/neg-status: "{}"}}}}`,
 			[]string{
 				"Annotation deployment.kubernetes.io/revision in spec.deployment has no effect once the Deployment controller updates it: remove it",
@@ -99,9 +99,9 @@ func TestHints(t *testing.T) {
 				"spec.service.spec.externalName has no effect, because the Service selects the pods of the Application: remove the field",
 			},
 		},
-		{"the address of a load balancer", `{image: a, port: 80, expose: LoadBalancer, service: {spec: {loadBalancerIP: 192.0.2.1}}}`, nil},
-		{"other arguments", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
-		{"another environment", `{image: a, env: [{name: A, value: a}], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
+		{"loadBalancerIP on a LoadBalancer Service", `{image: a, port: 80, expose: LoadBalancer, service: {spec: {loadBalancerIP: 192.0.2.1}}}`, nil},
+		{"a second container with the same image and other arguments", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
+		{"a second container with the same image and another environment", `{image: a, env: [{name: A, value: a}], deployment: {spec: {template: {spec: {containers: [{name: web, image: a}]}}}}}`, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app := fixture.App()
@@ -111,7 +111,7 @@ func TestHints(t *testing.T) {
 			}
 			planned := []*outcome.Result{contestedChild(t, app, "Deployment"), contestedChild(t, app, "Service")}
 			if diff := cmp.Diff(c.want, Hints(app, planned...)); diff != "" {
-				t.Errorf("before they are applied (-want +got):\n%s", diff)
+				t.Errorf("hints before the apply (-want +got):\n%s", diff)
 			}
 			// A child that is as wanted need not have an intent.
 			for i, live := range []outcome.Result{{Live: &appsv1.Deployment{}}, {Live: &corev1.Service{}}} {
@@ -124,7 +124,7 @@ func TestHints(t *testing.T) {
 				planned[i] = &live
 			}
 			if diff := cmp.Diff(c.want, Hints(app, planned...)); diff != "" {
-				t.Errorf("once they are applied (-want +got):\n%s", diff)
+				t.Errorf("hints after the apply (-want +got):\n%s", diff)
 			}
 			status := Derive(app, "", fixture.Start, planned[0], planned[1])
 			for _, message := range []string{fixture.Condition(t, status, "Synced").Message, status.Message} {
@@ -137,7 +137,7 @@ func TestHints(t *testing.T) {
 }
 
 // TestHintsHeedOthers: what another manager adds is there, and what it gets wrong is its own.
-func TestHintsHeedOthers(t *testing.T) {
+func TestHintsConsiderFieldsOfOtherManagers(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":[{"name":"side","tty":true}]}}}}`)
 	deployment := contestedChild(t, app, "Deployment")
@@ -153,12 +153,12 @@ func TestHintsHeedOthers(t *testing.T) {
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
 	if got := Hints(app, deployment); len(got) > 0 {
-		t.Errorf("of a child that is not to be written: %q", got)
+		t.Errorf("hints for a child with conflicts: %q", got)
 	}
 }
 
 // TestHintsHeedPortsOfOthers: the spec could not have them, since their owner has them already.
-func TestHintsHeedPortsOfOthers(t *testing.T) {
+func TestHintsIgnorePortsOfOtherManagers(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
 	deployment, service := unchangedResults()
@@ -170,12 +170,12 @@ func TestHintsHeedPortsOfOthers(t *testing.T) {
 	}
 	app.Spec.Service = fixture.RawJSON(`{"spec":{"ports":[{"port":80,"targetPort":8080},{"port":90,"targetPort":"theirs"}]}}`)
 	if got := Hints(app, deployment, service); len(got) != 2 {
-		t.Errorf("in the spec: %q", got)
+		t.Errorf("hints for the same ports in the spec: %q", got)
 	}
 }
 
 // TestHintsOnYieldedPortName: somebody has renamed the container's port, so the Service reaches no pod.
-func TestHintsOnYieldedPortName(t *testing.T) {
+func TestHintWhenPortNameIsYielded(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
 	deployment, service := unchangedResults()

@@ -17,7 +17,7 @@ import (
 )
 
 // TestFixedMessage: what cannot be changed in a child takes another one.
-func TestFixedMessage(t *testing.T) {
+func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
 	for _, c := range []struct{ kind, field, words, want string }{
 		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which gives up its address: the operator then recreates it"},
 		{"Service", "spec.clusterIPs[0]", "Required value", ""},
@@ -33,7 +33,7 @@ func TestFixedMessage(t *testing.T) {
 }
 
 // TestR10: what a Service keeps though it left the spec is told, and what somebody owns, or the API server chose, is not.
-func TestR10(t *testing.T) {
+func TestKeptMessageNamesUnownedServiceValues(t *testing.T) {
 	const (
 		headless = ".spec.clusterIP None, which cannot be changed: delete the Service to recreate it"
 		dual     = ".spec.ipFamilyPolicy PreferDualStack, which spec.service can change"
@@ -47,14 +47,14 @@ func TestR10(t *testing.T) {
 		message   string
 		owner     string
 	}{
-		{"headless", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "type", keeps + headless, ""},
-		{"headless, as somebody wants it", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIP", "", ""},
-		{"headless, as the operator wanted it", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIP", keeps + headless, v1alpha1.FieldManager},
-		{"headless, by the other name", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIPs", "", ""},
-		{"two families", "192.0.2.1", corev1.IPFamilyPolicyPreferDualStack, "type", keeps + dual, ""},
-		{"two families, as somebody wants it", "192.0.2.1", corev1.IPFamilyPolicyPreferDualStack, "ipFamilyPolicy", "", ""},
-		{"both", corev1.ClusterIPNone, corev1.IPFamilyPolicyPreferDualStack, "type", keeps + headless + "; " + dual, ""},
-		{"what the API server chose", "192.0.2.1", corev1.IPFamilyPolicySingleStack, "type", "", ""},
+		{"an unowned clusterIP None is reported", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "type", keeps + headless, ""},
+		{"a clusterIP None of another manager is not reported", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIP", "", ""},
+		{"a clusterIP None that the operator is releasing is reported", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIP", keeps + headless, v1alpha1.FieldManager},
+		{"a clusterIP None that another manager owns as clusterIPs is not reported", corev1.ClusterIPNone, corev1.IPFamilyPolicySingleStack, "clusterIPs", "", ""},
+		{"an unowned dual-stack policy is reported", "192.0.2.1", corev1.IPFamilyPolicyPreferDualStack, "type", keeps + dual, ""},
+		{"a dual-stack policy of another manager is not reported", "192.0.2.1", corev1.IPFamilyPolicyPreferDualStack, "ipFamilyPolicy", "", ""},
+		{"two unowned values are both reported", corev1.ClusterIPNone, corev1.IPFamilyPolicyPreferDualStack, "type", keeps + headless + "; " + dual, ""},
+		{"the defaults of the API server are not reported", "192.0.2.1", corev1.IPFamilyPolicySingleStack, "type", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			result := contestedChild(t, fixture.App(), "Service")
@@ -72,7 +72,7 @@ func TestR10(t *testing.T) {
 }
 
 // TestKeptNodePorts: the ports of the nodes stay open after they have been asked for no more, unless somebody wants one of them.
-func TestKeptNodePorts(t *testing.T) {
+func TestKeptMessageNamesLeftoverNodePorts(t *testing.T) {
 	const owned = `{"f:spec":{"f:ports":{"k:{\"port\":80,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`
 	for _, c := range []struct {
 		name     string
@@ -81,11 +81,11 @@ func TestKeptNodePorts(t *testing.T) {
 		fields   string
 		told     bool
 	}{
-		{"left over", new(false), 30123, `{"f:spec":{"f:type":{}}}`, true},
-		{"as somebody wants it", new(false), 30123, owned, false},
-		{"none", new(false), 0, `{"f:spec":{"f:type":{}}}`, false},
-		{"asked for", new(true), 30123, `{"f:spec":{"f:type":{}}}`, false},
-		{"of another type", nil, 30123, `{"f:spec":{"f:type":{}}}`, false},
+		{"an unowned node port is reported", new(false), 30123, `{"f:spec":{"f:type":{}}}`, true},
+		{"a node port of another manager is not reported", new(false), 30123, owned, false},
+		{"a Service without node ports is not reported", new(false), 0, `{"f:spec":{"f:type":{}}}`, false},
+		{"a node port is not reported while allocation is enabled", new(true), 30123, `{"f:spec":{"f:type":{}}}`, false},
+		{"a node port of another Service type is not reported", nil, 30123, `{"f:spec":{"f:type":{}}}`, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			result := contestedChild(t, fixture.App(), "Service")
@@ -101,7 +101,7 @@ func TestKeptNodePorts(t *testing.T) {
 	}
 }
 
-func TestCostOfManyNodePorts(t *testing.T) {
+func TestKeptMessageAllocatesLinearly(t *testing.T) {
 	fixture.ExpectLinear(t, 100, func(size int) func() string {
 		live := fixture.Service()
 		live.Spec.AllocateLoadBalancerNodePorts, live.Spec.Ports = new(false), nil
@@ -116,7 +116,7 @@ func TestCostOfManyNodePorts(t *testing.T) {
 }
 
 // TestKeptWithMadeUpOwners: a Service whose deletion is held up gets here without a check of its size.
-func TestKeptWithMadeUpOwners(t *testing.T) {
+func TestKeptMessageSkipsOversizedManagedFields(t *testing.T) {
 	live := fixture.Service()
 	live.Spec.ClusterIP = corev1.ClusterIPNone
 	live.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("made-up", byApply, `{"v:[`+strings.Repeat("0,", 100_000)+`0]":{}}`)}

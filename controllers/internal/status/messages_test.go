@@ -37,8 +37,8 @@ func TestListConflicts(t *testing.T) {
 		conflicts []ownership.Conflict
 		want      string
 	}{
-		{"applied", []ownership.Conflict{{Field: image, Manager: "gitops", Operation: byApply}}, image + ` is owned by "gitops" (Apply)`},
-		{"through a subresource", []ownership.Conflict{replicasConflict}, `.spec.replicas is owned by "kubectl" (Update, subresource scale)`},
+		{"a manager that applies", []ownership.Conflict{{Field: image, Manager: "gitops", Operation: byApply}}, image + ` is owned by "gitops" (Apply)`},
+		{"a manager that updates a subresource", []ownership.Conflict{replicasConflict}, `.spec.replicas is owned by "kubectl" (Update, subresource scale)`},
 		{
 			"several managers of one field, in any order",
 			[]ownership.Conflict{
@@ -49,7 +49,7 @@ func TestListConflicts(t *testing.T) {
 			`.spec.replicas is owned by "hpa" (Update, subresource scale); ` + image + ` is owned by "gitops" (Apply) and "kubectl-edit" (Update)`,
 		},
 		{
-			"names that could be taken for a part of the sentence",
+			"manager names that contain punctuation",
 			[]ownership.Conflict{
 				{Field: ".a", Manager: `ops "night" team`, Operation: byApply},
 				{Field: ".b", Manager: `a, b: c; .spec.replicas is owned by d`, Operation: byApply},
@@ -59,12 +59,12 @@ func TestListConflicts(t *testing.T) {
 				`.metadata.annotations.example.com/a;b is owned by "` + strings.Repeat("m", 128) + `" (Update)`,
 		},
 		{
-			"one that excludes another",
+			"a field that excludes a desired field",
 			[]ownership.Conflict{{Field: ".b", Manager: "x", Operation: byApply, Against: ".a"}},
 			`.b is owned by "x" (Apply), and excludes the desired .a`,
 		},
-		{"nobody named", []ownership.Conflict{{Field: ".spec.replicas"}}, ".spec.replicas is owned by a manager without a name"},
-		{"an env entry", []ownership.Conflict{{Field: `.spec.template.spec.containers[name="app"].env[name="A.B"].value`, Manager: "x", Operation: byApply}},
+		{"a manager without a name", []ownership.Conflict{{Field: ".spec.replicas"}}, ".spec.replicas is owned by a manager without a name"},
+		{"an environment variable", []ownership.Conflict{{Field: `.spec.template.spec.containers[name="app"].env[name="A.B"].value`, Manager: "x", Operation: byApply}},
 			`.spec.template.spec.containers[name="app"].env[name="A.B"].value is owned by "x" (Apply)`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -136,7 +136,7 @@ func contestedObjects(t *testing.T) map[string]ownership.Object {
 }
 
 // TestAdvice: a message offers just the ways out that there are.
-func TestAdvice(t *testing.T) {
+func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 	const (
 		container   = `.spec.template.spec.containers[name="app"].`
 		set         = "set the spec to the live value (kubectl application keep)"
@@ -166,26 +166,26 @@ func TestAdvice(t *testing.T) {
 	}{
 		{"a field of the spec", []string{".spec.replicas"}, "For each field, " + both},
 		{"several fields of the spec", []string{".spec.replicas", container + "args"}, "For each field, " + both},
-		{"the value of a variable, which goes with its entry", []string{container + `env[name="A"].value`}, "For each field, " + set + remove + keepEntry + apply},
+		{"the value of a variable", []string{container + `env[name="A"].value`}, "For each field, " + set + remove + keepEntry + apply},
 		{
-			"a variable that is there twice", []string{container + `env[name="A"]`},
+			"a variable that occurs twice in the live list", []string{container + `env[name="A"]`},
 			"For each field, leave only the entry of the spec in the live list" + remove + apply,
 		},
 		{
-			"one of spec.deployment that is there twice", []string{container + `env[name="B"]`},
+			"a variable of spec.deployment that occurs twice in the live list", []string{container + `env[name="B"]`},
 			"For each field, leave only the entry of the spec in the live list, or remove it from spec.deployment" + apply,
 		},
-		{"one that must be there", []string{container + "image"}, "For each field, " + onlySet},
-		{"one whose name begins like it", []string{container + "imagePullPolicy"}, "For each field, " + both},
+		{"a required field", []string{container + "image"}, "For each field, " + onlySet},
+		{"an optional field whose name begins with the name of a required field", []string{container + "imagePullPolicy"}, "For each field, " + both},
 		{"a label", []string{".metadata.labels.app"}, "For each field, " + takeOrYield},
 		{"the name of a port", []string{container + `ports[containerPort=8080,protocol="TCP"].name`}, "For each field, " + onlySet},
 		{
-			"a port in place of another, which the Service needs",
+			"a container port that excludes the desired port",
 			[]string{container + `ports[containerPort=9090,protocol="TCP"].name against ` + container + `ports[containerPort=8080,protocol="TCP"]`},
 			"For each field, set spec.port to the number of the live port (kubectl application keep)" + apply,
 		},
 		{
-			"a port of a Service in place of another", []string{`.spec.ports[port=9090,protocol="TCP"].name against .spec.ports[port=8080,protocol="TCP"]`},
+			"a Service port that excludes the desired port", []string{`.spec.ports[port=9090,protocol="TCP"].name against .spec.ports[port=8080,protocol="TCP"]`},
 			"For each field, set spec.servicePort to the number of the live port (kubectl application keep)" + apply,
 		},
 		{
@@ -194,35 +194,35 @@ func TestAdvice(t *testing.T) {
 			"For each field, " + takeOrYield,
 		},
 		{
-			"a source in place of a value", []string{container + `env[name="A"].valueFrom.fieldRef against ` + container + `env[name="A"].value`},
+			"a valueFrom that excludes the desired value", []string{container + `env[name="A"].valueFrom.fieldRef against ` + container + `env[name="A"].value`},
 			"For each field, " + set + remove + keepEntry + apply,
 		},
 		{
-			"a limit below the request, which would be no better in the spec",
+			"a live limit below the desired request",
 			[]string{"refused: " + container + "resources.limits.memory against " + container + "resources.requests.memory"},
 			"For each field, remove it from the spec" + apply,
 		},
 		{
-			"a neighbour that is too large for it", []string{"refused: .spec.minReadySeconds against .spec.strategy.type"},
+			"a field that makes a field of spec.deployment invalid", []string{"refused: .spec.minReadySeconds against .spec.strategy.type"},
 			"For each field, remove it from spec.deployment" + apply,
 		},
-		{"a value that the API server has dropped, but not its owner", []string{container + "args", container + "command"}, "For " + container + "args, " + both + ". For " + container + "command, remove it from the spec" + apply},
-		{"a rest of what the spec wants no more", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, "For each field, " + set + apply},
-		{"another container", []string{`.spec.template.spec.containers[name="sidecar"].image`}, "For each field, " + takeOrYield},
-		{"a field that no schema knows", []string{".spec.template.spec.nonsense"}, "For each field, " + takeOrYield},
+		{"a field that has an owner but no live value", []string{container + "args", container + "command"}, "For " + container + "args, " + both + ". For " + container + "command, remove it from the spec" + apply},
+		{"a leftover of a probe that the spec has removed", []string{container + "readinessProbe.periodSeconds against " + container + "readinessProbe"}, "For each field, " + set + apply},
+		{"a container that is not in the spec", []string{`.spec.template.spec.containers[name="sidecar"].image`}, "For each field, " + takeOrYield},
+		{"a field that is not in the schema", []string{".spec.template.spec.nonsense"}, "For each field, " + takeOrYield},
 		{"the port of a probe", []string{container + "readinessProbe.httpGet.port"}, "For each field, " + onlySet},
 		{"a field of spec.deployment", []string{`.spec.template.spec.containers[name="proxy"].image`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
-		{"one inside the main container", []string{container + `env[name="B"].value`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
+		{"a field of spec.deployment in the main container", []string{container + `env[name="B"].value`}, "For each field, " + inPartial("spec.deployment") + keepEntry + apply},
 		{"a field of spec.service", []string{".spec.sessionAffinity"}, "For each field, " + inPartial("spec.service") + apply},
-		{"a selector that follows from the spec", []string{".spec.selector"}, "For each field, " + inDefault + apply},
-		{"where a port leads by default", []string{`.spec.ports[port=8080,protocol="TCP"].targetPort`}, "For each field, " + inDefault + apply},
-		{"a rest that stands against spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, "For each field, " + inPartial("spec.deployment") + apply},
+		{"the generated selector of the Service", []string{".spec.selector"}, "For each field, " + inDefault + apply},
+		{"the generated targetPort", []string{`.spec.ports[port=8080,protocol="TCP"].targetPort`}, "For each field, " + inDefault + apply},
+		{"a leftover that excludes a field of spec.deployment", []string{".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"}, "For each field, " + inPartial("spec.deployment") + apply},
 		{
-			"one of each", []string{".spec.replicas", ".spec.strategy.type"},
+			"a short field and a field of spec.deployment", []string{".spec.replicas", ".spec.strategy.type"},
 			"For .spec.replicas, " + both + ". For .spec.strategy.type, " + inPartial("spec.deployment") + apply,
 		},
 		{
-			"different ones", []string{".metadata.labels.app", ".spec.replicas", container + "args", container + "image"},
+			"several fields with different remedies", []string{".metadata.labels.app", ".spec.replicas", container + "args", container + "image"},
 			"For .metadata.labels.app, " + takeOrYield + ". For .spec.replicas and " + container + "args, " + both + ". For " + container + "image, " + onlySet,
 		},
 	} {
@@ -241,7 +241,7 @@ func TestAdvice(t *testing.T) {
 }
 
 // TestAdviceOnType: the spec can have some of the types of a Service.
-func TestAdviceOnType(t *testing.T) {
+func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	app := fixture.PartialApp()
 	for live, settable := range map[corev1.ServiceType]bool{corev1.ServiceTypeNodePort: true, corev1.ServiceTypeExternalName: false} {
 		child := contestedChild(t, app, "Service", ownership.Conflict{Field: ".spec.type", Manager: "m", Operation: byApply})
@@ -253,7 +253,7 @@ func TestAdviceOnType(t *testing.T) {
 }
 
 // TestAdviceOnScaling: whatever count the spec has, the autoscaler's next one would be another.
-func TestAdviceOnScaling(t *testing.T) {
+func TestAdviceForReplicaConflicts(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Replicas = new(int32(3))
 	for manager, want := range map[string]string{
@@ -277,7 +277,7 @@ func TestSentences(t *testing.T) {
 }
 
 // TestSentencesBeginWithCapitals: messages about several children are joined.
-func TestSentencesBeginWithCapitals(t *testing.T) {
+func TestRejectionMessagesBeginWithCapital(t *testing.T) {
 	for _, code := range []int32{403, 422, 500} {
 		said := messageFor(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
 		if first, _ := utf8.DecodeRuneInString(said); !unicode.IsUpper(first) {
@@ -308,7 +308,7 @@ func TestFieldConflicts(t *testing.T) {
 }
 
 // TestC12: a status that is too large for the API server never arrives.
-func TestC12(t *testing.T) {
+func TestStatusSizeIsBounded(t *testing.T) {
 	const conflicts = maxConflicts + 50
 	deployment, service := unchangedResults()
 	long := strings.Repeat("x", 1<<16)
@@ -334,11 +334,11 @@ func TestC12(t *testing.T) {
 		t.Errorf("%d of %d conflicts: %.300s", len(status.Conflicts), status.ConflictCount, fixture.Condition(t, status, "Synced").Message)
 	}
 	if len(live.Status.Conditions) != 502 {
-		t.Error("the object, which stems from the cache, was changed")
+		t.Error("Derive modified the cached Deployment")
 	}
 }
 
-func TestVisible(t *testing.T) {
+func TestPrintableLineEscapesAndTruncates(t *testing.T) {
 	for _, c := range []struct {
 		text  string
 		limit int
@@ -351,7 +351,7 @@ func TestVisible(t *testing.T) {
 		{"\n\n\n\n\n", 8, `\n\n\…`},
 	} {
 		if got := printable.Line(c.text, c.limit); got != c.want {
-			t.Errorf("visible(%q, %d) = %q, want %q", c.text, c.limit, got, c.want)
+			t.Errorf("Line(%q, %d) = %q, want %q", c.text, c.limit, got, c.want)
 		}
 	}
 }

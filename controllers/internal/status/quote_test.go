@@ -19,7 +19,7 @@ import (
 )
 
 // TestC1: the API server lists what it holds against an object in the order of a Go map.
-func TestC1(t *testing.T) {
+func TestRejectionMessageIgnoresOrderOfCauses(t *testing.T) {
 	path := field.NewPath("metadata", "annotations")
 	var list field.ErrorList
 	for i := range 12 {
@@ -35,7 +35,7 @@ func TestC1(t *testing.T) {
 			first = got
 		}
 		if got != first {
-			t.Fatalf("told in two ways:\n%s\n%s", first, got)
+			t.Fatalf("the same causes gave two messages:\n%s\n%s", first, got)
 		}
 	}
 	if !strings.HasPrefix(first, `The API server rejects Deployment web: metadata.annotations: Invalid value: "bad key a"`) || !strings.HasSuffix(first, "; and 5 more") {
@@ -46,7 +46,7 @@ func TestC1(t *testing.T) {
 	}
 	brief := outcome.Brief(apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", list))
 	if got := messageFor(brief); !strings.HasSuffix(got, "; and many more") {
-		t.Errorf("nobody knows how many: %s", got)
+		t.Errorf("the message for a truncated list of causes: %s", got)
 	}
 }
 

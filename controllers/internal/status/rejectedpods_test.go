@@ -10,7 +10,7 @@ import (
 )
 
 // TestR15: the message says why there are no pods, without what is another at each try.
-func TestR15(t *testing.T) {
+func TestRejectedPodsMessageIsStable(t *testing.T) {
 	const quota = `exceeded quota: few, requested: pods=1, limited: pods=0`
 	refused := func(conditionType appsv1.DeploymentConditionType, status corev1.ConditionStatus, reason, message string) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) {
@@ -34,20 +34,20 @@ func TestR15(t *testing.T) {
 		changes []func(*appsv1.Deployment)
 		message string
 	}{
-		{"a quota", []func(*appsv1.Deployment){overQuota}, "Deployment web cannot create its pods: " + quota},
-		{"no ServiceAccount", []func(*appsv1.Deployment){noPods(`pods "web-5c7b-" is forbidden: error looking up service account shop/none: serviceaccount "none" not found`)},
+		{"a quota rejects the pods", []func(*appsv1.Deployment){overQuota}, "Deployment web cannot create its pods: " + quota},
+		{"the ServiceAccount is missing", []func(*appsv1.Deployment){noPods(`pods "web-5c7b-" is forbidden: error looking up service account shop/none: serviceaccount "none" not found`)},
 			`Deployment web cannot create its pods: error looking up service account shop/none: serviceaccount "none" not found`},
-		{"a webhook", []func(*appsv1.Deployment){noPods(`admission webhook "no.example.com" denied the request: no`)},
+		{"a webhook denies the pods", []func(*appsv1.Deployment){noPods(`admission webhook "no.example.com" denied the request: no`)},
 			`Deployment web cannot create its pods: admission webhook "no.example.com" denied the request: no`},
 		{"an invalid pod", []func(*appsv1.Deployment){noPods(`Pod "web-5c7b-x2x4z" is invalid: spec.x: Required value`)}, "Deployment web cannot create its pods: spec.x: Required value"},
-		{"nobody says why", []func(*appsv1.Deployment){noPods("")}, "Deployment web cannot create its pods: FailedCreate"},
-		{"not even a ReplicaSet", []func(*appsv1.Deployment){noReplicaSet}, "Deployment web cannot create its pods: " + quota},
-		{"not even a ReplicaSet for a change", []func(*appsv1.Deployment){noReplicaSet, unobserved}, "Deployment web cannot create its pods: " + quota},
-		{"not even a ReplicaSet, after another failure", []func(*appsv1.Deployment){noPods("old"), noReplicaSet, unobserved}, "Deployment web cannot create its pods: " + quota},
-		{"before a change", []func(*appsv1.Deployment){overQuota, unobserved}, "Deployment web has been changed and waits for the Deployment controller"},
-		{"for too long", []func(*appsv1.Deployment){overQuota, fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")},
+		{"the condition has no message", []func(*appsv1.Deployment){noPods("")}, "Deployment web cannot create its pods: FailedCreate"},
+		{"a quota rejects the ReplicaSet", []func(*appsv1.Deployment){noReplicaSet}, "Deployment web cannot create its pods: " + quota},
+		{"a quota rejects the ReplicaSet of a new generation", []func(*appsv1.Deployment){noReplicaSet, unobserved}, "Deployment web cannot create its pods: " + quota},
+		{"a rejected ReplicaSet takes precedence over earlier rejected pods", []func(*appsv1.Deployment){noPods("old"), noReplicaSet, unobserved}, "Deployment web cannot create its pods: " + quota},
+		{"the rejected pods belong to an earlier generation", []func(*appsv1.Deployment){overQuota, unobserved}, "Deployment web has been changed and waits for the Deployment controller"},
+		{"the pods are rejected past the progress deadline", []func(*appsv1.Deployment){overQuota, fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")},
 			"Deployment web made no progress within its deadline: it cannot create its pods: " + quota},
-		{"another failure", []func(*appsv1.Deployment){fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "Odd")}, "Deployment web has yet to create pods of the new template"},
+		{"Progressing is False for an unknown reason", []func(*appsv1.Deployment){fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "Odd")}, "Deployment web has yet to create pods of the new template"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			live := fixture.Deployment(append(c.changes, fixture.Counts(0, 0, 0))...)

@@ -41,7 +41,7 @@ func TestRejectionMessage(t *testing.T) {
 		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
 	} {
 		if told := messageFor(err); !strings.Contains(told, "Deployment web") || !strings.Contains(told, words) {
-			t.Errorf("%q lacks the child or the words %q", told, words)
+			t.Errorf("%q lacks the child or the text %q", told, words)
 		}
 	}
 }
@@ -58,7 +58,7 @@ func TestTransientErrorMessage(t *testing.T) {
 	for want, err := range map[string]error{
 		"Writing Deployment web keeps failing: the API server did not answer in time. The operator keeps trying":                        fmt.Errorf("limiter: %w", context.DeadlineExceeded),
 		"Writing Deployment web keeps failing: the API server answered 503 Service Unavailable. The operator keeps trying":              apierrors.NewServiceUnavailable("shutting down"),
-		"Writing Deployment web keeps failing: an error occurred in the operator, whose log has the details. The operator keeps trying": errors.New("B4: local"),
+		"Writing Deployment web keeps failing: an error occurred in the operator, whose log has the details. The operator keeps trying": errors.New("local failure"),
 		"Writing Deployment web keeps failing: the connection to the API server broke. The operator keeps trying":                       &url.Error{Op: "Patch", URL: "https://api:4711", Err: io.ErrUnexpectedEOF},
 	} {
 		result := (&outcome.Result{Kind: "Deployment", Name: "web"}).Fail(err)
@@ -73,7 +73,7 @@ func TestTransientErrorMessage(t *testing.T) {
 }
 
 // TestRefusedFieldsOfSpec: what the API server refuses of a child is named by where it is in the spec.
-func TestRefusedFieldsOfSpec(t *testing.T) {
+func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	app := fixture.App()
 	app.Spec = v1alpha1.ApplicationSpec{}
 	if err := yaml.UnmarshalStrict([]byte(`{image: a, port: 8080, expose: ClusterIP, env: [{name: A, value: a}], envFrom: [{configMapRef: {name: X_}}],
@@ -114,7 +114,7 @@ func TestRefusedFieldsOfSpec(t *testing.T) {
 }
 
 // TestNoAdviceToSetWhatIsNotInTheSpec: the field is in the way of one that the spec has given up, so no value in the spec would help.
-func TestNoAdviceToSetWhatIsNotInTheSpec(t *testing.T) {
+func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }

@@ -21,7 +21,7 @@ var (
 )
 
 // TestPausedRollout: what is paused will not move on, and whoever wonders why is told whose decision it is.
-func TestPausedRollout(t *testing.T) {
+func TestPausedRolloutNamesOwnerOfPause(t *testing.T) {
 	paused := func(owners ...metav1.ManagedFieldsEntry) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) { d.Spec.Paused, d.ManagedFields = true, owners }
 	}
@@ -38,16 +38,16 @@ func TestPausedRollout(t *testing.T) {
 		live    *appsv1.Deployment
 		message string
 	}{
-		{"by the spec", fixture.Deployment(fixture.Counts(3, 0, 0), paused(ours)), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
-		{"by somebody", fixture.Deployment(fixture.Counts(3, 0, 0), paused(kubectl, owner("other", metav1.ManagedFieldsOperationUpdate, "replicas"))),
+		{"paused by the spec", fixture.Deployment(fixture.Counts(3, 0, 0), paused(ours)), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
+		{"paused by another manager", fixture.Deployment(fixture.Counts(3, 0, 0), paused(kubectl, owner("other", metav1.ManagedFieldsOperationUpdate, "replicas"))),
 			`Deployment web is paused by field manager "kubectl-rollout"` + goesOn},
-		{"by both", fixture.Deployment(fixture.Counts(3, 2, 2), paused(ours, kubectl)), `Deployment web is paused by field manager "kubectl-rollout" and spec.deployment.spec.paused` + goesOn},
-		{"nobody knows", fixture.Deployment(fixture.Counts(4, 3, 3), paused()), "Deployment web is paused" + goesOn},
-		{"after it had failed", fixture.Deployment(fixture.Counts(4, 0, 3), paused(ours), deadline), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
-		{"after pods were refused", fixture.Deployment(fixture.Counts(3, 0, 3), paused(ours), noPods), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
-		{"pods that are there, but not ready, wait for something else", fixture.Deployment(fixture.Counts(3, 3, 2), paused(kubectl)), "Deployment web waits for its pods to become available"},
-		{"after it had rolled out", fixture.Deployment(paused(kubectl)), "Deployment web has rolled out"},
-		{"not yet seen", fixture.Deployment(paused(kubectl), func(d *appsv1.Deployment) { d.Generation = 3 }), "Deployment web has been changed and waits for the Deployment controller"},
+		{"paused by the spec and another manager", fixture.Deployment(fixture.Counts(3, 2, 2), paused(ours, kubectl)), `Deployment web is paused by field manager "kubectl-rollout" and spec.deployment.spec.paused` + goesOn},
+		{"paused without a recorded owner", fixture.Deployment(fixture.Counts(4, 3, 3), paused()), "Deployment web is paused" + goesOn},
+		{"paused after the progress deadline", fixture.Deployment(fixture.Counts(4, 0, 3), paused(ours), deadline), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
+		{"paused after pods were rejected", fixture.Deployment(fixture.Counts(3, 0, 3), paused(ours), noPods), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
+		{"paused with updated pods that are not yet available", fixture.Deployment(fixture.Counts(3, 3, 2), paused(kubectl)), "Deployment web waits for its pods to become available"},
+		{"paused after the rollout", fixture.Deployment(paused(kubectl)), "Deployment web has rolled out"},
+		{"paused with an unobserved generation", fixture.Deployment(paused(kubectl), func(d *appsv1.Deployment) { d.Generation = 3 }), "Deployment web has been changed and waits for the Deployment controller"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := observeRollout(c.live).progress; got.message != c.message {
@@ -72,34 +72,34 @@ func TestObserveRollout(t *testing.T) {
 		available       metav1.ConditionStatus
 		availableReason string
 	}{
-		{"missing", nil, no, v1alpha1.ReasonDeploymentMissing, false, no, v1alpha1.ReasonDeploymentMissing},
-		{"just created", fixture.Deployment(func(d *appsv1.Deployment) { d.Status = appsv1.DeploymentStatus{} }),
+		{"the Deployment is missing", nil, no, v1alpha1.ReasonDeploymentMissing, false, no, v1alpha1.ReasonDeploymentMissing},
+		{"the Deployment was just created", fixture.Deployment(func(d *appsv1.Deployment) { d.Status = appsv1.DeploymentStatus{} }),
 			no, v1alpha1.ReasonProgressing, false, unsure, v1alpha1.ReasonAvailabilityUnknown},
-		{"changed, not observed", fixture.Deployment(unobserved), no, v1alpha1.ReasonProgressing, false, yes, available},
-		{"changed after it had failed", fixture.Deployment(unobserved, deadline), no, v1alpha1.ReasonProgressing, false, yes, available},
+		{"the generation is not observed yet", fixture.Deployment(unobserved), no, v1alpha1.ReasonProgressing, false, yes, available},
+		{"the generation is not observed yet after a failure", fixture.Deployment(unobserved, deadline), no, v1alpha1.ReasonProgressing, false, yes, available},
 		{"too few new pods", fixture.Deployment(fixture.Counts(3, 1, 1)), no, v1alpha1.ReasonProgressing, false, yes, available},
 		{"old pods left", fixture.Deployment(fixture.Counts(4, 3, 3)), no, v1alpha1.ReasonProgressing, false, yes, available},
 		{"new pods not available", fixture.Deployment(fixture.Counts(3, 3, 2)), no, v1alpha1.ReasonProgressing, false, yes, available},
-		{"complete", fixture.Deployment(), yes, v1alpha1.ReasonRolledOut, false, yes, available},
-		{"complete, default of one pod", fixture.Deployment(fixture.Counts(1, 1, 1), func(d *appsv1.Deployment) { d.Spec.Replicas = nil }),
+		{"the rollout is complete", fixture.Deployment(), yes, v1alpha1.ReasonRolledOut, false, yes, available},
+		{"the rollout of the default single pod is complete", fixture.Deployment(fixture.Counts(1, 1, 1), func(d *appsv1.Deployment) { d.Spec.Replicas = nil }),
 			yes, v1alpha1.ReasonRolledOut, false, yes, available},
-		{"default of one pod, none yet", fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = nil }),
+		{"the default single pod does not exist yet", fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = nil }),
 			no, v1alpha1.ReasonProgressing, false, yes, available},
 		{"scaled to zero", fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) }),
 			yes, v1alpha1.ReasonRolledOut, false, yes, available},
 		{"scaling to zero", fixture.Deployment(fixture.Counts(1, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) }),
 			no, v1alpha1.ReasonProgressing, false, yes, available},
 		{"deadline exceeded", fixture.Deployment(fixture.Counts(3, 1, 0), deadline), no, v1alpha1.ReasonProgressDeadlineExceeded, true, yes, available},
-		{"deadline exceeded since pods are refused", fixture.Deployment(fixture.Counts(0, 0, 0), deadline, noPods),
+		{"deadline exceeded because pods are rejected", fixture.Deployment(fixture.Counts(0, 0, 0), deadline, noPods),
 			no, v1alpha1.ReasonProgressDeadlineExceeded, true, yes, available},
-		{"pods refused", fixture.Deployment(fixture.Counts(1, 1, 1), noPods), no, v1alpha1.ReasonReplicaFailure, false, yes, available},
-		{"pods refused, and others not available", fixture.Deployment(fixture.Counts(3, 3, 2), noPods), no, v1alpha1.ReasonReplicaFailure, false, yes, available},
-		{"pods were refused", fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionFalse, "FailedCreate")),
+		{"pods are rejected", fixture.Deployment(fixture.Counts(1, 1, 1), noPods), no, v1alpha1.ReasonReplicaFailure, false, yes, available},
+		{"pods are rejected, and others are unavailable", fixture.Deployment(fixture.Counts(3, 3, 2), noPods), no, v1alpha1.ReasonReplicaFailure, false, yes, available},
+		{"pods are no longer rejected", fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionFalse, "FailedCreate")),
 			no, v1alpha1.ReasonProgressing, false, yes, available},
-		{"pods refused, and yet all there", fixture.Deployment(noPods), yes, v1alpha1.ReasonRolledOut, false, yes, available},
-		{"available for a reason that the status cannot hold", fixture.Deployment(fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionTrue, strings.Repeat("a", 1025))),
+		{"pods are rejected, but the rollout is complete", fixture.Deployment(noPods), yes, v1alpha1.ReasonRolledOut, false, yes, available},
+		{"the reason of Available is too long for the CRD", fixture.Deployment(fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionTrue, strings.Repeat("a", 1025))),
 			yes, v1alpha1.ReasonRolledOut, false, yes, v1alpha1.ReasonAvailabilityUnknown},
-		{"unavailable", fixture.Deployment(fixture.Counts(3, 3, 0), fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionFalse, "MinimumReplicasUnavailable")),
+		{"the Deployment is unavailable", fixture.Deployment(fixture.Counts(3, 3, 0), fixture.WithCondition(appsv1.DeploymentAvailable, corev1.ConditionFalse, "MinimumReplicasUnavailable")),
 			no, v1alpha1.ReasonProgressing, false, no, "MinimumReplicasUnavailable"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -118,7 +118,7 @@ func TestObserveRollout(t *testing.T) {
 }
 
 // TestScaledToZero: whoever sees no pods learns that this is no failure.
-func TestScaledToZero(t *testing.T) {
+func TestScaledToZeroHasItsOwnMessage(t *testing.T) {
 	none := fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
 	if got := observeRollout(none).progress.message; got != "Deployment web is scaled to zero" {
 		t.Errorf("no pods: %q", got)
@@ -145,7 +145,7 @@ func kubectlRolloutStatus(d *appsv1.Deployment) (done, failed bool) {
 
 // TestReadyIsKubectlRolloutStatus compares with kubectl for every combination of small numbers and conditions, and sees
 // to it that no message counts: a status that changed with every pod would be written with every pod.
-func TestReadyIsKubectlRolloutStatus(t *testing.T) {
+func TestRolloutAgreesWithKubectlRolloutStatus(t *testing.T) {
 	conditions := [][]func(*appsv1.Deployment){
 		nil,
 		{fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionTrue, "ReplicaSetUpdated")},
@@ -174,7 +174,7 @@ func TestReadyIsKubectlRolloutStatus(t *testing.T) {
 			}
 			for _, message := range []string{got.progress.message, got.available.message} {
 				if digit.MatchString(message) {
-					t.Fatalf("the message counts: %q", message)
+					t.Fatalf("the message contains a count: %q", message)
 				}
 			}
 		}

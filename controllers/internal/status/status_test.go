@@ -31,11 +31,11 @@ var rollouts = []struct {
 	done, failed bool
 }{
 	{"no Deployment", nil, false, false},
-	{"not observed", fixture.Deployment(func(d *appsv1.Deployment) { d.Generation++ }), false, false},
+	{"generation not observed", fixture.Deployment(func(d *appsv1.Deployment) { d.Generation++ }), false, false},
 	{"rolling out", fixture.Deployment(fixture.Counts(4, 2, 2)), false, false},
 	{"rolled out", fixture.Deployment(), true, false},
 	{"deadline exceeded", fixture.Deployment(fixture.Counts(4, 2, 2), fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")), false, true},
-	{"pods refused", fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate")), false, false},
+	{"pods rejected", fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate")), false, false},
 }
 
 // kstatus is how kstatus, and so Flux, Argo CD and kpt, read a resource without a rule of its own.
@@ -77,7 +77,7 @@ func TestDeriveStatus(t *testing.T) {
 					t.Errorf("Synced is %s, want %t", sync.Status, synced)
 				}
 				if !synced && (ready.Reason != outcome.reason || ready.Message != sync.Message) {
-					t.Errorf("Ready says %s, %q; it should say what Synced says", ready.Reason, ready.Message)
+					t.Errorf("Ready has %s, %q; want the reason and message of Synced", ready.Reason, ready.Message)
 				}
 
 				wantPhase, wantKstatus := v1alpha1.PhasePending, "InProgress"
@@ -106,7 +106,7 @@ func TestDeriveStatus(t *testing.T) {
 }
 
 // TestNothingReported: new children have reported nothing, which the status does not repeat.
-func TestNothingReported(t *testing.T) {
+func TestEmptyChildStatusIsOmitted(t *testing.T) {
 	deployment, service := unchangedResults()
 	deployment.Live, service.Live = &appsv1.Deployment{ObjectMeta: fixture.ChildMeta()}, &corev1.Service{ObjectMeta: fixture.ChildMeta()}
 	got := Derive(fixture.App(), "", fixture.Start, deployment, service)
@@ -116,7 +116,7 @@ func TestNothingReported(t *testing.T) {
 }
 
 // TestReportedBefore: what a child reported is told for as long as it may be there.
-func TestReportedBefore(t *testing.T) {
+func TestChildStatusIsKeptWhileUnreadable(t *testing.T) {
 	for _, unseen := range []bool{true, false} {
 		app := fixture.App()
 		app.Status.DeploymentStatus, app.Status.ServiceStatus = &appsv1.DeploymentStatus{Replicas: 1}, &corev1.ServiceStatus{}
@@ -124,7 +124,7 @@ func TestReportedBefore(t *testing.T) {
 		deployment.Live, service.Live, deployment.ReadFailed, service.ReadFailed = nil, nil, unseen, unseen
 		got := Derive(app, "", fixture.Start, deployment, service)
 		if (got.DeploymentStatus != nil) != unseen || (got.ServiceStatus != nil) != unseen {
-			t.Errorf("unseen: %t: %v, %v", unseen, got.DeploymentStatus, got.ServiceStatus)
+			t.Errorf("unreadable: %t: %v, %v", unseen, got.DeploymentStatus, got.ServiceStatus)
 		}
 	}
 }
@@ -162,14 +162,14 @@ func checkShape(t *testing.T, app *v1alpha1.Application) {
 }
 
 // TestDeriveStatusOfLargeSelector: the status must fit beside the spec, which is refused for its selector.
-func TestDeriveStatusOfLargeSelector(t *testing.T) {
+func TestStatusOmitsOversizedSelector(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Selector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "app", Operator: metav1.LabelSelectorOpIn}}}
 	for n := range 10_000 {
 		app.Spec.Selector.MatchExpressions[0].Values = append(app.Spec.Selector.MatchExpressions[0].Values, fmt.Sprint("value-", n))
 	}
 	if _, err := desired.ForApplication(applyconfigurations.NewTypeConverter(scheme.Scheme), app); err == nil || !strings.Contains(err.Error(), "spec.selector: it takes up ") {
-		t.Errorf("wanted: %v", err)
+		t.Errorf("got %v, want an error about the size of the selector", err)
 	}
 	deployment, service := unchangedResults()
 	if status := Derive(app, "", fixture.Start, deployment, service); status.Selector != "" {
@@ -178,7 +178,7 @@ func TestDeriveStatusOfLargeSelector(t *testing.T) {
 }
 
 // TestSelectorOfNoLabels: the library makes an error of each value that no label can have, with the whole key in it.
-func TestSelectorOfNoLabels(t *testing.T) {
+func TestInvalidSelectorAllocatesLittle(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}, MatchExpressions: []metav1.LabelSelectorRequirement{
 		{Key: strings.Repeat("x!", 10_000), Operator: metav1.LabelSelectorOpIn, Values: slices.Repeat([]string{"!"}, 200)}}}
@@ -230,10 +230,10 @@ func TestDeriveStatusIsStable(t *testing.T) {
 			}
 			first := Derive(app, "", fixture.Start, deployment, service)
 			if again := Derive(app, "", fixture.Start, deployment, service); !reflect.DeepEqual(first, again) {
-				t.Errorf("%s, %s: twice the same world (-first +second):\n%s", outcome.name, rollout.name, cmp.Diff(first, again))
+				t.Errorf("%s, %s: the same input gave two results (-first +second):\n%s", outcome.name, rollout.name, cmp.Diff(first, again))
 			}
 			if diff := cmp.Diff(fixture.AsStored(t, first), first); diff != "" {
-				t.Errorf("%s, %s: storing it changes it (-stored +derived):\n%s", outcome.name, rollout.name, diff)
+				t.Errorf("%s, %s: the status changes when it is stored (-stored +derived):\n%s", outcome.name, rollout.name, diff)
 			}
 			app.Status = fixture.AsStored(t, first)
 			app.Status.Conditions = append([]metav1.Condition{{Type: "Audited", Status: metav1.ConditionTrue}}, app.Status.Conditions...)
@@ -246,7 +246,7 @@ func TestDeriveStatusIsStable(t *testing.T) {
 }
 
 // TestTransitionTimes: they move with the status of a condition and with nothing else.
-func TestTransitionTimes(t *testing.T) {
+func TestTransitionTimeChangesOnlyWithConditionStatus(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
 	stepTo := func(at time.Time, word outcome.Action, live *appsv1.Deployment, want map[string]time.Time) {
@@ -279,7 +279,7 @@ func TestTransitionTimes(t *testing.T) {
 
 // TestAvailableIsOfItsGeneration: until the Deployment controller has seen a change, what it says of the pods is about the
 // generation before, and kubectl wait must not take it for an answer.
-func TestAvailableIsOfItsGeneration(t *testing.T) {
+func TestAvailableKeepsGenerationUntilObserved(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
 	derive := func(live *appsv1.Deployment, want int64) {
@@ -326,7 +326,7 @@ func TestMessageIsBounded(t *testing.T) {
 }
 
 // TestUnseenDeployment: a Deployment that cannot be read is not a missing one, and what was known of it stays.
-func TestUnseenDeployment(t *testing.T) {
+func TestUnreadableDeploymentKeepsLastStatus(t *testing.T) {
 	app := fixture.App()
 	app.Status.Phase = v1alpha1.PhaseRunning
 	app.Status.DeploymentStatus = &appsv1.DeploymentStatus{AvailableReplicas: 3}

@@ -14,7 +14,7 @@ import (
 
 // TestTransitionOfContestedCondition: the time of a transition stays as long as somebody else holds the status of the
 // condition, since none takes place, and is that of the operator's own transition for all other conditions.
-func TestTransitionOfContestedCondition(t *testing.T) {
+func TestConflictingConditionKeepsTransitionTime(t *testing.T) {
 	earlier, now := metav1.NewTime(fixture.Start.Add(-time.Hour)), metav1.NewTime(fixture.Start)
 	app := fixture.App()
 	app.Status.Conditions = []metav1.Condition{
@@ -37,12 +37,12 @@ func TestTransitionOfContestedCondition(t *testing.T) {
 		}
 	}
 	if got := fixture.Condition(t, *told, v1alpha1.ConditionSynced).Reason; got != v1alpha1.ReasonFieldConflict {
-		t.Errorf("Synced says %s: what is wrong with the children matters more", got)
+		t.Errorf("Synced has the reason %s, want that of the children's conflict", got)
 	}
 }
 
 // TestCountAfterFailure: what was told of the Application's own fields is worked out anew, whoever held them.
-func TestCountAfterFailure(t *testing.T) {
+func TestFailureRecountsConflictsOnApplication(t *testing.T) {
 	app := fixture.App()
 	app.Status.ConflictCount = 302 // 300 of them of the Deployment
 	app.Status.Conflicts = []v1alpha1.FieldConflict{
@@ -52,6 +52,6 @@ func TestCountAfterFailure(t *testing.T) {
 	}
 	failed := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name, Outcome: outcome.Rejected, Err: fixture.DeniedByRBAC()}
 	if status, told := OfFailure(app, failed, fixture.Start); !told || status.ConflictCount != 300 || len(status.Conflicts) != 2 {
-		t.Errorf("told: %t, %d conflicts, listed: %v", told, status.ConflictCount, status.Conflicts)
+		t.Errorf("reported: %t, %d conflicts, listed: %v", told, status.ConflictCount, status.Conflicts)
 	}
 }

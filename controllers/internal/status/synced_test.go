@@ -36,13 +36,13 @@ var outcomeCases = []outcomeCase{
 	{name: "deleted", result: outcome.Result{Outcome: outcome.Deleted}},
 	{name: "unwanted", result: outcome.Result{Outcome: outcome.Unwanted}},
 	{name: "paused", result: outcome.Result{Outcome: outcome.Paused}, reason: v1alpha1.ReasonPaused},
-	{name: "paused over a conflict", result: outcome.Result{Outcome: outcome.Paused, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonPaused},
-	{name: "terminating", result: outcome.Result{Outcome: outcome.Terminating, Message: "is going"}, reason: v1alpha1.ReasonTerminating},
-	{name: "refused", result: outcome.Result{Outcome: outcome.NameTaken, Message: "is somebody else's"}, reason: v1alpha1.ReasonResourceExists, stalled: true},
+	{name: "paused with a conflict", result: outcome.Result{Outcome: outcome.Paused, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonPaused},
+	{name: "terminating", result: outcome.Result{Outcome: outcome.Terminating, Message: "is being deleted"}, reason: v1alpha1.ReasonTerminating},
+	{name: "name taken", result: outcome.Result{Outcome: outcome.NameTaken, Message: "has another controller"}, reason: v1alpha1.ReasonResourceExists, stalled: true},
 	{name: "conflict", result: outcome.Result{Outcome: outcome.Conflict, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonFieldConflict, stalled: true},
 	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(500, "", "webhook down")}, reason: v1alpha1.ReasonApplyFailed},
 	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid, stalled: true},
-	{name: "invalid in itself", result: outcome.Result{Outcome: outcome.Rejected, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
+	{name: "invalid before any request", result: outcome.Result{Outcome: outcome.Rejected, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
 	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }
 
@@ -70,7 +70,7 @@ func TestSyncedState(t *testing.T) {
 					t.Errorf("message %q, want %q in it", got.message, c.words())
 				}
 				if synced := results[0].InSync() && results[1].InSync(); synced != got.isTrue() {
-					t.Errorf("synced() is %t, the condition %s", synced, got.status)
+					t.Errorf("InSync() is %t, the condition %s", synced, got.status)
 				}
 			}
 		})
@@ -79,8 +79,8 @@ func TestSyncedState(t *testing.T) {
 
 // TestSyncedStateOfTwo: what people have to act upon stands in front, whichever child it is about, and neither child's
 // message is lost.
-func TestSyncedStateOfTwo(t *testing.T) {
-	worstFirst := []string{"forbidden", "invalid", "server failed", "conflict", "refused", "terminating", "paused", "unchanged"}
+func TestSyncedStateHasMostSevereReason(t *testing.T) {
+	worstFirst := []string{"forbidden", "invalid", "server failed", "conflict", "name taken", "terminating", "paused", "unchanged"}
 	byName := map[string]*outcomeCase{}
 	for i := range outcomeCases {
 		byName[outcomeCases[i].name] = &outcomeCases[i]
@@ -110,7 +110,7 @@ func TestSyncedStateOfTwo(t *testing.T) {
 }
 
 // TestFieldsOfNobody: what no manager will release waits for a person, whatever the policy. A field that somebody else owns as well does not.
-func TestFieldsOfNobody(t *testing.T) {
+func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	owned := func(field, manager string, operation metav1.ManagedFieldsOperationType, subresource string) ownership.Conflict {
 		return ownership.Conflict{Field: field, Manager: manager, Operation: operation, Subresource: subresource}
@@ -131,12 +131,12 @@ func TestFieldsOfNobody(t *testing.T) {
 		stalled     bool
 		says, lacks string
 	}{
-		{"Abort, a wiped record", outcome.Conflict, []ownership.Conflict{lostImage, lostCount}, v1alpha1.ReasonOwnershipLost, true, lost, "For .spec.replicas"},
-		{"Abort, applied by another since", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "if its manager has stopped writing it", lost},
-		{"Yield, a wiped record", outcome.Unchanged, []ownership.Conflict{lostImage}, v1alpha1.ReasonOwnershipLost, true, lost, takeBack},
-		{"Yield, applied by another since", outcome.Unchanged, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldsYielded, false, takeBack, "For "},
-		{"Yield, one of each", outcome.Unchanged, []ownership.Conflict{lostImage, applied, lostCount}, v1alpha1.ReasonFieldsYielded, true, others, lost},
-		{"Yield, scaled to zero", outcome.Unchanged, []ownership.Conflict{scaledToZero}, v1alpha1.ReasonFieldsYielded, true, ofCount, takeBack},
+		{"Abort, after managedFields were cleared", outcome.Conflict, []ownership.Conflict{lostImage, lostCount}, v1alpha1.ReasonOwnershipLost, true, lost, "For .spec.replicas"},
+		{"Abort, with a known owner after managedFields were cleared", outcome.Conflict, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldConflict, true, "if its manager has stopped writing it", lost},
+		{"Yield, after managedFields were cleared", outcome.Unchanged, []ownership.Conflict{lostImage}, v1alpha1.ReasonOwnershipLost, true, lost, takeBack},
+		{"Yield, with a known owner after managedFields were cleared", outcome.Unchanged, []ownership.Conflict{lostImage, applied}, v1alpha1.ReasonFieldsYielded, false, takeBack, "For "},
+		{"Yield, with a known owner for one of two fields", outcome.Unchanged, []ownership.Conflict{lostImage, applied, lostCount}, v1alpha1.ReasonFieldsYielded, true, others, lost},
+		{"Yield, after a scale to zero", outcome.Unchanged, []ownership.Conflict{scaledToZero}, v1alpha1.ReasonFieldsYielded, true, ofCount, takeBack},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app := fixture.App()
@@ -161,11 +161,11 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 	paused.Spec.Paused = true
 	deployment, service := unchangedResults()
 	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "spec.paused") {
-		t.Errorf("paused, all as wanted: %+v", got)
+		t.Errorf("paused, all children in sync: %+v", got)
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
 	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonFieldsYielded || !strings.HasSuffix(got.message, "spec.paused is true, so a later change is not applied") {
-		t.Errorf("paused, a field is left to others: %+v", got)
+		t.Errorf("paused, a field is yielded: %+v", got)
 	}
 	deployment.Conflicts = nil
 	deployment.Outcome, deployment.Intent = outcome.Paused, &ownership.Intent{}
@@ -174,22 +174,22 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 	}
 	service.Outcome = outcome.Paused
 	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web is no longer wanted and is not deleted") {
-		t.Errorf("paused, a child is not wanted: %+v", got)
+		t.Errorf("paused, a child is no longer desired: %+v", got)
 	}
 	service.Live = nil
 	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web does not exist and is not created") {
-		t.Errorf("paused, a child is not there: %+v", got)
+		t.Errorf("paused, a child is missing: %+v", got)
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
 	if got := syncedState(paused, deployment, service); got.stalled || !strings.Contains(got.message, `.spec.replicas is owned by "kubectl"`) {
-		t.Errorf("paused, and a conflict waits: %+v", got)
+		t.Errorf("paused, with a conflict: %+v", got)
 	}
 }
 
 func TestReadyStateKeepsUnknown(t *testing.T) {
 	work := observeRollout(fixture.Deployment())
 	if got := readyState(state{status: unknown, reason: "Why", message: "m"}, work); got.status != unknown || got.reason != "Why" || got.message != "m" {
-		t.Errorf("got %+v: what is not known is not false", got)
+		t.Errorf("got %+v, want Unknown", got)
 	}
 	if got := readyState(state{status: falseStatus, reason: "Why", message: "m"}, work); got.status != falseStatus {
 		t.Errorf("got %+v", got)
@@ -262,13 +262,13 @@ func TestWaitingServiceIsNotSynced(t *testing.T) {
 }
 
 // TestPhaseOfUnseenDeployment: the phase stays as it was only while the Deployment cannot be read.
-func TestPhaseOfUnseenDeployment(t *testing.T) {
+func TestPhaseIsKeptWhileDeploymentIsUnreadable(t *testing.T) {
 	for unseen, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
 		app := fixture.App()
 		deployment, service := unchangedResults()
 		app.Status.Phase, deployment.Live, deployment.ReadFailed = v1alpha1.PhaseRunning, nil, unseen
 		if got := Derive(app, "", fixture.Start, deployment, service).Phase; got != want {
-			t.Errorf("unseen: %t: %s, want %s", unseen, got, want)
+			t.Errorf("unreadable: %t: %s, want %s", unseen, got, want)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // TestContestOf: of a child that is gone, no field keeps changing.
-func TestContestOf(t *testing.T) {
+func TestThrottlingCause(t *testing.T) {
 	const undone = "The operator's changes to Deployment web keep being undone, so it writes less often. "
 	changed := ownership.Difference{Changed: leaves(".a", ".b")}
 	for _, c := range []struct {
@@ -22,9 +22,9 @@ func TestContestOf(t *testing.T) {
 		difference ownership.Difference
 		want       string
 	}{
-		{"deleted", nil, changed, "Deployment web keeps being deleted, so the operator recreates it less often. The audit log"},
-		{"changed", fixture.Deployment(), changed, undone + "Changing fields: .a; .b. No other"},
-		{"nothing to name", fixture.Deployment(), ownership.Difference{}, undone + "No other"},
+		{"the child is deleted", nil, changed, "Deployment web keeps being deleted, so the operator recreates it less often. The audit log"},
+		{"fields are changed", fixture.Deployment(), changed, undone + "Changing fields: .a; .b. No other"},
+		{"no field differs", fixture.Deployment(), ownership.Difference{}, undone + "No other"},
 	} {
 		result := &outcome.Result{Kind: "Deployment", Name: "web", Live: c.live, Difference: c.difference}
 		if got := ThrottlingCause(result); !strings.HasPrefix(got, c.want) {
@@ -33,7 +33,7 @@ func TestContestOf(t *testing.T) {
 	}
 }
 
-func TestWhoChanges(t *testing.T) {
+func TestLikelyWriter(t *testing.T) {
 	live := fixture.Deployment()
 	changed := ownership.Difference{Changed: leaves(".a"), Missing: leaves(), Extra: leaves(), Reordered: leaves()}
 	owned, removed := changed, changed
@@ -44,9 +44,9 @@ func TestWhoChanges(t *testing.T) {
 		difference ownership.Difference
 		want       string
 	}{
-		{"other fields are owned", live, owned, "second operator"},
+		{"the operator owns fields that it did not apply", live, owned, "second operator"},
 		{"fields are removed", live, removed, "removes fields"},
-		{"nobody", live, changed, "webhooks"},
+		{"no other manager is recorded", live, changed, "webhooks"},
 	} {
 		if got := whoChanges(c.live, c.difference); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s", c.name, got)
@@ -55,10 +55,10 @@ func TestWhoChanges(t *testing.T) {
 }
 
 // TestOverlay: what fails between is not told each time.
-func TestOverlay(t *testing.T) {
+func TestThrottlingReplacesOtherFailures(t *testing.T) {
 	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
 	if got := overlay("", failed); got.reason != failed.reason {
-		t.Errorf("without a contest: %+v", got)
+		t.Errorf("without throttling: %+v", got)
 	}
 	if got := overlay("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.message != "undone" || got.stalled {
 		t.Errorf("got %+v", got)

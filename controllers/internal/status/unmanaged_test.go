@@ -28,7 +28,7 @@ func entryOf(manager string, operation metav1.ManagedFieldsOperationType, podFie
 	}
 }
 
-func TestLeftoversMessage(t *testing.T) {
+func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 	const (
 		pod    = ".spec.template.spec."
 		app    = pod + `containers[name="app"].`
@@ -47,7 +47,7 @@ func TestLeftoversMessage(t *testing.T) {
 		// unowned are the entries of nobody, if these are all.
 		unowned string
 	}{
-		{name: "nothing", owners: []metav1.ManagedFieldsEntry{ours}},
+		{name: "no extra fields", owners: []metav1.ManagedFieldsEntry{ours}},
 		{
 			name: "a list item among other fields of the creator",
 			change: func(d *appsv1.Deployment) {
@@ -73,12 +73,12 @@ func TestLeftoversMessage(t *testing.T) {
 			want:   pod + `volumes[name="v"] of "a" and "b"`,
 		},
 		{
-			name:   "a field of a child that the Application made itself",
+			name:   "a scalar field of another manager is not reported",
 			change: func(d *appsv1.Deployment) { d.Spec.Template.Spec.HostNetwork = true },
 			owners: []metav1.ManagedFieldsEntry{ours, entryOf("a", byApply, `"f:hostNetwork":{}`)}, kept: true,
 		},
 		{
-			name: "an entry of a wiped record",
+			name: "a list item after managedFields were cleared",
 			change: func(d *appsv1.Deployment) {
 				d.Spec.Template.Spec.HostNetwork = true
 				d.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "OLD", Value: "a"}}
@@ -88,7 +88,7 @@ func TestLeftoversMessage(t *testing.T) {
 			want: app + `env[name="OLD"] of "before-first-apply"`,
 		},
 		{
-			name: "entries that nobody owns any more",
+			name: "list items without an owner",
 			change: func(d *appsv1.Deployment) {
 				d.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "OLD", Value: "a"}}
 				d.Spec.Template.Spec.Containers = append(d.Spec.Template.Spec.Containers, corev1.Container{Name: "side"})

@@ -56,12 +56,12 @@ func TestConflictWarnings(t *testing.T) {
 		contested []ownership.Conflict
 		want      []string
 	}{
-		{"none", "", nil, nil},
-		{"one", "", []ownership.Conflict{on(".spec.replicas", "kubectl", "scale")}, []string{
+		{"no conflict", "", nil, nil},
+		{"one conflict", "", []ownership.Conflict{on(".spec.replicas", "kubectl", "scale")}, []string{
 			"spec.replicas will not take effect: .spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)", held}},
 		{"a scale to zero", v1alpha1.ConflictYield, []ownership.Conflict{on(".spec.replicas", "", "scale")}, []string{
 			"spec.replicas will not take effect: .spec.replicas of Deployment web has no recorded owner (left by a scale to zero)"}},
-		{"two owners, one with an odd name", v1alpha1.ConflictYield, []ownership.Conflict{on(".spec.replicas", "kubectl", "scale"), on(".spec.replicas", "an odd\nname", "")}, []string{
+		{"two owners, one with a newline in its name", v1alpha1.ConflictYield, []ownership.Conflict{on(".spec.replicas", "kubectl", "scale"), on(".spec.replicas", "an odd\nname", "")}, []string{
 			`spec.replicas will not take effect: .spec.replicas of Deployment web is owned by "an odd\nname" (Update) and "kubectl" (Update, subresource scale)`}},
 		{"a container, which is never yielded", "", []ownership.Conflict{renamed}, []string{
 			`A part of the spec will not take effect: .spec.template.spec.containers[name="old"].image of Deployment web is owned by "kubectl-create" (Update)`,
