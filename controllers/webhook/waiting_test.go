@@ -39,7 +39,7 @@ func (c *cachedChildren) Get(_ context.Context, key client.ObjectKey, into clien
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(c.byKind[kind.Kind].Object, into)
 }
 
-func TestWarnsOfChildrenThatWait(t *testing.T) {
+func TestWarnsWhenOneChildWaitsForAnother(t *testing.T) {
 	const portName = "spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: theirs}]}]}}}"
 	const image = "spec: {template: {spec: {containers: [{name: app, image: theirs}]}}}"
 	for name, tc := range map[string]struct {

@@ -42,7 +42,7 @@ func (c *cachedDeployment) Get(_ context.Context, key client.ObjectKey, into cli
 }
 
 // TestWarnerNeverDenies: whatever goes wrong, the user's request goes through.
-func TestWarnerNeverDenies(t *testing.T) {
+func TestWebhookWarnsButNeverDenies(t *testing.T) {
 	foreign := fixture.Deployment(func(d *appsv1.Deployment) { d.OwnerReferences = nil })
 	going := fixture.Deployment(func(d *appsv1.Deployment) { d.DeletionTimestamp = &metav1.Time{Time: fixture.Start} })
 	large := fixture.Deployment(func(d *appsv1.Deployment) {
@@ -65,15 +65,15 @@ func TestWarnerNeverDenies(t *testing.T) {
 		app   *v1alpha1.Application
 		want  int
 	}{
-		{"no child", &cachedDeployment{}, fixture.App(), 0},
-		{"no cache", &cachedDeployment{err: errors.New("not synced")}, fixture.App(), 0},
-		{"an object of somebody else", &cachedDeployment{deployment: foreign}, fixture.App(), 1},
-		{"the same, but nothing will be applied", &cachedDeployment{deployment: foreign}, paused, 0},
-		{"the same, at the end of the Application", &cachedDeployment{deployment: foreign}, deleted, 0},
+		{"no child exists", &cachedDeployment{}, fixture.App(), 0},
+		{"the cache has not synced", &cachedDeployment{err: errors.New("not synced")}, fixture.App(), 0},
+		{"a Deployment that the Application does not control", &cachedDeployment{deployment: foreign}, fixture.App(), 1},
+		{"an uncontrolled Deployment while the Application is paused", &cachedDeployment{deployment: foreign}, paused, 0},
+		{"an uncontrolled Deployment while the Application is being deleted", &cachedDeployment{deployment: foreign}, deleted, 0},
 		{"a child whose managedFields are too large", &cachedDeployment{deployment: large}, fixture.App(), 1},
-		{"a child that is going", &cachedDeployment{deployment: going}, fixture.App(), 0},
-		{"a partial object that fits no Deployment", &cachedDeployment{}, misspelt, 1},
-		{"a probe of a port that there is not", &cachedDeployment{}, astray, 1},
+		{"a child that is being deleted", &cachedDeployment{deployment: going}, fixture.App(), 0},
+		{"a partial object with a misspelled field", &cachedDeployment{}, misspelt, 1},
+		{"a probe that uses an unknown port name", &cachedDeployment{}, astray, 1},
 	} {
 		w := &warner{cache: c.cache, childTypes: applyconfigurations.NewTypeConverter(scheme.Scheme)}
 		for verb, validate := range map[string]func() (admission.Warnings, error){
