@@ -29,7 +29,7 @@ func appliedDeployment() *appsv1.Deployment {
 // TestApplyIsBoundToTheUID: a child that is deleted between the look at it and the apply must not come back by mistake.
 func TestApplyToExistingChildCarriesUID(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	s.has(appliedDeployment())
+	s.store(appliedDeployment())
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func TestApplyToExistingChildCarriesUID(t *testing.T) {
 func TestStaleSpecIsNotApplied(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
-	s.has(appliedDeployment())
+	s.store(appliedDeployment())
 	first := s.cached["Application"].(*v1alpha1.Application)
 	edited := first.DeepCopy()
 	edited.Spec.Image, edited.Generation = "registry.example/web:1.5", edited.Generation+1
@@ -60,8 +60,8 @@ func TestStaleSpecIsNotApplied(t *testing.T) {
 		s.requests = nil
 		edited = edited.DeepCopy()
 		edited.Spec.Image, edited.Generation = image, edited.Generation+1
-		s.has(edited)
-		if err := reconcileWeb(t, r); err != nil || !s.asked("apply Deployment") {
+		s.store(edited)
+		if err := reconcileWeb(t, r); err != nil || !s.received("apply Deployment") {
 			t.Errorf("%s: requests %v, %v", image, s.requests, err)
 		}
 		s.fails["stored Application"] = errors.New("unexpected second read of the Application")
@@ -83,7 +83,7 @@ func TestStaleSpecIsNotAppliedToUncachedChild(t *testing.T) {
 	s.fails["apply Deployment"] = fixture.StaleVersion()
 	for _, want := range []bool{true, false} {
 		s.requests = nil
-		if next, err := reconcileOnce(t, r); next == 0 || err != nil || s.asked("apply Deployment") != want {
+		if next, err := reconcileOnce(t, r); next == 0 || err != nil || s.received("apply Deployment") != want {
 			t.Errorf("requests %v, retry in %s, %v", s.requests, next, err)
 		}
 	}
@@ -101,7 +101,7 @@ func withReplicas(d *appsv1.Deployment) {
 func TestStepsCarryResourceVersion(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	live := fixture.Deployment(withReplicas)
-	s.has(live)
+	s.store(live)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -117,17 +117,17 @@ func TestStepsCarryResourceVersion(t *testing.T) {
 // TestPinnedStepRefused: 409 is not always a lost race. A race is tried again; a denial is told, too.
 func TestHandOverRejectedWith409(t *testing.T) {
 	for name, c := range map[string]struct {
-		answer error
-		reason string
+		response error
+		reason   string
 	}{
-		"a stale resourceVersion is not reported": {answer: fixture.Answered(409, metav1.StatusReasonConflict, "the object has been modified")},
-		"a new field conflict is not reported":    {answer: fixture.FieldConflict()},
-		"a webhook's denial is reported":          {answer: fixture.Answered(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
+		"a stale resourceVersion is not reported": {response: fixture.Answered(409, metav1.StatusReasonConflict, "the object has been modified")},
+		"a new field conflict is not reported":    {response: fixture.FieldConflict()},
+		"a webhook's denial is reported":          {response: fixture.Answered(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			s.has(fixture.Deployment(withReplicas))
-			s.fails["hand over Deployment"] = c.answer
+			s.store(fixture.Deployment(withReplicas))
+			s.fails["hand over Deployment"] = c.response
 			if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 				t.Errorf("retry in %s, %v", next, err)
 			}
@@ -135,8 +135,8 @@ func TestHandOverRejectedWith409(t *testing.T) {
 			if version, sent := s.versions["apply Deployment"]; sent && version == "" {
 				t.Error("the plan continued without a resourceVersion after the hand-over failed")
 			}
-			if told := s.asked("apply status"); told != (c.reason != "") {
-				t.Fatalf("the status is written: %t", told)
+			if reported := s.received("apply status"); reported != (c.reason != "") {
+				t.Fatalf("the status is written: %t", reported)
 			}
 			if c.reason == "" {
 				return
@@ -158,7 +158,7 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 		name     string
 		change   func(*server)
 		denied   string
-		answer   error
+		response error
 		requests []string
 		advised  bool
 	}{
@@ -170,17 +170,17 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
-			s.has(fixture.Deployment(withReplicas, func(d *appsv1.Deployment) {
+			s.store(fixture.Deployment(withReplicas, func(d *appsv1.Deployment) {
 				d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1))}}
 			}))
 			c.change(s)
 			r.Pacer.Min = time.Minute
-			s.fails[c.denied] = c.answer
+			s.fails[c.denied] = c.response
 			for range 2 { // the second reconcile is in the back-off
 				if _, err := reconcileOnce(t, r); err != nil {
 					t.Fatal(err)
 				}
-				showStatus(t, r, s)
+				storeStatus(t, r, s)
 				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min / 2))
 			}
 			expectRequests(t, s, append(c.requests, "apply status")...)
@@ -200,8 +200,8 @@ func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 	for _, c := range []struct {
 		name, request string
 		live          func(*appsv1.Deployment)
-		answer        error
-		held          bool
+		response      error
+		backsOff      bool
 	}{
 		{"a denied hand-over waits for its retry", "hand over Deployment", withReplicas, fixture.DeniedByAdmissionPolicy(), true},
 		{"a hand-over that lost a race is retried at once", "hand over Deployment", withReplicas, fixture.StaleVersion(), false},
@@ -209,10 +209,10 @@ func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			s.fails[c.request], s.fails["apply Deployment"] = c.answer, c.answer
+			s.fails[c.request], s.fails["apply Deployment"] = c.response, c.response
 			for n := range 3 {
 				s.requests = nil
-				s.has(fixture.Deployment(c.live, func(d *appsv1.Deployment) {
+				s.store(fixture.Deployment(c.live, func(d *appsv1.Deployment) {
 					d.ResourceVersion, d.Status.ReadyReplicas = fmt.Sprint(201+n), int32(n)
 					d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
 						Manager: "kube-controller-manager", Operation: byUpdate, Subresource: "status", APIVersion: "apps/v1",
@@ -222,7 +222,7 @@ func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 				if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 					t.Errorf("retry in %s, %v", next, err)
 				}
-				if held := !s.asked(c.request) && !s.asked("apply Deployment"); held != (c.held && n > 0) {
+				if backsOff := !s.received(c.request) && !s.received("apply Deployment"); backsOff != (c.backsOff && n > 0) {
 					t.Errorf("status update %d of the Deployment: requests %v", n, s.requests)
 				}
 			}
@@ -240,7 +240,7 @@ func TestPredictedConflictSendsNoApply(t *testing.T) {
 		Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1",
 		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
 	}}
-	s.has(live)
+	s.store(live)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -264,7 +264,7 @@ func TestTerminatingChildIsNotApplied(t *testing.T) {
 	r, s, events := newReconciler(t)
 	live := fixture.Deployment()
 	live.DeletionTimestamp, live.Finalizers = &metav1.Time{Time: fixture.Start}, []string{"example.com/guard"}
-	s.has(live)
+	s.store(live)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}

@@ -20,8 +20,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// spoil makes the cache show a Deployment that is the operator's, as app wants it but for what the change does.
-func spoil(t *testing.T, s *server, change func(*appsv1.Deployment)) {
+// storeDeployment makes the cache show a Deployment that is the operator's, as app wants it but for what the change does.
+func storeDeployment(t *testing.T, s *server, change func(*appsv1.Deployment)) {
 	t.Helper()
 	app := s.cached["Application"].(*v1alpha1.Application)
 	intent := intentOf(t, app, "Deployment")
@@ -35,8 +35,8 @@ func spoil(t *testing.T, s *server, change func(*appsv1.Deployment)) {
 	s.cached["Deployment"], s.stored["Deployment"] = live, live.DeepCopy()
 }
 
-// showStatus gives the Application the status that was last applied, which the cache shows.
-func showStatus(t *testing.T, r *Reconciler, s *server) {
+// storeStatus gives the Application the status that was last applied, which the cache shows.
+func storeStatus(t *testing.T, r *Reconciler, s *server) {
 	t.Helper()
 	app := s.cached["Application"].(*v1alpha1.Application).DeepCopy()
 	app.Status = fixture.AsStored(t, s.status)
@@ -46,7 +46,7 @@ func showStatus(t *testing.T, r *Reconciler, s *server) {
 	}
 	app.ManagedFields, app.ResourceVersion = nil, "9999999"
 	recordOwner(t, app, intent)
-	s.has(app)
+	s.store(app)
 }
 
 // TestI8: what somebody keeps undoing is written again within the budget, told of once, and forgotten after a rest.
@@ -56,7 +56,7 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 	n, now := 0, fixture.Start
 	flip := func() time.Duration {
 		n++
-		spoil(t, s, func(d *appsv1.Deployment) {
+		storeDeployment(t, s, func(d *appsv1.Deployment) {
 			d.Spec.Template.Spec.Containers[0].Image = strings.Repeat("x", n)
 			d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
 				Manager: "flipper\x1b", Operation: byUpdate, APIVersion: "apps/v1", Time: &metav1.Time{Time: now},
@@ -67,7 +67,7 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 		return next
 	}
 	for range 200 { // 20 s
@@ -88,13 +88,13 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 			t.Errorf("the message lacks %s: %s", part, synced.Message)
 		}
 	}
-	told := 0
+	reported := 0
 	for _, e := range events.Events {
 		if strings.Contains(e, v1alpha1.ReasonThrottled) {
-			told++
+			reported++
 		}
 	}
-	if told != 2 {
+	if reported != 2 {
 		t.Errorf("Events %v: want one Throttled Event on each object", events.Events)
 	}
 
@@ -113,12 +113,12 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 
 	// The flipper ends.
 	for range 30 {
-		spoil(t, s, func(*appsv1.Deployment) {})
+		storeDeployment(t, s, func(*appsv1.Deployment) {})
 		next, err := reconcileOnce(t, r)
 		if err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 		if next == 0 {
 			break
 		}
@@ -135,17 +135,17 @@ func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["hand over Deployment"] = fixture.StaleVersion()
-	rollOn := func(n int) {
+	advanceRollout := func(n int) {
 		t.Helper()
-		s.has(fixture.Deployment(withReplicas, func(d *appsv1.Deployment) { d.ResourceVersion, d.Status.Replicas = fmt.Sprint(300+n), int32(n) }))
+		s.store(fixture.Deployment(withReplicas, func(d *appsv1.Deployment) { d.ResourceVersion, d.Status.Replicas = fmt.Sprint(300+n), int32(n) }))
 		if _, err := reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 		s.clock.SetTime(s.clock.Now().Add(time.Second))
 	}
 	for n := range 3 * r.WriteBudget.Burst {
-		rollOn(n)
+		advanceRollout(n)
 	}
 	synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced)
 	if synced.Reason != v1alpha1.ReasonApplyFailed || !strings.Contains(synced.Message, "409 Conflict") {
@@ -156,7 +156,7 @@ func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 	}
 	delete(s.fails, "hand over Deployment")
 	s.clock.SetTime(s.clock.Now().Add(r.WriteBudget.Interval))
-	if rollOn(100); !s.asked("apply Deployment") {
+	if advanceRollout(100); !s.received("apply Deployment") {
 		t.Errorf("requests %v", s.requests)
 	}
 }
@@ -165,20 +165,20 @@ func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 // the Deployment. To ask again each time uses the budget up, but nobody undoes anything.
 func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 	containers := field.NewPath("spec", "template", "spec", "containers")
-	refused := apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web", field.ErrorList{
+	rejection := apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web", field.ErrorList{
 		field.Invalid(containers.Index(0).Child("resources", "requests"), "128Mi", "must be less than or equal to memory limit of 64Mi")})
 	for policy, reason := range map[v1alpha1.ConflictPolicy]string{
 		v1alpha1.ConflictAbort: v1alpha1.ReasonFieldConflict, v1alpha1.ConflictYield: v1alpha1.ReasonFieldsYielded,
 	} {
 		t.Run(string(policy), func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			s.fails["apply Deployment"] = refused
+			s.fails["apply Deployment"] = rejection
 			app := s.cached["Application"].(*v1alpha1.Application)
 			app.Spec.Expose, app.Spec.ConflictPolicy = "", policy
 			change := func(n int) {
 				spec := &s.cached["Application"].(*v1alpha1.Application).Spec
 				spec.Resources = nil
-				spoil(t, s, func(d *appsv1.Deployment) {
+				storeDeployment(t, s, func(d *appsv1.Deployment) {
 					d.Annotations = map[string]string{"example.com/n": fmt.Sprint(n)}
 					d.Spec.Template.Spec.Containers[0].Resources.Limits = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("64Mi")}
 					d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
@@ -194,7 +194,7 @@ func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 				if throttled := n >= r.WriteBudget.Burst; err != nil || (next > 0) != throttled {
 					t.Fatalf("change %d: retry in %s, %v", n, next, err)
 				}
-				showStatus(t, r, s)
+				storeStatus(t, r, s)
 			}
 			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); got.Reason != reason || len(s.status.Conflicts) != 1 {
 				t.Errorf("Synced: %+v, conflicts %v", got, s.status.Conflicts)
@@ -204,7 +204,7 @@ func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 			}
 
 			// Once there was another answer, that is no longer told when the budget is used up.
-			met := s.status.DeepCopy()
+			previous := s.status.DeepCopy()
 			s.fails["apply Deployment"] = fixture.DeniedByRBAC()
 			s.clock.SetTime(s.clock.Now().Add(r.WriteBudget.Interval)) // for one question
 			for n := range 2 {
@@ -212,9 +212,9 @@ func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 				if _, err := reconcileOnce(t, r); err != nil {
 					t.Fatal(err)
 				}
-				showStatus(t, r, s)
+				storeStatus(t, r, s)
 			}
-			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); got.Reason == fixture.Condition(t, *met, v1alpha1.ConditionSynced).Reason {
+			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); got.Reason == fixture.Condition(t, *previous, v1alpha1.ConditionSynced).Reason {
 				t.Errorf("Synced after a different rejection: %+v", got)
 			}
 		})
@@ -230,16 +230,16 @@ func TestRestoredFieldCausesEventExceptAfterRestart(t *testing.T) {
 		s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 		for _, change := range []func(*appsv1.Deployment){func(*appsv1.Deployment) {}, withoutPort} {
 			events.Events, events.Notes = nil, nil
-			spoil(t, s, change)
+			storeDeployment(t, s, change)
 			if restarted {
 				r.memories.of = nil
 			}
 			if _, err := reconcileOnce(t, r); err != nil {
 				t.Fatal(err)
 			}
-			showStatus(t, r, s)
+			storeStatus(t, r, s)
 		}
-		if !s.asked("apply Deployment") {
+		if !s.received("apply Deployment") {
 			t.Errorf("requests %v", s.requests)
 		}
 		want := []string{"Warning Restored", "Warning Restored on *v1.Deployment"}
@@ -258,13 +258,13 @@ func TestRestoredDefaultCausesNoEvent(t *testing.T) {
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	for _, change := range []func(*appsv1.Deployment){func(*appsv1.Deployment) {}, func(d *appsv1.Deployment) { d.Labels[v1alpha1.LabelName] = "other" }} {
 		events.Events = nil
-		spoil(t, s, change)
+		storeDeployment(t, s, change)
 		if _, err := reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 	}
-	if !s.asked("apply Deployment") || len(events.Events) > 0 {
+	if !s.received("apply Deployment") || len(events.Events) > 0 {
 		t.Errorf("requests %v, Events %v", s.requests, events.Events)
 	}
 }
@@ -276,7 +276,7 @@ func TestWriteBudgetIgnoresConflictsInStatus(t *testing.T) {
 	app.Spec.Expose = ""
 	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "Deployment", Name: "web", Field: ".spec.madeUp", Manager: "other"}}
 	for n := range 3 * r.WriteBudget.Burst {
-		spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = strings.Repeat("x", n+1) })
+		storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = strings.Repeat("x", n+1) })
 		if _, err := reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
 		}
@@ -292,7 +292,7 @@ func TestFlappingStatusDoesNotDelayChild(t *testing.T) {
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	now := fixture.Start
 	flap := func(available bool) {
-		spoil(t, s, func(d *appsv1.Deployment) {
+		storeDeployment(t, s, func(d *appsv1.Deployment) {
 			d.Status = appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1}
 			if available {
 				d.Status.AvailableReplicas = 1
@@ -304,14 +304,14 @@ func TestFlappingStatusDoesNotDelayChild(t *testing.T) {
 		if _, err := reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 		now = now.Add(3 * time.Second)
 		s.clock.SetTime(now)
 	}
 	s.requests = nil
 	delete(s.cached, "Deployment")
 	delete(s.stored, "Deployment")
-	if _, err := reconcileOnce(t, r); err != nil || !s.asked("apply Deployment") {
+	if _, err := reconcileOnce(t, r); err != nil || !s.received("apply Deployment") {
 		t.Errorf("requests %v, %v", s.requests, err)
 	}
 }
@@ -328,11 +328,11 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 		env[0], env[1] = env[1], env[0]
 	}
 	for range 10 {
-		spoil(t, s, sorted)
+		storeDeployment(t, s, sorted)
 		if _, err := reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
 		}
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 	}
 	if applies := s.count("apply Deployment"); applies != outcome.MaxRestored {
 		t.Errorf("restored %d times", applies)
@@ -346,11 +346,11 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 	s.requests = nil
 	s.cached["Application"].(*v1alpha1.Application).Generation++
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(7))
-	spoil(t, s, sorted)
-	if _, err := reconcileOnce(t, r); err != nil || s.asked("apply Deployment") {
+	storeDeployment(t, s, sorted)
+	if _, err := reconcileOnce(t, r); err != nil || s.received("apply Deployment") {
 		t.Errorf("after a change of the replica count: requests %v, %v", s.requests, err)
 	}
-	showStatus(t, r, s)
+	storeStatus(t, r, s)
 
 	s.requests = nil
 	r.memories.of = nil
@@ -361,8 +361,8 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 	// Another spec is a new try.
 	s.cached["Application"].(*v1alpha1.Application).Generation++
 	s.cached["Application"].(*v1alpha1.Application).Spec.Image = "other"
-	spoil(t, s, sorted)
-	if _, err := reconcileOnce(t, r); err != nil || !s.asked("apply Deployment") {
+	storeDeployment(t, s, sorted)
+	if _, err := reconcileOnce(t, r); err != nil || !s.received("apply Deployment") {
 		t.Errorf("requests %v, %v", s.requests, err)
 	}
 }
@@ -383,9 +383,9 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 	// show makes the cache show a Deployment whose replicas are 5, whoever owns them, and a change.
 	show := func(owner string, change func(*appsv1.Deployment)) {
 		t.Helper()
-		wanted := app.Spec.Replicas
+		desiredReplicas := app.Spec.Replicas
 		app.Spec.Replicas = nil
-		spoil(t, s, func(d *appsv1.Deployment) {
+		storeDeployment(t, s, func(d *appsv1.Deployment) {
 			d.Spec.Replicas = new(int32(5))
 			if owner != "" {
 				d.ManagedFields = append(d.ManagedFields, fixture.OwnedFields(owner, byUpdate, `{"f:spec":{"f:replicas":{}}}`))
@@ -393,15 +393,15 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 			}
 			change(d)
 		})
-		app.Spec.Replicas = wanted
+		app.Spec.Replicas = desiredReplicas
 	}
 	none := func(*appsv1.Deployment) {}
 	for _, step := range []struct {
-		name   string
-		owner  string
-		change func(*appsv1.Deployment)
-		told   string
-		drifts float64
+		name     string
+		owner    string
+		change   func(*appsv1.Deployment)
+		reported string
+		drifts   float64
 	}{
 		{"in sync except for a yielded field", "kubectl", none, "", 0},
 		{"another client removes a field", "kubectl", func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Ports = nil }, `.ports[`, 1},
@@ -419,7 +419,7 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 				restored = append(restored, events.Notes[i])
 			}
 		}
-		if (len(restored) == 1) != (step.told != "") || step.told != "" && (!strings.Contains(restored[0], step.told) || strings.Contains(restored[0], "replicas")) {
+		if (len(restored) == 1) != (step.reported != "") || step.reported != "" && (!strings.Contains(restored[0], step.reported) || strings.Contains(restored[0], "replicas")) {
 			t.Errorf("%s: Events %q", step.name, restored)
 		}
 		if got := drifts(t, r, "Deployment"); got != step.drifts {
@@ -431,7 +431,7 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 // With several namespaces, the cache may show a child as it was before the operator's last write. The API server rejects the stale apply.
 func TestStaleCacheIsNotDrift(t *testing.T) {
 	r, s := appAtRest(t, false)
-	spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "of the previous spec" })
+	storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = "of the previous spec" })
 	s.fails["apply Deployment"] = fixture.StaleVersion()
 	if _, err := reconcileOnce(t, r); err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 // TestCostOfMadeUpOwners: whoever may write an Application may fill its managedFields with anything. Decoded, that takes dozens of times
 // its size, in each worker.
 func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
-	madeUp := `{"v:[` + strings.Repeat(`{\"\":0},`, 20_000) + `0]":{}}`
+	largeFields := `{"v:[` + strings.Repeat(`{\"\":0},`, 20_000) + `0]":{}}`
 	for _, place := range []string{`{"f:status":%s}`, `{"f:spec":%s}`, `{"f:metadata":{"f:finalizers":%s}}`} {
 		for _, wiped := range []bool{false, true} {
 			r, s := appAtRest(t, false)
@@ -27,7 +27,7 @@ func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
 			app.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 			app.ManagedFields = append(app.ManagedFields, metav1.ManagedFieldsEntry{
 				Manager: "made-up", Operation: byApply, APIVersion: v1alpha1.SchemeGroupVersion.String(),
-				FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fmt.Sprintf(place, madeUp)),
+				FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fmt.Sprintf(place, largeFields)),
 			})
 			allocated, _ := fixture.Allocated(func() bool {
 				if _, err := reconcileOnce(t, r); err != nil {
@@ -35,31 +35,31 @@ func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
 				}
 				return true
 			})
-			if times := allocated / float64(len(madeUp)); times > 30 || !s.asked("apply Application") {
+			if times := allocated / float64(len(largeFields)); times > 30 || !s.received("apply Application") {
 				t.Errorf("%s, wiped %t: %.0f times its size was allocated; requests %v", place, wiped, times, s.requests)
 			}
-			if wiped && !strings.Contains(s.patches["patch Application"], madeUp) {
+			if wiped && !strings.Contains(s.patches["patch Application"], largeFields) {
 				t.Errorf("%s: the entry is lost when the status is reclaimed", place)
 			}
 		}
 	}
 }
 
-// madeUpOwner is an entry that is too large to be decoded.
-var madeUpOwner = fixture.OwnedFields("made-up", byApply, `{"f:spec":{"v:[`+strings.Repeat(`{\"\":0},`, 40_000)+`0]":{}}}`)
+// oversizedEntry is an entry that is too large to be decoded.
+var oversizedEntry = fixture.OwnedFields("made-up", byApply, `{"f:spec":{"v:[`+strings.Repeat(`{\"\":0},`, 40_000)+`0]":{}}}`)
 
-// withMadeUpOwner adds that entry to the answer for a Deployment.
-func withMadeUpOwner(applied []byte) []byte {
+// withOversizedEntry adds that entry to the answer for a Deployment.
+func withOversizedEntry(applied []byte) []byte {
 	object := appsv1.Deployment{}
 	if json.Unmarshal(applied, &object) != nil || object.Kind != "Deployment" {
 		return applied
 	}
-	object.ManagedFields = append(object.ManagedFields, madeUpOwner)
-	answer, err := json.Marshal(&object)
+	object.ManagedFields = append(object.ManagedFields, oversizedEntry)
+	response, err := json.Marshal(&object)
 	if err != nil {
 		panic(err)
 	}
-	return answer
+	return response
 }
 
 // TestMadeUpOwnersOfChild: an oversized entry is not decoded, even if it is added after the cache was read and shows only in the answer.
@@ -68,11 +68,11 @@ func TestOversizedManagedFieldsOfChildAreReported(t *testing.T) {
 		r, s := appAtRest(t, false)
 		app, live := s.cached["Application"].(*v1alpha1.Application), s.cached["Deployment"].(*appsv1.Deployment)
 		app.Spec.Image, app.Generation = "web:next", app.Generation+1
-		s.admits = withMadeUpOwner
+		s.mutate = withOversizedEntry
 		if cached {
-			live.ManagedFields = append(live.ManagedFields, madeUpOwner)
+			live.ManagedFields = append(live.ManagedFields, oversizedEntry)
 		}
-		if _, err := reconcileOnce(t, r); err != nil || s.asked("apply Deployment") == cached || !strings.Contains(s.status.Message, "made-up") {
+		if _, err := reconcileOnce(t, r); err != nil || s.received("apply Deployment") == cached || !strings.Contains(s.status.Message, "made-up") {
 			t.Errorf("cached: %t: requests %v, message %q, %v", cached, s.requests, s.status.Message, err)
 		}
 	}

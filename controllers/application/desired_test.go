@@ -25,7 +25,7 @@ func TestInvalidPartialObjectBlocksAllChildren(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			app := fixture.App()
 			c.change(app)
-			s.has(app, fixture.Deployment(), fixture.Service())
+			s.store(app, fixture.Deployment(), fixture.Service())
 			if err := reconcileWeb(t, r); err != nil {
 				t.Errorf("returned %v", err)
 			}
@@ -44,10 +44,10 @@ func TestInvalidPartialObjectBlocksAllChildren(t *testing.T) {
 // TestInvalidPartialOfStranger: what an object reports that is not the Application's is not reported as its own.
 func TestInvalidSpecOmitsStatusOfForeignDeployment(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	app, stranger := fixture.App(), fixture.Deployment()
+	app, foreign := fixture.App(), fixture.Deployment()
 	app.Spec.Deployment = fixture.RawJSON(`{"status": {"replicas": 1}}`)
-	stranger.OwnerReferences = nil
-	s.has(app, stranger)
+	foreign.OwnerReferences = nil
+	s.store(app, foreign)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Error(err)
 	}

@@ -46,7 +46,7 @@ func (r *Reconciler) record(app *v1alpha1.Application, retry *pace.Retry, err er
 
 // reportFailure reports a failure that ends the reconcile before the children are applied. Its retry is already scheduled.
 func (r *Reconciler) reportFailure(ctx context.Context, app *v1alpha1.Application, mem *memory, failed *outcome.Result) error {
-	if report.IsOfDefinition(failed.Err) {
+	if report.IsCausedByDefinition(failed.Err) {
 		return failed.Err // the status would be rejected, too
 	}
 	var err error

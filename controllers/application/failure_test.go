@@ -38,7 +38,7 @@ func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 		}
 		app.ManagedFields = others
 		recordOwner(t, app, intent)
-		if err := r.reportFailure(t.Context(), app, remembered(r, app), (&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
+		if err := r.reportFailure(t.Context(), app, memoryFor(r, app), (&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
 			t.Fatalf("returned %v", err)
 		}
 		app.Status = fixture.AsStored(t, s.status)

@@ -16,8 +16,8 @@ import (
 
 const finalizerField = `{"f:metadata":{"f:finalizers":{"v:\"application.mycompany.io/orphan\"":{}}}}`
 
-// orphaning returns an Application that orphans its children and has the finalizer for that.
-func orphaning() *v1alpha1.Application {
+// orphaningApp returns an Application that orphans its children and has the finalizer for that.
+func orphaningApp() *v1alpha1.Application {
 	app := fixture.App()
 	app.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	app.Finalizers = []string{v1alpha1.Finalizer}
@@ -49,12 +49,12 @@ func TestFinalizerIsAppliedOnlyWhenItDiffers(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			app := orphaning()
+			app := orphaningApp()
 			c.change(app)
-			if err := r.syncFinalizer(t.Context(), app, remembered(r, app)); err != nil {
+			if err := r.syncFinalizer(t.Context(), app, memoryFor(r, app)); err != nil {
 				t.Fatal(err)
 			}
-			if got := s.asked("apply Application"); got != c.want {
+			if got := s.received("apply Application"); got != c.want {
 				t.Errorf("requests %v", s.requests)
 			}
 		})
@@ -65,13 +65,13 @@ func TestFinalizerIsAppliedOnlyWhenItDiffers(t *testing.T) {
 func TestPatchedFinalizerIsDropped(t *testing.T) {
 	for manager, want := range map[string]bool{v1alpha1.FieldManagerFinalizer: true, "before-first-apply": true, "backup": false} {
 		r, s, _ := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.Spec.DeletionPolicy = v1alpha1.DeletionDelete
 		app.ManagedFields[0].Manager, app.ManagedFields[0].Operation = manager, metav1.ManagedFieldsOperationUpdate
-		if err := r.syncFinalizer(t.Context(), app, remembered(r, app)); err != nil {
+		if err := r.syncFinalizer(t.Context(), app, memoryFor(r, app)); err != nil {
 			t.Fatal(err)
 		}
-		if got := s.asked("patch Application"); got != want {
+		if got := s.received("patch Application"); got != want {
 			t.Errorf("%s: requests %v", manager, s.requests)
 		}
 	}
@@ -80,9 +80,9 @@ func TestPatchedFinalizerIsDropped(t *testing.T) {
 // TestFinalizerComesFirst: what follows in the same reconcile goes by the version that the finalizer made.
 func TestFinalizerIsAppliedFirst(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.Finalizers, app.ManagedFields = nil, nil
-	s.has(app)
+	s.store(app)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -98,10 +98,10 @@ func TestFinalizerIsAppliedFirst(t *testing.T) {
 // TestContestedFinalizerIsNoError: the user has to resolve it, which causes an event.
 func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.Finalizers = nil
 	app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("helm", byApply, `{"f:metadata":{"f:finalizers":{}}}`)}
-	s.has(app)
+	s.store(app)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -111,11 +111,11 @@ func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 
 	released := app.DeepCopy()
 	released.ManagedFields = nil
-	s.has(released)
+	s.store(released)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
-	s.has(released.DeepCopy())
+	s.store(released.DeepCopy())
 	s.fails["apply status"] = fixture.StaleVersion()
 	if next, err := reconcileOnce(t, r); next == 0 || next > r.Pacer.Min || err != nil {
 		t.Errorf("after a success and a lost race: retry in %s, %v", next, err)
@@ -125,9 +125,9 @@ func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 // TestLostRaceThatLasts: what answers 404 or 409 for ever is a proxy or a webhook, and not a cache that is behind.
 func TestPersistentLostRaceBecomesError(t *testing.T) {
 	for _, c := range []struct {
-		request string
-		answer  error
-		quiet   int // tries before the error is the operator's
+		request  string
+		response error
+		quiet    int // tries before the error is the operator's
 	}{
 		{"apply status", fixture.Answered(404, metav1.StatusReasonNotFound, "no such page"), 2},
 		{"apply status", fixture.StaleVersion(), 2},
@@ -135,17 +135,17 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 		{"apply Application", fixture.Answered(404, metav1.StatusReasonNotFound, "no such page"), 2},
 	} {
 		r, s, _ := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.Finalizers, app.ManagedFields = nil, nil
 		if c.request == "apply status" {
 			app = fixture.App() // an apply of the finalizer would give it a new resourceVersion each time
 		}
-		s.has(app)
-		s.fails[c.request] = c.answer
+		s.store(app)
+		s.fails[c.request] = c.response
 		for n := range 5 {
 			for range 3 { // events make it no worse
-				if next, err := reconcileOnce(t, r); (err == nil) != (n < c.quiet) || err == nil && next == 0 || err != nil && !strings.Contains(err.Error(), c.answer.Error()) {
-					t.Errorf("%s, %v: attempt %d: retry in %s, %v", c.request, c.answer, n, next, err)
+				if next, err := reconcileOnce(t, r); (err == nil) != (n < c.quiet) || err == nil && next == 0 || err != nil && !strings.Contains(err.Error(), c.response.Error()) {
+					t.Errorf("%s, %v: attempt %d: retry in %s, %v", c.request, c.response, n, next, err)
 				}
 			}
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
@@ -159,9 +159,9 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 // TestRefusedFinalizerHoldsUpNoChild: however often it was refused, the children are written as soon as it gets through.
 func TestRejectedFinalizerDoesNotUseBudgetOfChildren(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.Finalizers, app.ManagedFields = nil, nil
-	s.has(app)
+	s.store(app)
 	s.fails["apply Application"] = deniedAs(403)
 	for range 2 * r.WriteBudget.Burst {
 		if _, err := reconcileOnce(t, r); err != nil {
@@ -187,12 +187,12 @@ func deniedAs(code int32) error {
 
 // TestFinalizerOfApplicationThatIsGone: its children are none of the operator's business any more.
 func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
-	for name, answer := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), "replaced": fixture.UIDMismatch()} {
+	for name, response := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), "replaced": fixture.UIDMismatch()} {
 		r, s, _ := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.Finalizers, app.ManagedFields = nil, nil
-		s.has(app)
-		s.fails["apply Application"] = answer
+		s.store(app)
+		s.fails["apply Application"] = response
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 			t.Errorf("%s: retry in %s, %v", name, next, err)
 		}
@@ -201,16 +201,16 @@ func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
 }
 
 func TestDropFinalizer(t *testing.T) {
-	surprise := errors.New("surprise")
-	for _, c := range []struct{ answer, want error }{
-		{nil, nil}, {surprise, surprise},
+	unexpected := errors.New("surprise")
+	for _, c := range []struct{ response, want error }{
+		{nil, nil}, {unexpected, unexpected},
 	} {
 		r, s, _ := newReconciler(t)
-		s.fails["patch Application"] = c.answer
-		app := orphaning()
+		s.fails["patch Application"] = c.response
+		app := orphaningApp()
 		app.Finalizers = []string{"example.com/backup", v1alpha1.Finalizer}
-		if err := r.patchFinalizers(t.Context(), app, remembered(r, app), record.DropFinalizer); !errors.Is(err, c.want) {
-			t.Errorf("response %v: returned %v", c.answer, err)
+		if err := r.patchFinalizers(t.Context(), app, memoryFor(r, app), record.DropFinalizer); !errors.Is(err, c.want) {
+			t.Errorf("response %v: returned %v", c.response, err)
 		}
 		want := `[{"op":"test","path":"/metadata/finalizers/1","value":"application.mycompany.io/orphan"},` +
 			`{"op":"remove","path":"/metadata/finalizers/1"},{"op":"replace","path":"/metadata/resourceVersion","value":"100"}]`
@@ -233,13 +233,13 @@ func TestDeletionWithoutOwnFinalizer(t *testing.T) {
 		{v1alpha1.DeletionOrphan, true, []string{"apply status"}},
 	} {
 		r, s, _ := newReconciler(t)
-		app, deployment, service := orphaning(), fixture.Deployment(), fixture.Service()
+		app, deployment, service := orphaningApp(), fixture.Deployment(), fixture.Service()
 		app.Finalizers, app.DeletionTimestamp = []string{"example.com/backup"}, &metav1.Time{Time: fixture.Start}
 		app.Spec.DeletionPolicy = c.policy
 		if c.released {
 			deployment.OwnerReferences, service.OwnerReferences = nil, nil
 		}
-		s.has(app, deployment, service)
+		s.store(app, deployment, service)
 		if err := reconcileWeb(t, r); err != nil {
 			t.Fatal(err)
 		}
@@ -258,9 +258,9 @@ func TestBlockedDeletionNamesTheObject(t *testing.T) {
 		"patch Application": "release it. Writing Application web is forbidden by admission webhook",
 	} {
 		r, s, _ := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-		s.has(app, fixture.Deployment(), fixture.Service())
+		s.store(app, fixture.Deployment(), fixture.Service())
 		s.fails[request] = fixture.Answered(403, "", `admission webhook "freeze.example.com" denied the request: no`)
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 			t.Errorf("%s: retry in %s, %v", request, next, err)
@@ -273,9 +273,9 @@ func TestBlockedDeletionNamesTheObject(t *testing.T) {
 
 func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-	s.has(app, fixture.Deployment(), fixture.Service())
+	s.store(app, fixture.Deployment(), fixture.Service())
 	s.fails["patch Application"] = fixture.Answered(404, metav1.StatusReasonNotFound, "gone")
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 		t.Errorf("retry in %s, %v: want a retry, because the 404 may come from a proxy", next, err)
@@ -286,7 +286,7 @@ func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
 // TestFailureIsReported: what keeps the operator from the children is all that can be said, and what was said of them stays.
 func TestFinalizerFailureIsReported(t *testing.T) {
 	earlier := metav1.NewTime(fixture.Start.Add(-time.Hour).Truncate(time.Second))
-	app := orphaning()
+	app := orphaningApp()
 	app.Finalizers, app.ManagedFields = nil, nil
 	app.Status.Conditions = []metav1.Condition{
 		{Type: v1alpha1.ConditionAvailable, Status: metav1.ConditionTrue, Reason: "MinimumReplicasAvailable", LastTransitionTime: earlier},
@@ -294,11 +294,11 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name     string
-		answer   error
+		response error
 		status   error
 		reported bool
 		returned []error
-		told     bool
+		hasEvent bool
 	}{
 		{"RBAC denies the finalizer", fixture.DeniedByRBAC(), nil, true, nil, true},
 		{"a webhook denies the finalizer with a 409", deniedAs(409), nil, true, nil, true},
@@ -309,8 +309,8 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, events := newReconciler(t)
-			s.has(app.DeepCopy())
-			s.fails["apply Application"], s.fails["apply status"] = c.answer, c.status
+			s.store(app.DeepCopy())
+			s.fails["apply Application"], s.fails["apply status"] = c.response, c.status
 			next, err := reconcileOnce(t, r)
 			for _, want := range c.returned {
 				if err == nil || !strings.Contains(err.Error(), want.Error()) {
@@ -320,10 +320,10 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 			if c.returned == nil && (err != nil || next == 0) {
 				t.Errorf("returned %v, retry in %s: a failure that the status reports needs a retry and no error", err, next)
 			}
-			if s.asked("apply status") != c.reported || s.asked("apply Deployment") {
+			if s.received("apply status") != c.reported || s.received("apply Deployment") {
 				t.Errorf("requests %v", s.requests)
 			}
-			if (len(events.Events) == 1) != c.told {
+			if (len(events.Events) == 1) != c.hasEvent {
 				t.Errorf("Events %v", events.Events)
 			}
 			if !c.reported {
@@ -349,13 +349,13 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 func TestConflictingFinalizerIsPatchedIfChildrenExist(t *testing.T) {
 	for _, hasChildren := range []bool{false, true} {
 		r, s, _ := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.Finalizers = nil
 		app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("helm", byApply, `{"f:metadata":{"f:finalizers":{}}}`)}
 		if hasChildren {
-			s.has(fixture.Deployment())
+			s.store(fixture.Deployment())
 		}
-		if err := r.syncFinalizer(t.Context(), app, remembered(r, app)); s.asked("patch Application") != hasChildren {
+		if err := r.syncFinalizer(t.Context(), app, memoryFor(r, app)); s.received("patch Application") != hasChildren {
 			t.Errorf("with children: %t: requests %v, %v", hasChildren, s.requests, err)
 		}
 	}

@@ -19,14 +19,14 @@ import (
 func TestHangingApplyIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t)
-		answers := r.Client.(client.WithWatch)
-		r.Children.Applier.Client = interceptor.NewClient(answers, interceptor.Funcs{
+		base := r.Client.(client.WithWatch)
+		r.Children.Applier.Client = interceptor.NewClient(base, interceptor.Funcs{
 			Apply: func(ctx context.Context, _ client.WithWatch, _ runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
 				<-ctx.Done()
 				return ctx.Err()
 			},
 		})
-		r.Reporter.Client = interceptor.NewClient(answers, interceptor.Funcs{
+		r.Reporter.Client = interceptor.NewClient(base, interceptor.Funcs{
 			SubResourceApply: func(ctx context.Context, c client.Client, subresource string, config runtime.ApplyConfiguration, options ...client.SubResourceApplyOption) error {
 				if ctx.Err() != nil {
 					return ctx.Err()

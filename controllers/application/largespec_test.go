@@ -26,7 +26,7 @@ func TestLargeSpecWaitsForAnother(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()
 	app.Spec.Args = largeArgs
-	s.has(app)
+	s.store(app)
 	end := holdLargeTurn(r)
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("retry in %s, %v", next, err)
@@ -41,17 +41,17 @@ func TestLargeSpecWaitsForAnother(t *testing.T) {
 // A deletion neither waits for another Application nor builds the desired state.
 func TestDeletionWithLargeSpec(t *testing.T) {
 	r, s, events := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.Spec.Args = largeArgs
 	app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue}}
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-	s.has(app, fixture.Deployment())
+	s.store(app, fixture.Deployment())
 	r.Intents.Types = nil // building the desired state would panic
 	defer holdLargeTurn(r)()
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Equal(events.Events, []string{"Warning ChildrenLost"}) || !s.asked("patch Deployment") || !s.asked("patch Application") {
+	if !slices.Equal(events.Events, []string{"Warning ChildrenLost"}) || !s.received("patch Deployment") || !s.received("patch Application") {
 		t.Errorf("requests %v, Events %v", s.requests, events.Notes)
 	}
 }

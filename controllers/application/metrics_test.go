@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// change returns the counters that grew from one gathering to the next.
-func change(before, after map[string]float64) map[string]float64 {
+// counterDeltas returns the counters that grew from one gathering to the next.
+func counterDeltas(before, after map[string]float64) map[string]float64 {
 	grown := map[string]float64{}
 	for series, value := range after {
 		if value != before[series] {
@@ -44,7 +44,7 @@ func TestReconcileIsCounted(t *testing.T) {
 			before, _ := fixture.Gather(t, r.Metrics.Collectors()...)
 			_, _ = reconcileOnce(t, r) // TestReconcileErrors is about what it returns
 			after, _ := fixture.Gather(t, r.Metrics.Collectors()...)
-			if diff := cmp.Diff(c.want, change(before, after)); diff != "" {
+			if diff := cmp.Diff(c.want, counterDeltas(before, after)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 			r.memories.forget(fixture.WebKey)

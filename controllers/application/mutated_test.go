@@ -34,7 +34,7 @@ func TestMutatedValuesAreKept(t *testing.T) {
 		}
 	}
 	show := func(s *server, image string) {
-		spoil(t, s, func(d *appsv1.Deployment) {
+		storeDeployment(t, s, func(d *appsv1.Deployment) {
 			container := &d.Spec.Template.Spec.Containers[0]
 			container.Image, container.Env[0].Value = image, "changed"
 		})
@@ -57,14 +57,14 @@ func TestMutatedValuesAreKept(t *testing.T) {
 		{"the hourly recheck is due", func(_ *Reconciler, s *server) { s.clock.SetTime(fixture.Start.Add(time.Hour)) }, []string{"try Deployment"}},
 		{"the recheck finds the webhook and the policy removed", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
-			s.admits = nil
+			s.mutate = nil
 		}, []string{"try Deployment", "apply Deployment"}},
 		{"the response to the recheck has oversized managedFields", func(_ *Reconciler, s *server) {
 			s.clock.SetTime(fixture.Start.Add(time.Hour))
-			s.admits = withMadeUpOwner
+			s.mutate = withOversizedEntry
 		}, []string{"try Deployment"}},
-		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
-		{"the operator restarts after the policy was removed and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.admits = nil, pin("b") }, []string{"try Deployment"}},
+		{"the operator restarts after the policy was removed", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("a") }, []string{"try Deployment", "apply Deployment"}},
+		{"the operator restarts after the policy was removed and the tag was pushed again", func(r *Reconciler, s *server) { r.memories.of, s.mutate = nil, pin("b") }, []string{"try Deployment"}},
 		{"a second operator applies under the same manager name", func(_ *Reconciler, s *server) { show(s, "registry.example/older:1") }, []string{"apply Deployment"}},
 		{"the spec changes", func(_ *Reconciler, s *server) {
 			app := s.cached["Application"].(*v1alpha1.Application)
@@ -75,27 +75,27 @@ func TestMutatedValuesAreKept(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			spec := &s.cached["Application"].(*v1alpha1.Application).Spec
 			spec.Expose, spec.Env = "", []v1alpha1.EnvVar{{Name: "A", Value: new("wanted")}}
-			s.admits = both("a")
-			look := func() {
+			s.mutate = both("a")
+			reconcile := func() {
 				if _, err := reconcileOnce(t, r); err != nil {
 					t.Fatal(err)
 				}
 			}
-			look()
-			showStatus(t, r, s)
+			reconcile()
+			storeStatus(t, r, s)
 			if got := fixture.Condition(t, s.status, "Synced").Reason; got != v1alpha1.ReasonFieldsMutated {
 				t.Fatalf("Synced: %s", got)
 			}
 			show(s, tag+"@a")
-			look()
-			s.requests, s.admits = nil, both("b")
-			look()
+			reconcile()
+			s.requests, s.mutate = nil, both("b")
+			reconcile()
 			if len(s.requests) > 0 {
 				t.Fatalf("at rest: %v", s.requests)
 			}
 
 			c.change(r, s)
-			look()
+			reconcile()
 			if got := slices.DeleteFunc(s.requests, func(r string) bool { return r == "apply status" }); !slices.Equal(got, c.want) {
 				t.Errorf("requests %v, want %v", got, c.want)
 			}
@@ -110,7 +110,7 @@ func TestMutatedValuesAreKept(t *testing.T) {
 // whatever else there was to tell.
 func TestPinnedImageAfterRestart(t *testing.T) {
 	const first, second = "registry.example/web:1", "registry.example/web:2"
-	tell := func(app *v1alpha1.Application, reason string) {
+	setSyncedReason := func(app *v1alpha1.Application, reason string) {
 		synced := apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 		synced.Status, synced.Reason, synced.ObservedGeneration = metav1.ConditionFalse, reason, app.Generation
 	}
@@ -123,17 +123,17 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 		{"nothing else happened", func(*server, *v1alpha1.Application, *appsv1.Deployment) {}, "", v1alpha1.ReasonFieldsMutated},
 		{"the Deployment had to wait for the Service", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Spec.Image, app.Generation = second, app.Generation+1
-			tell(app, v1alpha1.ReasonFieldConflict)
+			setSyncedReason(app, v1alpha1.ReasonFieldConflict)
 		}, second, v1alpha1.ReasonFieldsMutated},
 		{"the Service was rejected", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
-			tell(app, v1alpha1.ReasonForbidden)
+			setSyncedReason(app, v1alpha1.ReasonForbidden)
 		}, "", v1alpha1.ReasonFieldsMutated},
 		{"the Application was scaled while the operator was down", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Spec.Replicas, app.Generation = new(int32(5)), app.Generation+1
 		}, first + "@a", v1alpha1.ReasonFieldsMutated},
 		{"a variable was removed from the pods", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
 			s.cached["Application"].(*v1alpha1.Application).Spec.Env = nil
-			spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = first + "@a" })
+			storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = first + "@a" })
 		}, first + "@a", v1alpha1.ReasonFieldsMutated},
 		{"the spec got another variable", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Spec.Env, app.Generation = append(app.Spec.Env, v1alpha1.EnvVar{Name: "B", Value: new("b")}), app.Generation+1
@@ -146,7 +146,7 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 		}, "", v1alpha1.ReasonFieldsMutated},
 		{"the previous operator stored no digest, and had not applied the spec", func(_ *server, app *v1alpha1.Application, _ *appsv1.Deployment) {
 			app.Status.MutationDigest = ""
-			tell(app, v1alpha1.ReasonFieldConflict)
+			setSyncedReason(app, v1alpha1.ReasonFieldConflict)
 		}, first, v1alpha1.ReasonFieldsMutated},
 		{"another webhook denies every change, as in a freeze", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
 			s.fails["try Deployment"] = apierrors.NewForbidden(appsv1.Resource("deployments"), "web", errors.New(`admission webhook "freeze" denied the request: not today`))
@@ -158,21 +158,21 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			user := author{t, r, s}
+			user := testUser{t, r, s}
 			digest, sent := "@a", ""
-			s.admits = pinned(&digest, &sent)
-			user.edits(func(spec *v1alpha1.ApplicationSpec) {
+			s.mutate = pinned(&digest, &sent)
+			user.edit(func(spec *v1alpha1.ApplicationSpec) {
 				spec.Expose, spec.Image, spec.Env = "", first, []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
 			})
-			spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = first + "@a" })
-			user.looks()
+			storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = first + "@a" })
+			user.reconcile()
 
 			r.memories.of, digest = nil, "@b"
 			app := s.cached["Application"].(*v1alpha1.Application).DeepCopy()
 			c.change(s, app, s.cached["Deployment"].(*appsv1.Deployment))
-			s.has(app)
-			user.looks()
-			if !s.asked("apply Deployment") {
+			s.store(app)
+			user.reconcile()
+			if !s.received("apply Deployment") {
 				sent = "" // by a dry run at most
 			}
 			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced).Reason; sent != c.want || got != c.reason {
@@ -185,38 +185,38 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 // TestHandOverBesideMutation: nothing but the replicas changes, and that is denied. What a webhook keeps changing is no edit to apply before.
 func TestDeniedHandOverDoesNotApplyMutatedFields(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	user := author{t, r, s}
+	user := testUser{t, r, s}
 	digest, sent := "@a", ""
-	s.admits = pinned(&digest, &sent)
-	user.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Replicas = "", new(int32(3)) })
-	spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image += "@a" })
-	user.looks()
+	s.mutate = pinned(&digest, &sent)
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Replicas = "", new(int32(3)) })
+	storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image += "@a" })
+	user.reconcile()
 	for _, request := range []string{"hand over Deployment", "try Deployment", "apply Deployment"} {
 		s.fails[request] = fixture.DeniedByAdmissionPolicy()
 	}
-	user.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Replicas = nil })
-	user.expects(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "hand over Deployment")
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Replicas = nil })
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "hand over Deployment")
 }
 
 // TestPinnedImageBesideIgnoredField: the API server drops a variable each time, as it does with fields whose feature is off.
 func TestPinnedImageBesideIgnoredField(t *testing.T) {
 	const tag = "registry.example/web:1"
 	r, s, _ := newReconciler(t)
-	user := author{t, r, s}
+	user := testUser{t, r, s}
 	digest, sent := "@a", ""
 	pin := pinned(&digest, &sent)
-	s.admits = func(applied []byte) []byte {
+	s.mutate = func(applied []byte) []byte {
 		return bytes.ReplaceAll(pin(applied), []byte(`"env":[{"name":"A","value":"a"}],`), nil)
 	}
 	ignored := []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
-	user.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Image, spec.Env = "", tag, ignored })
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Image, spec.Env = "", tag, ignored })
 	spec := &s.cached["Application"].(*v1alpha1.Application).Spec
 	spec.Env = nil
-	spoil(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = tag + "@a" })
+	storeDeployment(t, s, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Image = tag + "@a" })
 	spec.Env = ignored
 	r.memories.of, digest = nil, "@b"
-	user.looks()
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "apply Deployment")
+	user.reconcile()
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "apply Deployment")
 	if sent != tag+"@a" {
 		t.Errorf("the pods get another image: %s", sent)
 	}

@@ -41,9 +41,9 @@ func atRest(t testing.TB, r *Reconciler, s *server, app *v1alpha1.Application) {
 		live.SetUID("child-uid")
 		live.SetResourceVersion("200")
 		recordOwner(t, live, intent)
-		s.has(live)
+		s.store(live)
 	}
-	s.has(app)
+	s.store(app)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -140,8 +140,8 @@ func BenchmarkNoOp(b *testing.B) {
 	}
 }
 
-// remembered returns the memory of app, with a full budget.
-func remembered(r *Reconciler, app *v1alpha1.Application) *memory {
+// memoryFor returns the memory of app, with a full budget.
+func memoryFor(r *Reconciler, app *v1alpha1.Application) *memory {
 	mem := r.memories.get(app)
 	mem.fill(r.WriteBudget, [32]byte{})
 	return mem

@@ -71,11 +71,11 @@ func TestDeletionOrphansChildren(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, events := newReconciler(t)
-			app := orphaning()
+			app := orphaningApp()
 			app.CreationTimestamp = metav1.NewTime(fixture.Start.Truncate(time.Second))
 			app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, Reason: v1alpha1.ReasonSynced}}
 			app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-			s.has(app, fixture.Deployment(), fixture.Service())
+			s.store(app, fixture.Deployment(), fixture.Service())
 			c.change(app, s)
 			if err := reconcileWeb(t, r); err != nil {
 				t.Fatal(err)
@@ -96,9 +96,9 @@ func TestDeletionOrphansChildren(t *testing.T) {
 func TestOrphaningVerifiesNotFound(t *testing.T) {
 	for _, listed := range []error{nil, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting")} {
 		r, s, events := newReconciler(t)
-		app := orphaning()
+		app := orphaningApp()
 		app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-		s.has(app, fixture.Deployment(), fixture.Service())
+		s.store(app, fixture.Deployment(), fixture.Service())
 		s.fails["stored Deployment"], s.fails["list Deployment"] = apierrors.NewNotFound(appsv1.Resource("deployments"), "web"), listed
 		if next, err := reconcileOnce(t, r); next == 0 && err == nil {
 			t.Error("no retry is scheduled")
@@ -120,15 +120,15 @@ func claimedAt(at time.Time) []metav1.ManagedFieldsEntry {
 // TestLostBesideAConflict: whatever else was wrong, a child that this process has seen is missed.
 func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 	r, s, events := newReconciler(t)
-	app := orphaning()
-	s.has(app, fixture.Deployment())
+	app := orphaningApp()
+	s.store(app, fixture.Deployment())
 	s.fails["apply Service"], s.fails["apply Deployment"] = fixture.OverQuota(), fixture.OverQuota()
 	if _, err := reconcileOnce(t, r); err != nil {
 		t.Fatal(err)
 	}
 	app = app.DeepCopy()
 	app.Status, app.DeletionTimestamp = fixture.AsStored(t, s.status), &metav1.Time{Time: fixture.Start}
-	s.has(app)
+	s.store(app)
 	delete(s.stored, "Deployment")
 	events.Events, events.Notes = nil, nil
 	if _, err := reconcileOnce(t, r); err != nil {
@@ -141,23 +141,23 @@ func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 
 // TestRefusedReleaseWaits: the pods go on running, and each change of theirs is an event.
 func TestRejectedOrphaningBacksOff(t *testing.T) {
-	t.Run("a webhook denies the patch", func(t *testing.T) { refusedReleaseWaits(t, deniedAs(403)) })
+	t.Run("a webhook denies the patch", func(t *testing.T) { expectOrphaningBacksOff(t, deniedAs(403)) })
 	t.Run("the API server is unavailable", func(t *testing.T) {
-		refusedReleaseWaits(t, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting"))
+		expectOrphaningBacksOff(t, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting"))
 	})
 }
 
-func refusedReleaseWaits(t *testing.T, answer error) {
+func expectOrphaningBacksOff(t *testing.T, response error) {
 	t.Helper()
 	r, s, _ := newReconciler(t)
-	app := orphaning()
+	app := orphaningApp()
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
-	s.has(app, fixture.Deployment())
-	s.fails["patch Deployment"] = answer
+	s.store(app, fixture.Deployment())
+	s.fails["patch Deployment"] = response
 	for tries := 1; tries <= 12; tries++ {
 		var next time.Duration
 		for pods := range int32(3) {
-			s.has(fixture.Deployment(fixture.Counts(pods, pods, pods)))
+			s.store(fixture.Deployment(fixture.Counts(pods, pods, pods)))
 			var err error
 			next, err = reconcileOnce(t, r)
 			if sent := pods == 0; sent && err != nil {

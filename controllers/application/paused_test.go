@@ -19,40 +19,40 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// author edits a spec, and sees what comes of it.
-type author struct {
+// testUser edits a spec, and sees what comes of it.
+type testUser struct {
 	*testing.T
 	r *Reconciler
 	s *server
 }
 
-// edits changes the spec and has the Application reconciled.
-func (a author) edits(change func(*v1alpha1.ApplicationSpec)) {
+// edit changes the spec and has the Application reconciled.
+func (a testUser) edit(change func(*v1alpha1.ApplicationSpec)) {
 	a.Helper()
 	app := a.s.cached["Application"].(*v1alpha1.Application).DeepCopy()
 	change(&app.Spec)
 	app.Generation++
-	a.s.has(app)
-	a.looks()
+	a.s.store(app)
+	a.reconcile()
 }
 
-func (a author) pauses(paused bool) {
+func (a testUser) setPaused(paused bool) {
 	a.Helper()
-	a.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Paused = paused })
+	a.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Paused = paused })
 }
 
-// looks has the Application reconciled, and shows its status.
-func (a author) looks() {
+// reconcile has the Application reconciled, and shows its status.
+func (a testUser) reconcile() {
 	a.Helper()
 	a.s.requests = nil
 	if _, err := reconcileOnce(a.T, a.r); err != nil {
 		a.Fatal(err)
 	}
-	showStatus(a.T, a.r, a.s)
+	storeStatus(a.T, a.r, a.s)
 }
 
-// expects compares the condition Synced, and the requests that were sent for children.
-func (a author) expects(status metav1.ConditionStatus, reason string, requests ...string) {
+// expectSynced compares the condition Synced, and the requests that were sent for children.
+func (a testUser) expectSynced(status metav1.ConditionStatus, reason string, requests ...string) {
 	a.Helper()
 	if got := fixture.Condition(a.T, a.s.status, v1alpha1.ConditionSynced); got.Status != status || got.Reason != reason {
 		a.Errorf("Synced: %s, %s: %s; want %s, %s", got.Status, got.Reason, got.Message, status, reason)
@@ -67,9 +67,9 @@ func (a author) expects(status metav1.ConditionStatus, reason string, requests .
 func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	r, s, _ := newReconciler(t)
-	user := author{t, r, s}
+	user := testUser{t, r, s}
 	digest, sent := "@a", ""
-	s.admits = func(applied []byte) []byte {
+	s.mutate = func(applied []byte) []byte {
 		if bytes.Contains(applied, []byte(`"Deployment"`)) {
 			sent = string(applied)
 		}
@@ -81,26 +81,26 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 		t.Helper()
 		spec := &s.cached["Application"].(*v1alpha1.Application).Spec
 		spec.Env = owned
-		spoil(t, s, func(d *appsv1.Deployment) {
+		storeDeployment(t, s, func(d *appsv1.Deployment) {
 			d.Spec.Template.Spec.Containers[0].Image = tag + "@a"
 			change(d)
 		})
 		spec.Env = env
-		user.looks()
+		user.reconcile()
 	}
-	user.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Env = "", env })
+	user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Expose, spec.Env = "", env })
 	show(env, func(*appsv1.Deployment) {})
 	digest = "@b"
 
 	// A pause, while others scale and label the Deployment, and the operator starts anew.
-	user.pauses(true)
+	user.setPaused(true)
 	show(env, func(d *appsv1.Deployment) { d.Spec.Replicas, d.Labels["note"] = new(int32(7)), "mine" })
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated)
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated)
 	r.memories.of = nil
-	user.looks()
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated)
-	user.pauses(false)
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "try Deployment")
+	user.reconcile()
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated)
+	user.setPaused(false)
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "try Deployment")
 
 	// A conflict about a variable, which its owner then removes.
 	show(nil, func(d *appsv1.Deployment) {
@@ -109,9 +109,9 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 			`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{"k:{\"name\":\"A\"}":{"f:value":{}}}}}}}}}`))
 		d.ManagedFields[len(d.ManagedFields)-1].APIVersion = "apps/v1"
 	})
-	user.expects(metav1.ConditionFalse, v1alpha1.ReasonFieldConflict)
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonFieldConflict)
 	show(nil, func(*appsv1.Deployment) {})
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "apply Deployment")
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "apply Deployment")
 	if !strings.Contains(sent, tag+"@a") {
 		t.Errorf("the pods get another image: %s", sent)
 	}
@@ -120,7 +120,7 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 // TestPausedWhereRefused: that others own what excludes the spec is known from the API server's refusal alone. It is told during a pause,
 // too, for as long as the spec and the child are the same.
 func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
-	for policy, told := range map[v1alpha1.ConflictPolicy]struct {
+	for policy, want := range map[v1alpha1.ConflictPolicy]struct {
 		status         metav1.ConditionStatus
 		reason, paused string
 	}{
@@ -129,32 +129,32 @@ func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 	} {
 		t.Run(string(policy), func(t *testing.T) {
 			r, s, _ := newReconciler(t)
-			user := author{t, r, s}
+			user := testUser{t, r, s}
 			app := s.cached["Application"].(*v1alpha1.Application)
 			app.Spec.Expose, app.Spec.ConflictPolicy = "", policy
-			spoil(t, s, func(d *appsv1.Deployment) {
+			storeDeployment(t, s, func(d *appsv1.Deployment) {
 				d.Spec.Template.Spec.Containers[0].Resources.Limits = corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("64Mi")}
 				d.ManagedFields = append(d.ManagedFields, fixture.OwnedFields("other", byApply,
 					`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:resources":{"f:limits":{"f:memory":{}}}}}}}}}`))
 			})
 			s.fails["apply Deployment"] = apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", field.ErrorList{
 				field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("resources", "requests"), "128Mi", "must be less than or equal to memory limit of 64Mi")})
-			user.edits(func(spec *v1alpha1.ApplicationSpec) {
+			user.edit(func(spec *v1alpha1.ApplicationSpec) {
 				spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}}
 			})
-			user.expects(told.status, told.reason, "apply Deployment")
+			user.expectSynced(want.status, want.reason, "apply Deployment")
 			conflicts := s.status.Conflicts
 			if len(conflicts) != 1 {
 				t.Fatalf("conflicts %v", conflicts)
 			}
 
-			user.pauses(true)
-			user.expects(told.status, told.paused)
+			user.setPaused(true)
+			user.expectSynced(want.status, want.paused)
 			if !slices.Equal(s.status.Conflicts, conflicts) {
 				t.Errorf("conflicts %v, want %v", s.status.Conflicts, conflicts)
 			}
-			user.edits(func(spec *v1alpha1.ApplicationSpec) { spec.Resources = nil; spec.Image = "registry.example/web:1.5" })
-			user.expects(metav1.ConditionFalse, v1alpha1.ReasonPaused)
+			user.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Resources = nil; spec.Image = "registry.example/web:1.5" })
+			user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonPaused)
 			if len(s.status.Conflicts) > 0 {
 				t.Errorf("conflicts of another spec: %v", s.status.Conflicts)
 			}
@@ -165,19 +165,19 @@ func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 // TestRetriedAfterPause: what kept the spec from being applied may have been mended during the pause.
 func TestApplyIsRetriedAfterPause(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	user := author{t, r, s}
+	user := testUser{t, r, s}
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["apply Deployment"] = fixture.OverQuota()
 	for range 10 {
-		user.looks()
+		user.reconcile()
 		s.clock.SetTime(s.clock.Now().Add(time.Minute))
 	}
-	user.looks()
-	user.looks()
-	user.expects(metav1.ConditionFalse, v1alpha1.ReasonForbidden)
-	user.pauses(true)
-	user.expects(metav1.ConditionFalse, v1alpha1.ReasonPaused)
+	user.reconcile()
+	user.reconcile()
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden)
+	user.setPaused(true)
+	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonPaused)
 	delete(s.fails, "apply Deployment")
-	user.pauses(false)
-	user.expects(metav1.ConditionTrue, v1alpha1.ReasonSynced, "apply Deployment")
+	user.setPaused(false)
+	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonSynced, "apply Deployment")
 }

@@ -20,7 +20,7 @@ func unexposed(s *server) {
 	for _, app := range []client.Object{s.cached["Application"], s.stored["Application"]} {
 		app.(*v1alpha1.Application).Spec.Expose = ""
 	}
-	s.has(fixture.Service())
+	s.store(fixture.Service())
 }
 
 func TestPrune(t *testing.T) {
@@ -53,7 +53,7 @@ func TestPruneErrors(t *testing.T) {
 			if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 				t.Errorf("retry in %s, %v", next, err)
 			}
-			if s.asked("apply status") != (c.synced != "") {
+			if s.received("apply status") != (c.synced != "") {
 				t.Fatalf("requests %v", s.requests)
 			}
 			if c.synced == "" {
@@ -76,7 +76,7 @@ func TestPruneErrors(t *testing.T) {
 // wanted no Service, even if this process has written it.
 func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	if err := reconcileWeb(t, r); err != nil || !s.asked("apply Service") {
+	if err := reconcileWeb(t, r); err != nil || !s.received("apply Service") {
 		t.Fatalf("requests %v, %v", s.requests, err)
 	}
 	unexposed(s)
@@ -85,13 +85,13 @@ func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 		t.Errorf("retry in %s, %v", next, err)
 	}
-	if s.asked("delete Service") {
+	if s.received("delete Service") {
 		t.Error("the Service that the spec asks for was deleted")
 	}
 
 	current.Spec.Expose, s.cached["Application"] = "", current
 	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min))
-	if err := reconcileWeb(t, r); err != nil || !s.asked("delete Service") {
+	if err := reconcileWeb(t, r); err != nil || !s.received("delete Service") {
 		t.Errorf("once the cache has caught up: requests %v, %v", s.requests, err)
 	}
 }
@@ -115,7 +115,7 @@ func TestPruneSkipsService(t *testing.T) {
 			if err := reconcileWeb(t, r); err != nil {
 				t.Fatal(err)
 			}
-			if s.asked("delete Service") {
+			if s.received("delete Service") {
 				t.Error("the Service was deleted")
 			}
 			if got := fixture.Condition(t, s.status, "Synced").Reason; got != c.synced {
@@ -141,7 +141,7 @@ func TestPruneDoesNotReadForeignService(t *testing.T) {
 // TestPaused: nothing is written to the children, not even to migrate one of an older operator, and the status says so.
 func TestPausedApplicationWritesNoChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	s.has(fixture.Deployment(func(d *appsv1.Deployment) {
+	s.store(fixture.Deployment(func(d *appsv1.Deployment) {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationUpdate, `{"f:spec":{"f:replicas":{}}}`)}
 	}))
 	s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true

@@ -34,7 +34,7 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 				t.Fatalf("retry in %s, %v", next, err)
 			}
 		}
-		if got := s.count("try Service"); got != try+1 || s.asked("apply Deployment") || s.asked("apply Service") {
+		if got := s.count("try Service"); got != try+1 || s.received("apply Deployment") || s.received("apply Service") {
 			t.Fatalf("try %d: requests %v", try, s.requests)
 		}
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
@@ -74,7 +74,7 @@ func TestServiceDryRunWaitsForRetryOfDeployment(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if s.count("try Service") != 1 || s.count("apply Deployment") != 1 || s.asked("apply Service") {
+	if s.count("try Service") != 1 || s.count("apply Deployment") != 1 || s.received("apply Service") {
 		t.Errorf("requests %v", s.requests)
 	}
 }
@@ -136,7 +136,7 @@ func TestDeploymentWaitsForUnreadableService(t *testing.T) {
 		t.Errorf("retry in %s, %v", next, err)
 	}
 	expectRequests(t, s, "apply status")
-	if told := s.status.Message; !strings.Contains(told, "Service web cannot be updated") || !strings.Contains(told, "until the Service can follow") {
-		t.Errorf("message %q", told)
+	if message := s.status.Message; !strings.Contains(message, "Service web cannot be updated") || !strings.Contains(message, "until the Service can follow") {
+		t.Errorf("message %q", message)
 	}
 }

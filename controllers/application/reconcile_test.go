@@ -42,7 +42,7 @@ func TestReconcileCreates(t *testing.T) {
 // TestReconcileErrors: how each request can fail, and what is written in spite of it. Whatever fails is tried again: what is
 // the operator's own trouble by a returned error, all else in silence.
 func TestReconcileErrors(t *testing.T) {
-	surprise := errors.New("surprise")
+	unexpected := errors.New("surprise")
 	all := []string{"apply Deployment", "apply Service", "apply status"}
 	children := all[:2]
 	for _, c := range []struct {
@@ -53,10 +53,10 @@ func TestReconcileErrors(t *testing.T) {
 		synced   string // reason of Synced, if a status is applied
 		events   []string
 	}{
-		{"reading the Application from the cache fails", map[string]error{"cached Application": surprise}, nil, surprise, "", nil},
-		{"reading the Deployment from the cache fails", map[string]error{"cached Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
-		{"reading the cache of foreign objects fails", map[string]error{"foreign Deployment": surprise}, []string{"apply Service"}, nil, "", nil},
-		{"reading the Application from the API server fails", map[string]error{"stored Application": surprise}, nil, nil, "", nil},
+		{"reading the Application from the cache fails", map[string]error{"cached Application": unexpected}, nil, unexpected, "", nil},
+		{"reading the Deployment from the cache fails", map[string]error{"cached Deployment": unexpected}, []string{"apply Service"}, nil, "", nil},
+		{"reading the cache of foreign objects fails", map[string]error{"foreign Deployment": unexpected}, []string{"apply Service"}, nil, "", nil},
+		{"reading the Application from the API server fails", map[string]error{"stored Application": unexpected}, nil, nil, "", nil},
 		{"Deployment: 404", map[string]error{"apply Deployment": apierrors.NewNotFound(fixture.Namespaces, "shop")}, children, nil, "", nil},
 		{"Deployment: 503", map[string]error{"apply Deployment": fixture.Answered(503, "ServiceUnavailable", "later")}, children, nil, "", nil},
 		{"Deployment: stale resourceVersion", map[string]error{"apply Deployment": fixture.StaleVersion()}, children, nil, "", nil},
@@ -118,12 +118,12 @@ func TestEventDoesNotAdvanceRetry(t *testing.T) {
 			t.Errorf("retry in %s, then in %s; %v", next, again, err)
 		}
 	}
-	if s.asked("apply Deployment") {
+	if s.received("apply Deployment") {
 		t.Errorf("requests %v", s.requests)
 	}
 	delete(s.fails, "stored Application")
 	s.clock.SetTime(fixture.Start.Add(next))
-	if later, err := reconcileOnce(t, r); err != nil || later <= next || !s.asked("apply Deployment") {
+	if later, err := reconcileOnce(t, r); err != nil || later <= next || !s.received("apply Deployment") {
 		t.Errorf("requests %v, retry in %s; %v", s.requests, later, err)
 	}
 }
@@ -134,8 +134,8 @@ func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(3))
 	s.fails["apply Deployment"] = fixture.FieldConflict()
 	released := appliedDeployment()
-	s.has(released)
-	if next, err := reconcileOnce(t, r); err != nil || next == 0 || s.asked("apply status") {
+	s.store(released)
+	if next, err := reconcileOnce(t, r); err != nil || next == 0 || s.received("apply status") {
 		t.Fatalf("requests %v, retry in %s, %v", s.requests, next, err)
 	}
 	scaled := released.DeepCopy()
@@ -144,7 +144,7 @@ func TestNewConflictIsReportedOnceCached(t *testing.T) {
 		Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1",
 		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`),
 	})
-	s.has(scaled)
+	s.store(scaled)
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
@@ -157,8 +157,8 @@ func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	delete(s.fails, "apply Deployment")
 	released = released.DeepCopy()
 	released.ResourceVersion, s.requests = "202", nil
-	s.has(released)
-	if err := reconcileWeb(t, r); err != nil || !s.asked("apply Deployment") || len(s.status.Conflicts) > 0 {
+	s.store(released)
+	if err := reconcileWeb(t, r); err != nil || !s.received("apply Deployment") || len(s.status.Conflicts) > 0 {
 		t.Errorf("requests %v, conflicts %v, %v", s.requests, s.status.Conflicts, err)
 	}
 }
@@ -180,7 +180,7 @@ func TestChildIsCreatedAfterForeignObjectIsDeleted(t *testing.T) {
 	delete(s.stored, "Deployment")
 	delete(s.fails, "apply Deployment")
 	s.requests = nil
-	if err := reconcileWeb(t, r); err != nil || !s.asked("apply Deployment") {
+	if err := reconcileWeb(t, r); err != nil || !s.received("apply Deployment") {
 		t.Errorf("requests %v, %v", s.requests, err)
 	}
 }
@@ -244,7 +244,7 @@ func TestNoChildIsWrittenForDeletedApplication(t *testing.T) {
 
 func TestMemoryOfDeletedApplicationIsFreed(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	remembered(r, fixture.App())
+	memoryFor(r, fixture.App())
 	delete(s.cached, "Application")
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
@@ -289,7 +289,7 @@ func TestNameTakenByForeignObject(t *testing.T) {
 			if err := reconcileWeb(t, r); err != nil {
 				t.Fatal(err)
 			}
-			if s.asked("apply Deployment") {
+			if s.received("apply Deployment") {
 				t.Error("the foreign Deployment was applied")
 			}
 			synced := fixture.Condition(t, s.status, "Synced")

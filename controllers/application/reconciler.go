@@ -153,7 +153,7 @@ func reserveTimeToReport(ctx context.Context) (context.Context, context.CancelFu
 func (r *Reconciler) recordThrottling(mem *memory, results []*outcome.Result) string {
 	for _, result := range results {
 		if result.Outcome == outcome.Throttled {
-			mem.children.Budget.Blame(status.ThrottlingCause(result))
+			mem.children.Budget.RecordCause(status.ThrottlingCause(result))
 		}
 	}
 	cause, _ := mem.children.Budget.Cause(r.Clock.Now())

@@ -18,9 +18,9 @@ import (
 // Every failure is retried with back-off, and a transient one is reported if it keeps recurring.
 func TestRetryOfChild(t *testing.T) {
 	for _, c := range []struct {
-		name string
-		err  error
-		told int // from which failure in a row on
+		name         string
+		err          error
+		reportedFrom int // from which failure in a row on
 	}{
 		{"stale resourceVersion", fixture.StaleVersion(), 3},
 		{"unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), 3},
@@ -44,7 +44,7 @@ func TestRetryOfChild(t *testing.T) {
 				if err != nil || next > delay || next < delay*8/10 {
 					t.Errorf("after failure %d: retry in %s, want about %s; %v", n, next, delay, err)
 				}
-				if reported := s.asked("apply status"); reported != (n >= c.told) {
+				if reported := s.received("apply status"); reported != (n >= c.reportedFrom) {
 					t.Errorf("after failure %d: reported: %t", n, reported)
 				}
 				// An event before the retry is due neither sends the request nor moves the retry.
@@ -68,7 +68,7 @@ func TestRetryOfChild(t *testing.T) {
 // TestHeldForLonger: an answer that still holds when the next try is due is no reason to look again at once.
 func TestRecurringConflictErrorBacksOff(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	s.has(fixture.Deployment(withReplicas))
+	s.store(fixture.Deployment(withReplicas))
 	s.fails["hand over Deployment"] = fixture.FieldConflict()
 	for range 20 {
 		next, err := reconcileOnce(t, r)
@@ -101,17 +101,17 @@ func TestThrottledStatusDoesNotDelayChildRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.Invalid()
 	app := fixture.App()
-	mem := remembered(r, app)
+	mem := memoryFor(r, app)
 	mem.fill(r.WriteBudget, desiredBy(t, r, app).Spec())
-	afford(&mem.reported.Budget, pace.Required, fixture.Start)
+	spendAll(&mem.reported.Budget, pace.Required, fixture.Start)
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 || next > r.Pacer.Min {
 		t.Errorf("retry in %s, %v, want the retry of the Deployment", next, err)
 	}
 }
 
-// afford spends all of the budget that writes of a purpose can have.
-func afford(b *pace.Budget, why pace.Priority, now time.Time) (writes int) {
-	for b.Spend(why, now) == nil {
+// spendAll spends all of the budget that writes of a purpose can have.
+func spendAll(b *pace.Budget, priority pace.Priority, now time.Time) (writes int) {
+	for b.Spend(priority, now) == nil {
 		writes++
 	}
 	return writes
@@ -130,14 +130,14 @@ func TestNewSpecResetsBackOff(t *testing.T) {
 	}
 	app := fixture.App()
 	app.Spec.Image = "registry.example/web:mended"
-	s.has(app)
+	s.store(app)
 	s.fails["apply Deployment"] = fixture.Answered(503, "ServiceUnavailable", "later")
 	s.requests = nil
 	next, err := reconcileOnce(t, r)
 	if err != nil || next == 0 || next > r.Pacer.Min {
 		t.Errorf("retry in %s, %v", next, err)
 	}
-	if !s.asked("apply Deployment") || s.asked("apply status") {
+	if !s.received("apply Deployment") || s.received("apply status") {
 		t.Errorf("requests %v: a single transient error must not be reported", s.requests)
 	}
 	for range 6 { // the Service waits for the Deployment, and has tries of its own
@@ -146,7 +146,7 @@ func TestNewSpecResetsBackOff(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if !s.asked("apply status") {
+	if !s.received("apply status") {
 		t.Errorf("requests %v: three transient errors must be reported", s.requests)
 	}
 }
@@ -158,19 +158,19 @@ func TestReplicaCountSurvivesFailedRecreation(t *testing.T) {
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.Replicas, app.Status.DeploymentStatus = nil, &appsv1.DeploymentStatus{Replicas: 20}
 	restored := false
-	s.admits = func(applied []byte) []byte {
+	s.mutate = func(applied []byte) []byte {
 		restored = restored || bytes.Contains(applied, []byte(`"replicas":20`))
 		return applied
 	}
 	s.fails["hand over Deployment"], s.fails["apply Deployment"] = fixture.WebhookFailed(1), fixture.WebhookFailed(1)
-	user := author{t, r, s}
-	user.looks()
+	user := testUser{t, r, s}
+	user.reconcile()
 	if s.status.DeploymentStatus != nil || restored {
 		t.Fatalf("status %+v", s.status)
 	}
 	clear(s.fails)
 	s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
-	user.looks()
+	user.reconcile()
 	if !restored {
 		t.Errorf("the Deployment was re-created with another replica count: %v", s.requests)
 	}

@@ -51,8 +51,8 @@ type server struct {
 	versions map[string]string
 	// patches are the bodies of the patches, by request.
 	patches map[string]string
-	// admits changes what is applied, as a mutating webhook does, if it is there.
-	admits func(applied []byte) []byte
+	// mutate changes what is applied, as a mutating webhook does, if it is there.
+	mutate func(applied []byte) []byte
 	// clock is what the reconciler's time is read from.
 	clock *clocktesting.FakePassiveClock
 	// status is the status that was last applied.
@@ -195,14 +195,14 @@ func (s *server) apply(request string, config runtime.ApplyConfiguration) error 
 	if err := s.write(request, config.(*wire.Configuration).Object()); err != nil {
 		return err
 	}
-	answer, err := json.Marshal(config)
+	response, err := json.Marshal(config)
 	if err != nil {
 		return err
 	}
-	if s.admits != nil {
-		answer = s.admits(answer)
+	if s.mutate != nil {
+		response = s.mutate(response)
 	}
-	return json.Unmarshal(answer, config)
+	return json.Unmarshal(response, config)
 }
 
 // write notes the request down. Unless it is to fail, the answer goes into object, as from a client.
@@ -221,14 +221,14 @@ func (s *server) write(request string, object *unstructured.Unstructured) error 
 	return nil
 }
 
-// has makes both the cache and the API server hold an object.
-func (s *server) has(objects ...client.Object) {
+// store makes both the cache and the API server hold an object.
+func (s *server) store(objects ...client.Object) {
 	for _, object := range objects {
 		s.cached[kindOf(object)], s.stored[kindOf(object)] = object, object
 	}
 }
 
-func (s *server) asked(request string) bool { return slices.Contains(s.requests, request) }
+func (s *server) received(request string) bool { return slices.Contains(s.requests, request) }
 
 // count returns how often a request was sent.
 func (s *server) count(request string) int {

@@ -74,12 +74,12 @@ func TestNewChildIsNotCreatedTwice(t *testing.T) {
 		delete(s.stored, kind)
 	}
 	r.memories.of = nil
-	if err := reconcileWeb(t, r); err != nil || !s.asked("apply Deployment") || !s.asked("apply Service") {
+	if err := reconcileWeb(t, r); err != nil || !s.received("apply Deployment") || !s.received("apply Service") {
 		t.Fatalf("requests %v, %v", s.requests, err)
 	}
 	maps.Copy(s.stored, stored)
 	s.requests = nil
-	if err := reconcileWeb(t, r); err != nil || s.asked("apply Deployment") || s.asked("apply Service") {
+	if err := reconcileWeb(t, r); err != nil || s.received("apply Deployment") || s.received("apply Service") {
 		t.Errorf("requests %v, %v", s.requests, err)
 	}
 }

@@ -24,14 +24,14 @@ func TestDroppedVersionIsReportedInEvent(t *testing.T) {
 		{Manager: "kubectl", Operation: "Update", APIVersion: "application.mycompany.io/v1alpha1"},
 		{Manager: "gitops", Operation: "Apply", APIVersion: "application.mycompany.io/v1alpha0"},
 	}
-	s.has(app)
+	s.store(app)
 	s.fails["apply status"] = dropped
 
 	err := reconcileWeb(t, r)
 	if err == nil || errors.Is(err, reconcile.TerminalError(nil)) {
 		t.Errorf("got %v: want an error that is retried", err)
 	}
-	if !s.asked("apply Deployment") || !s.asked("apply Service") {
+	if !s.received("apply Deployment") || !s.received("apply Service") {
 		t.Errorf("requests %v: the children must still be applied", s.requests)
 	}
 	if len(recorder.Events) != 1 || !strings.Contains(recorder.Events[0], v1alpha1.ReasonVersionDropped) {
@@ -47,7 +47,7 @@ func TestDroppedVersionIsReportedInEvent(t *testing.T) {
 // TestNoRoomForStatus: whoever fills an Application up to the limit of the store is told, and no alert of the operator's fires.
 func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	r, s, recorder := newReconciler(t)
-	s.has(fixture.App())
+	s.store(fixture.App())
 	s.fails["apply status"] = fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large")
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("got %v, %v: want a retry, and no error", next, err)
@@ -60,28 +60,28 @@ func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 // TestReclaimStatus: who owns the status is put right first, by one patch that fits the version it was made for, and all else
 // waits for the event that this brings.
 func TestReclaimStatus(t *testing.T) {
-	surprise := errors.New("surprise")
+	unexpected := errors.New("surprise")
 	for _, c := range []struct {
 		name     string
-		answer   error
+		response error
 		returned error
 	}{
 		{"the patch is accepted", nil, nil},
 		{"the Application is deleted", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), nil},
 		{"the Application changed after it was read", fixture.StaleVersion(), nil},
-		{"the patch fails", surprise, surprise},
+		{"the patch fails", unexpected, unexpected},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			app := fixture.App()
 			app.Status.Phase = v1alpha1.PhaseRunning
 			app.ManagedFields = []metav1.ManagedFieldsEntry{fixture.StatusHeldBy(managedfields.BeforeFirstApply, `{"f:status":{"f:phase":{}}}`)}
-			s.has(app, fixture.Deployment(), fixture.Service())
-			s.fails["patch Application"] = c.answer
+			s.store(app, fixture.Deployment(), fixture.Service())
+			s.fails["patch Application"] = c.response
 			if next, err := reconcileOnce(t, r); !errors.Is(err, c.returned) || (next == 0) != (err != nil) {
 				t.Errorf("retry in %s, %v", next, err)
 			}
-			if !s.asked("patch Application") || s.asked("apply status") {
+			if !s.received("patch Application") || s.received("apply status") {
 				t.Errorf("requests %v", s.requests)
 			}
 			patch := fixture.PatchOperations(t, s.patches["patch Application"])
@@ -101,7 +101,7 @@ func TestPodCountsAreCoalesced(t *testing.T) {
 		live := s.cached["Deployment"].DeepCopyObject().(*appsv1.Deployment)
 		live.Spec.Replicas = new(int32(9))
 		fixture.Counts(total, updated, available)(live)
-		s.has(live)
+		s.store(live)
 		next, err := reconcileOnce(t, r)
 		if err != nil {
 			t.Fatal(err)
@@ -112,7 +112,7 @@ func TestPodCountsAreCoalesced(t *testing.T) {
 		s.requests = nil
 		counts(9, updated, 9)
 		expectRequests(t, s, "apply status")
-		showStatus(t, r, s)
+		storeStatus(t, r, s)
 	}
 	s.requests = nil
 	if next := counts(9, 2, 9); next != 800*time.Millisecond || len(s.requests) > 0 {

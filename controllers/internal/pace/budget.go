@@ -63,8 +63,8 @@ func (b *Budget) Spend(priority Priority, now time.Time) error {
 	return nil
 }
 
-// Blame records why the budget is exhausted, unless a cause is known already.
-func (b *Budget) Blame(cause string) {
+// RecordCause records why the budget is exhausted, unless a cause is known already.
+func (b *Budget) RecordCause(cause string) {
 	if b.cause == "" {
 		b.cause = cause
 	}

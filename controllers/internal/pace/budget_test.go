@@ -9,10 +9,10 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// afford returns how many writes of a priority can be sent at once.
-func afford(b *Budget, why Priority, now time.Time) int {
+// spendAll returns how many writes of a priority can be sent at once.
+func spendAll(b *Budget, priority Priority, now time.Time) int {
 	for n := 0; ; n++ {
-		if b.Spend(why, now) != nil || n > 1000 {
+		if b.Spend(priority, now) != nil || n > 1000 {
 			return n
 		}
 	}
@@ -24,15 +24,15 @@ func TestBudget(t *testing.T) {
 	b.Fill(options, [sha256.Size]byte{1})
 	// Numbers leave a half to what matters more.
 	for _, c := range []struct {
-		why  Priority
-		want int
+		priority Priority
+		want     int
 	}{{Deferrable, 10}, {Required, 10}, {Required, 0}} {
-		if got := afford(b, c.why, fixture.Start); got != c.want {
-			t.Errorf("priority %v: %d writes, want %d", c.why, got, c.want)
+		if got := spendAll(b, c.priority, fixture.Start); got != c.want {
+			t.Errorf("priority %v: %d writes, want %d", c.priority, got, c.want)
 		}
 	}
 	later := fixture.Start.Add(options.Interval)
-	if got := afford(b, Required, later); got != 1 {
+	if got := spendAll(b, Required, later); got != 1 {
 		t.Errorf("%d writes after an interval", got)
 	}
 
@@ -44,17 +44,17 @@ func TestBudget(t *testing.T) {
 		t.Errorf("after the wait: %v", err)
 	}
 	later = later.Add(throttled.Wait)
-	afford(b, Required, later)
+	spendAll(b, Required, later)
 
 	b.Fill(options, [sha256.Size]byte{1})
-	if got := afford(b, Required, later); got != 0 {
+	if got := spendAll(b, Required, later); got != 0 {
 		t.Errorf("the same spec allows %d writes", got)
 	}
 	b.Fill(options, [sha256.Size]byte{2})
-	if got := afford(b, Required, later); got != options.Burst {
+	if got := spendAll(b, Required, later); got != options.Burst {
 		t.Errorf("a new spec allows %d writes, want %d", got, options.Burst)
 	}
-	if got := afford(b, Required, later.Add(time.Hour)); got != options.Burst {
+	if got := spendAll(b, Required, later.Add(time.Hour)); got != options.Burst {
 		t.Errorf("%d writes after a long idle time, want the burst", got)
 	}
 }
@@ -63,12 +63,12 @@ func TestBudgetKeepsFirstCauseUntilRecovery(t *testing.T) {
 	options := WriteBudget{Burst: fixture.WriteBurst, Interval: fixture.WriteInterval}
 	b := &Budget{}
 	b.Fill(options, [sha256.Size]byte{1})
-	afford(b, Required, fixture.Start)
+	spendAll(b, Required, fixture.Start)
 	if cause, wait := b.Cause(fixture.Start); wait != 0 || cause != "" {
 		t.Errorf("without a cause: %s, %q", wait, cause)
 	}
-	b.Blame("first")
-	b.Blame("second")
+	b.RecordCause("first")
+	b.RecordCause("second")
 	half := time.Duration(options.Burst/2) * options.Interval
 	for _, c := range []struct {
 		after, wait time.Duration
@@ -78,7 +78,7 @@ func TestBudgetKeepsFirstCauseUntilRecovery(t *testing.T) {
 			t.Errorf("after %s: wait %s, cause %q", c.after, wait, cause)
 		}
 	}
-	b.Blame("first")
+	b.RecordCause("first")
 	b.Fill(options, [sha256.Size]byte{2})
 	if cause, _ := b.Cause(fixture.Start); cause != "" {
 		t.Errorf("cause %q after a change of the spec", cause)

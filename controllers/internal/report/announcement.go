@@ -11,15 +11,15 @@ import (
 
 // announcement is the state that Events have last reported for an Application.
 type announcement struct {
-	synced    conclusion
+	synced    conditionSummary
 	ready     string
 	conflicts []v1alpha1.FieldConflict
 	// rolledOut is the generation that has rolled out, or 0 after a failure.
 	rolledOut int64
 }
 
-// conclusion is the part of a condition whose change causes an Event.
-type conclusion struct {
+// conditionSummary is the part of a condition whose change causes an Event.
+type conditionSummary struct {
 	status metav1.ConditionStatus
 	reason string
 	// generation is the observed generation.
@@ -28,16 +28,16 @@ type conclusion struct {
 	failure string
 }
 
-// isNews reports whether a conclusion needs an Event after another one. A new message counts only with a new generation, because the API
+// needsEvent reports whether a conclusion needs an Event after another one. A new message counts only with a new generation, because the API
 // server may vary its wording.
-func (c conclusion) isNews(was conclusion) bool {
+func (c conditionSummary) needsEvent(was conditionSummary) bool {
 	return c.status != was.status || c.reason != was.reason || c.generation != was.generation && c.failure != was.failure
 }
 
 func newAnnouncement(reported *v1alpha1.ApplicationStatus) *announcement {
 	a := &announcement{conflicts: reported.Conflicts}
 	if synced := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionSynced); synced != nil {
-		a.synced = conclusion{status: synced.Status, reason: synced.Reason, generation: synced.ObservedGeneration}
+		a.synced = conditionSummary{status: synced.Status, reason: synced.Reason, generation: synced.ObservedGeneration}
 		if synced.Status != metav1.ConditionTrue && synced.Reason != v1alpha1.ReasonFieldConflict {
 			a.synced.failure = synced.Message
 		}
@@ -53,7 +53,7 @@ func newAnnouncement(reported *v1alpha1.ApplicationStatus) *announcement {
 
 // hasNewSync reports whether the condition Synced or the conflicts need an Event.
 func (a *announcement) hasNewSync(was *announcement) bool {
-	return a.synced.isNews(was.synced) || !slices.Equal(was.conflicts, a.conflicts)
+	return a.synced.needsEvent(was.synced) || !slices.Equal(was.conflicts, a.conflicts)
 }
 
 // announce records the new announcement and returns the previous one. After a restart, that comes from the live status.

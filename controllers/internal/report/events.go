@@ -36,14 +36,14 @@ func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Applic
 		switch {
 		case synced.Reason == v1alpha1.ReasonTerminating:
 			// A namespace that is being deleted takes no Events, and nobody reads them.
-		case was.synced == conclusion{} && synced.Reason == v1alpha1.ReasonSynced:
+		case was.synced == conditionSummary{} && synced.Reason == v1alpha1.ReasonSynced:
 			// The first Event of a new Application reports its rollout.
 			logReported(ctx, reported, synced)
 		case synced.Status == metav1.ConditionTrue && len(is.conflicts) == 0, synced.Reason == v1alpha1.ReasonPaused:
 			r.announce(ctx, app, reported, corev1.EventTypeNormal, synced)
 		default:
 			r.announce(ctx, app, reported, corev1.EventTypeWarning, synced)
-			r.announceContested(app, synced, children)
+			r.announceOnChildren(app, synced, children)
 		}
 	}
 
@@ -62,12 +62,12 @@ func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Applic
 }
 
 func (r *Reporter) announce(ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition) {
-	r.Recorder.Eventf(app, contestedObject(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(status.ForEvent(condition.Message), maxNote))
+	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(status.ForEvent(condition.Message), maxNote))
 	logReported(ctx, reported, condition)
 }
 
-// announceContested repeats a conflict on the child, where the user who changed it looks first.
-func (r *Reporter) announceContested(app *v1alpha1.Application, synced *metav1.Condition, children []*outcome.Result) {
+// announceOnChildren repeats a conflict on the child, where the user who changed it looks first.
+func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.Condition, children []*outcome.Result) {
 	for _, child := range children {
 		undone := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
 		if child.Live != nil && (len(child.Conflicts) > 0 || undone) {
@@ -95,9 +95,9 @@ func conflictingFields(reported *v1alpha1.ApplicationStatus) []string {
 	return fields
 }
 
-// contestedObject returns a reference to the conflicting fields of the first object that has some, or nil. Events with different references
+// conflictReference returns a reference to the conflicting fields of the first object that has some, or nil. Events with different references
 // form separate series, so a new conflict is not folded into an old one.
-func contestedObject(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) runtime.Object {
+func conflictReference(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) runtime.Object {
 	if len(reported.Conflicts) == 0 {
 		return nil
 	}

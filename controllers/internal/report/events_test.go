@@ -20,23 +20,23 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// story goes on from status to status, as reconcile after reconcile does.
-type story struct {
+// scenario goes on from status to status, as reconcile after reconcile does.
+type scenario struct {
 	t                   *testing.T
 	app                 *v1alpha1.Application
 	deployment, service *outcome.Result
 }
 
-func newStory(t *testing.T) *story {
+func newScenario(t *testing.T) *scenario {
 	t.Helper()
-	s := &story{t: t, app: fixture.App()}
+	s := &scenario{t: t, app: fixture.App()}
 	s.deployment = &outcome.Result{Kind: "Deployment", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Deployment()}
 	s.service = &outcome.Result{Kind: "Service", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Service()}
 	return s
 }
 
 // step derives the next status, twice, and expects these Events of the first time and none of the second.
-func (s *story) step(name string, want ...string) {
+func (s *scenario) step(name string, want ...string) {
 	s.t.Helper()
 	for _, want := range [][]string{want, nil} {
 		recorder := &fixture.Recorder{T: s.t}
@@ -50,7 +50,7 @@ func (s *story) step(name string, want ...string) {
 	}
 }
 
-func (s *story) conflicts(managers ...string) {
+func (s *scenario) conflicts(managers ...string) {
 	s.deployment.Outcome, s.deployment.Conflicts = outcome.Conflict, nil
 	for _, manager := range managers {
 		s.deployment.Conflicts = append(s.deployment.Conflicts, ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate})
@@ -61,7 +61,7 @@ func (s *story) conflicts(managers ...string) {
 }
 
 func TestAnnounceConflict(t *testing.T) {
-	s := newStory(t)
+	s := newScenario(t)
 	s.deployment.Outcome, s.deployment.Live = outcome.Created, fixture.Deployment(fixture.Counts(0, 0, 0))
 	s.step("first sync, before the pods exist")
 	s.deployment.Outcome, s.deployment.Live = outcome.Unchanged, fixture.Deployment()
@@ -80,15 +80,15 @@ func TestAnnounceConflict(t *testing.T) {
 }
 
 func TestAnnounceFirstSync(t *testing.T) {
-	newStory(t).step("the children are already rolled out, as after an upgrade from another operator", "Normal RolledOut")
+	newScenario(t).step("the children are already rolled out, as after an upgrade from another operator", "Normal RolledOut")
 
-	s := newStory(t)
+	s := newScenario(t)
 	s.conflicts("kubectl")
 	s.step("a conflict from the start", "Warning FieldConflict")
 }
 
 func TestAnnounceSynced(t *testing.T) {
-	s := newStory(t)
+	s := newScenario(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Outcome, s.deployment.Message = outcome.NameTaken, "exists"
 	s.step("the name is taken", "Warning ResourceExists")
@@ -113,7 +113,7 @@ func TestAnnounceSynced(t *testing.T) {
 }
 
 func TestAnnounceReady(t *testing.T) {
-	s := newStory(t)
+	s := newScenario(t)
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1))
 	s.step("a rollout in progress causes no Event")
@@ -135,7 +135,7 @@ func TestAnnounceReady(t *testing.T) {
 func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
-	s := newStory(t)
+	s := newScenario(t)
 	s.conflicts("kubectl")
 	for range 2 {
 		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
@@ -152,11 +152,11 @@ func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 
 // TestEventOnUndoneChild: somebody can undo the operator's writes without owning a field.
 func TestEventIsRepeatedOnRevertedChild(t *testing.T) {
-	for word, want := range map[outcome.Action]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
-		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: word, Live: fixture.Deployment()}}
-		(&Reporter{Recorder: recorder}).announceContested(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
+	for action, want := range map[outcome.Action]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
+		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: action, Live: fixture.Deployment()}}
+		(&Reporter{Recorder: recorder}).announceOnChildren(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
 		if len(recorder.Events) != want {
-			t.Errorf("%s: Events %v, want %d", word, recorder.Events, want)
+			t.Errorf("%s: Events %v, want %d", action, recorder.Events, want)
 		}
 	}
 }
@@ -166,9 +166,9 @@ func TestLogNamesConflicts(t *testing.T) {
 		var line string
 		ctx := log.IntoContext(t.Context(), funcr.NewJSON(func(logged string) { line = logged }, funcr.Options{}))
 		logReported(ctx, &v1alpha1.ApplicationStatus{Conflicts: conflicts}, &metav1.Condition{})
-		for _, words := range []string{outcome.KeyConflicts, "Deployment .spec.replicas", "hpa"} {
-			if strings.Contains(line, words) != (conflicts != nil) {
-				t.Errorf("%q for conflicts %v: %s", words, conflicts, line)
+		for _, text := range []string{outcome.KeyConflicts, "Deployment .spec.replicas", "hpa"} {
+			if strings.Contains(line, text) != (conflicts != nil) {
+				t.Errorf("%q for conflicts %v: %s", text, conflicts, line)
 			}
 		}
 	}
@@ -194,7 +194,7 @@ func TestEventNoteIsTruncated(t *testing.T) {
 func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
-	s := newStory(t)
+	s := newScenario(t)
 	s.conflicts("kubectl")
 	for range 3 {
 		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
@@ -207,7 +207,7 @@ func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 
 // TestAnnounceNextFailure: a mistake in the spec may follow another, but the API server may answer in other words at each try.
 func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
-	s := newStory(t)
+	s := newScenario(t)
 	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.Answered(422, "", "mistake A")
 	s.step("a mistake", "Warning Invalid")
 	s.app.Generation++
@@ -224,7 +224,7 @@ func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
 
 // TestAnnounceRollOutOnce: pods come and go, and only a new spec, or the end of a failure, makes a roll-out of that.
 func TestRolloutIsAnnouncedOnce(t *testing.T) {
-	recorder, mem, s := &fixture.Recorder{T: t}, &Memory{}, newStory(t)
+	recorder, mem, s := &fixture.Recorder{T: t}, &Memory{}, newScenario(t)
 	s.app.Generation = 1
 	stuck := fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")
 	for _, step := range []struct {
@@ -261,22 +261,22 @@ func TestConflictSetsHaveDistinctReferences(t *testing.T) {
 	conflict := func(kind, field string) v1alpha1.FieldConflict {
 		return v1alpha1.FieldConflict{Kind: kind, Name: "web", Field: field, Manager: "kubectl"}
 	}
-	about := func(conflicts ...v1alpha1.FieldConflict) any {
-		return contestedObject(fixture.App(), &v1alpha1.ApplicationStatus{Conflicts: conflicts})
+	reference := func(conflicts ...v1alpha1.FieldConflict) any {
+		return conflictReference(fixture.App(), &v1alpha1.ApplicationStatus{Conflicts: conflicts})
 	}
-	if got := about(); got != runtime.Object(nil) {
+	if got := reference(); got != runtime.Object(nil) {
 		t.Errorf("without conflicts: %v", got)
 	}
-	one := about(conflict("Deployment", ".spec.replicas"))
+	one := reference(conflict("Deployment", ".spec.replicas"))
 	want := &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Namespace: fixture.WebKey.Namespace, Name: "web", FieldPath: ".spec.replicas"}
 	if diff := cmp.Diff(any(want), one); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
-	same := about(conflict("Deployment", ".spec.replicas"), conflict("Deployment", ".spec.replicas"), conflict("Service", ".spec.type"))
+	same := reference(conflict("Deployment", ".spec.replicas"), conflict("Deployment", ".spec.replicas"), conflict("Service", ".spec.type"))
 	if diff := cmp.Diff(one, same); diff != "" {
 		t.Errorf("with a second owner, and a field of another object (-want +got):\n%s", diff)
 	}
-	if two := about(conflict("Deployment", ".spec.paused"), conflict("Deployment", ".spec.replicas")); cmp.Equal(one, two) {
+	if two := reference(conflict("Deployment", ".spec.paused"), conflict("Deployment", ".spec.replicas")); cmp.Equal(one, two) {
 		t.Error("a different set of conflicts has the same reference")
 	}
 }

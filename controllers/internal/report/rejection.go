@@ -35,21 +35,21 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 	return fmt.Errorf("%s: %s: %w", cause, note, err)
 }
 
-// IsOfDefinition reports whether the CustomResourceDefinition causes every apply to an Application to be rejected.
-func IsOfDefinition(err error) bool { return isOldDefinition(err) || isDroppedVersion(err) }
+// IsCausedByDefinition reports whether the CustomResourceDefinition causes every apply to an Application to be rejected.
+func IsCausedByDefinition(err error) bool { return isOldDefinition(err) || isDroppedVersion(err) }
 
 // isDroppedVersion recognizes the rejection of every apply while managedFields name a version that the CRD has dropped
 // (kubernetes/kubernetes#111937).
 func isDroppedVersion(err error) bool {
-	words := unexplained(err)
-	return strings.Contains(words, "request to convert CR ") && strings.Contains(words, " an invalid group/version: ")
+	serverMessage := internalErrorMessage(err)
+	return strings.Contains(serverMessage, "request to convert CR ") && strings.Contains(serverMessage, " an invalid group/version: ")
 }
 
 // isOldDefinition recognizes the rejection of a status field that the CRD lacks.
-func isOldDefinition(err error) bool { return undeclared.MatchString(unexplained(err)) }
+func isOldDefinition(err error) bool { return undeclared.MatchString(internalErrorMessage(err)) }
 
-// unexplained returns the message of a 500 without a reason, which is the form of these rejections.
-func unexplained(err error) string {
+// internalErrorMessage returns the message of a 500 without a reason, which is the form of these rejections.
+func internalErrorMessage(err error) string {
 	if status := outcome.StatusOf(err); status.Code == http.StatusInternalServerError {
 		return status.Message
 	}
@@ -59,9 +59,9 @@ func unexplained(err error) string {
 // undeclared matches the API server's message for a field that the schema lacks.
 var undeclared = regexp.MustCompile(`(\.status\S*): field not declared in schema`)
 
-func oldDefinitionMessage(app *v1alpha1.Application, words string) string {
+func oldDefinitionMessage(app *v1alpha1.Application, serverMessage string) string {
 	var missing []string
-	for _, match := range undeclared.FindAllStringSubmatch(words, -1) {
+	for _, match := range undeclared.FindAllStringSubmatch(serverMessage, -1) {
 		missing = append(missing, match[1])
 	}
 	slices.Sort(missing)
@@ -76,10 +76,10 @@ const maxEntries = 256
 // droppedVersionMessage names the entries to correct, and a command that corrects them in one write. While one remains, the API server
 // ignores changes to the others, and before Kubernetes 1.37 it clears managedFields. words is the API server's message, which names the
 // version.
-func droppedVersionMessage(app *v1alpha1.Application, words string) string {
+func droppedVersionMessage(app *v1alpha1.Application, serverMessage string) string {
 	var entries []string
 	for i := range app.ManagedFields {
-		if entry := &app.ManagedFields[i]; strings.Contains(words, entry.APIVersion) {
+		if entry := &app.ManagedFields[i]; strings.Contains(serverMessage, entry.APIVersion) {
 			owner := status.DescribeOwner(managedfields.ManagerOf(entry))
 			entries = append(entries, owner+" at "+entry.APIVersion)
 		}

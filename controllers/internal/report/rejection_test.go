@@ -40,10 +40,10 @@ func TestDroppedVersionMessageFitsIntoEvent(t *testing.T) {
 	for range 10 {
 		app.ManagedFields = append(app.ManagedFields, fixture.OwnedFields(strings.Repeat("m", 128), metav1.ManagedFieldsOperationApply, "{}"))
 	}
-	for _, words := range []string{"", "request to convert CR to an invalid group/version: " + app.ManagedFields[0].APIVersion} {
-		message := droppedVersionMessage(app, words)
-		if strings.Contains(message, "managedFields, of ") != (words != "") {
-			t.Errorf("the message must name entries if and only if the response %q has their version: %s", words, message)
+	for _, serverMessage := range []string{"", "request to convert CR to an invalid group/version: " + app.ManagedFields[0].APIVersion} {
+		message := droppedVersionMessage(app, serverMessage)
+		if strings.Contains(message, "managedFields, of ") != (serverMessage != "") {
+			t.Errorf("the message must name entries if and only if the response %q has their version: %s", serverMessage, message)
 		}
 		if len(message) > maxNote || !strings.HasSuffix(message, " | kubectl replace -f -") {
 			t.Errorf("%d bytes: %s", len(message), message)

@@ -31,12 +31,12 @@ func TestStatusConflictsIgnoreForeignConditions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	contested, err := statusConflicts(app, intent)
+	conflicts, err := statusConflicts(app, intent)
 	if err != nil {
 		t.Fatal(err)
 	}
 	var fields []string
-	for _, c := range contested {
+	for _, c := range conflicts {
 		fields = append(fields, c.Field)
 	}
 	if len(fields) != 2 || fields[0] != ".status.conditions[type=\"Stalled\"]" || fields[1] != ".status.phase" {
