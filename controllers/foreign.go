@@ -43,7 +43,7 @@ func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error)
 
 func foreignObjects() cache.ByObject {
 	unlabelled, _ := labels.NewRequirement(v1alpha1.LabelOwner, selection.NotEquals, []string{v1alpha1.LabelOwnerValue}) // the constants are valid
-	return cache.ByObject{Label: labels.NewSelector().Add(*unlabelled), Transform: keepForeign}
+	return cache.ByObject{Label: labels.NewSelector().Add(*unlabelled), Transform: trimForeign}
 }
 
 // NamespaceCaches limits a cache to namespaces. It returns nil, which means all, for no namespaces.
@@ -61,8 +61,8 @@ func NamespaceCaches(namespaces []string) map[string]cache.Config {
 // maxOwnerText bounds each text of an owner reference, in bytes. No name of an object is longer.
 const maxOwnerText = 256
 
-// keepForeign drops all of an object but what tells whose it is. It implements cache.TransformFunc.
-func keepForeign(object any) (any, error) {
+// trimForeign drops all of an object but what tells whose it is. It implements cache.TransformFunc.
+func trimForeign(object any) (any, error) {
 	full, ok := object.(*metav1.PartialObjectMetadata)
 	if !ok {
 		return object, nil
@@ -82,10 +82,10 @@ func keepForeign(object any) (any, error) {
 	return kept, nil
 }
 
-// changedHands drops the updates of foreign objects that cannot matter: nothing has changed of what is kept of them. Of an
+// relevantForeignUpdates drops the updates of foreign objects that cannot matter: nothing has changed of what is kept of them. Of an
 // object that an Application controls, or may adopt, every change may matter: metadata do not tell of changed values, not even
 // by managedFields if a manager changes what it owns already.
-func changedHands() predicate.Predicate {
+func relevantForeignUpdates() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		was, is := e.ObjectOld, e.ObjectNew
 		return concernsApplication(is) || concernsApplication(was) || is.GetUID() != was.GetUID() ||

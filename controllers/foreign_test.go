@@ -49,18 +49,18 @@ func TestRelevantForeignUpdates(t *testing.T) {
 		// A child that lost its label: metadata do not tell which of its values changed.
 		{"a child changes", []change{ownedByApplication(fixture.AppUID)}, []change{ownedByApplication(fixture.AppUID), version("201")}, true},
 	} {
-		before, err := keepForeign(fixture.ForeignObject(c.before...))
-		after, errAfter := keepForeign(fixture.ForeignObject(c.after...))
+		before, err := trimForeign(fixture.ForeignObject(c.before...))
+		after, errAfter := trimForeign(fixture.ForeignObject(c.after...))
 		if err != nil || errAfter != nil {
 			t.Fatal(err, errAfter)
 		}
-		if got := changedHands().Update(event.UpdateEvent{ObjectOld: before.(client.Object), ObjectNew: after.(client.Object)}); got != c.want {
+		if got := relevantForeignUpdates().Update(event.UpdateEvent{ObjectOld: before.(client.Object), ObjectNew: after.(client.Object)}); got != c.want {
 			t.Errorf("%s: %t, want %t", c.name, got, c.want)
 		}
 	}
 	for name, got := range map[string]bool{
-		"created": changedHands().Create(event.CreateEvent{Object: fixture.ForeignObject()}),
-		"deleted": changedHands().Delete(event.DeleteEvent{Object: fixture.ForeignObject()}),
+		"created": relevantForeignUpdates().Create(event.CreateEvent{Object: fixture.ForeignObject()}),
+		"deleted": relevantForeignUpdates().Delete(event.DeleteEvent{Object: fixture.ForeignObject()}),
 	} {
 		if !got {
 			t.Errorf("%s is dropped", name)
@@ -77,7 +77,7 @@ func TestTrimForeignKeepsOnlyBoundedMetadata(t *testing.T) {
 		o.OwnerReferences = append(o.OwnerReferences, metav1.OwnerReference{Kind: "Site", Name: "another"})
 		o.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 	})
-	kept, err := keepForeign(full)
+	kept, err := trimForeign(full)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,14 +88,14 @@ func TestTrimForeignKeepsOnlyBoundedMetadata(t *testing.T) {
 		t.Errorf("kept (-want +got):\n%s", diff)
 	}
 	long := strings.Repeat("x", 1<<18)
-	kept, err = keepForeign(fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) {
+	kept, err = trimForeign(fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) {
 		o.Annotations = map[string]string{"application.mycompany.io/adopt": long}
 		o.OwnerReferences = []metav1.OwnerReference{{APIVersion: "v1/" + long, Kind: long, Name: long, UID: types.UID(long), Controller: new(true)}}
 	}))
 	if text, errText := json.Marshal(kept); err != nil || errText != nil || len(text) > 2048 {
 		t.Errorf("%d bytes are kept of an object with long strings (%v, %v)", len(text), err, errText)
 	}
-	if other, err := keepForeign("a tombstone"); other != "a tombstone" || err != nil {
+	if other, err := trimForeign("a tombstone"); other != "a tombstone" || err != nil {
 		t.Errorf("a value that is not an object became %v, %v", other, err)
 	}
 }

@@ -218,7 +218,7 @@ func (o *optionalKinds) run(ctx context.Context, k *optionalKind) (err error) {
 		}
 		if err := errors.Join(
 			source.Kind(own, client.Object(k.Kind.New()), byName).Start(lifetime, o.queue),
-			source.Kind(foreign, client.Object(k.Kind.Metadata()), byName, changedHands()).Start(lifetime, o.queue),
+			source.Kind(foreign, client.Object(k.Kind.Metadata()), byName, relevantForeignUpdates()).Start(lifetime, o.queue),
 		); err != nil {
 			stop(err)
 		}

@@ -17,14 +17,14 @@ import (
 // TestReadsWaitForOwnWritesButNotForEver: a cache that never shows a write does not keep an Application from being read.
 func TestReadsWaitForOwnWritesUntilTimeout(t *testing.T) {
 	type get = func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error
-	behind := func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+	stale := func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
 		<-ctx.Done()
 		return ctx.Err()
 	}
 	upToDate := func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 		return nil
 	}
-	c := &readsOwnWrites{behind: interceptor.NewClient(nil, interceptor.Funcs{Get: upToDate})}
+	c := &readsOwnWrites{fallback: interceptor.NewClient(nil, interceptor.Funcs{Get: upToDate})}
 	read := func(ctx context.Context, cache get) (time.Duration, error) {
 		c.Client = interceptor.NewClient(nil, interceptor.Funcs{Get: cache})
 		began := time.Now()
@@ -32,28 +32,28 @@ func TestReadsWaitForOwnWritesUntilTimeout(t *testing.T) {
 		return time.Since(began), err
 	}
 	synctest.Test(t, func(t *testing.T) {
-		for n, want := range []time.Duration{catchUp, moment, moment, catchUp} {
-			if took, err := read(t.Context(), behind); err != nil || took != want {
+		for n, want := range []time.Duration{catchUpTimeout, shortWait, shortWait, catchUpTimeout} {
+			if took, err := read(t.Context(), stale); err != nil || took != want {
 				t.Errorf("read after %s: %v, want %s", took, err, want)
 			}
-			time.Sleep(time.Duration(n) * givenUp / 2)
+			time.Sleep(time.Duration(n) * shortWaitPeriod / 2)
 		}
 		if took, err := read(t.Context(), upToDate); err != nil || took != 0 {
 			t.Errorf("a cache that has caught up: %v after %s", err, took)
 		}
-		if took, err := read(t.Context(), behind); err != nil || took != catchUp {
+		if took, err := read(t.Context(), stale); err != nil || took != catchUpTimeout {
 			t.Errorf("the full timeout was not restored after the cache caught up: %v after %s", err, took)
 		}
-		c.unawaited.Clear()
+		c.timedOut.Clear()
 		short, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		if took, err := read(short, behind); err != nil || took != time.Second/4 {
+		if took, err := read(short, stale); err != nil || took != time.Second/4 {
 			t.Errorf("the wait was not limited to a quarter of the deadline: %v after %s", err, took)
 		}
-		c.unawaited.Clear()
+		c.timedOut.Clear()
 		ending, end := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, end)
-		if took, err := read(ending, behind); !errors.Is(err, context.Canceled) || took != time.Second {
+		if took, err := read(ending, stale); !errors.Is(err, context.Canceled) || took != time.Second {
 			t.Errorf("the cancellation of the reconcile was ignored: %v after %s", err, took)
 		}
 		broken := errors.New("broken")

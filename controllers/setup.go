@@ -168,7 +168,7 @@ func SetupWithManager(mgr ctrl.Manager, options Options) error {
 		enqueue := children.handler(desired.RowOf(kind.Kind))
 		controller = controller.
 			Watches(kind.New(), enqueue).
-			WatchesRawSource(source.Kind(foreign, client.Object(kind.Metadata()), enqueue, changedHands()))
+			WatchesRawSource(source.Kind(foreign, client.Object(kind.Metadata()), enqueue, relevantForeignUpdates()))
 	}
 	return controller.Complete(r)
 }
@@ -191,8 +191,8 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	clk, types := deps.clock, schemas.NewTypeConverter(deps.client.Scheme())
 	// An old Application costs a needless request at most: writes of its status are bound to its resourceVersion, and before the first write to
 	// a child the API server is asked for it. An old child could pass for what an edit asks for.
-	cached := &readsOwnWrites{Client: deps.client, behind: deps.client}
-	children := &readsOwnWrites{Client: deps.client, behind: deps.apiReader}
+	cached := &readsOwnWrites{Client: deps.client, fallback: deps.client}
+	children := &readsOwnWrites{Client: deps.client, fallback: deps.apiReader}
 	instruments := metrics.New()
 	pacer := &pace.Pacer{Min: options.MinBackoff, Max: options.MaxBackoff}
 	turns := pace.NewTurns(options.MaxConcurrentReconciles)
