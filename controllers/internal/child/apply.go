@@ -55,7 +55,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 		return s.applyIfUnmutated(ctx, c, options)
 	case s.app.Spec.Paused:
 		return c.skip(outcome.Paused)
-	case s.isOrderContested(c):
+	case s.keepsBeingReordered(c):
 		return c.skip(outcome.Unordered)
 	}
 	return s.applyTogether(ctx, c, options)

@@ -31,9 +31,9 @@ func (s *Set) bridge(c *child) error {
 	return nil
 }
 
-func (s *Set) interim(service *child, wanted *ownership.Intent) (*ownership.Intent, error) {
+func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Intent, error) {
 	deployment, _ := s.byID(desired.DeploymentID).result.Live.(*appsv1.Deployment)
-	return reach.Bridge(s.Applier.Types, wanted, service.result.Live, deployment, s.mem.serving)
+	return reach.Bridge(s.Applier.Types, target, service.result.Live, deployment, s.mem.serving)
 }
 
 // followRollout lets the Service follow the pods while the current spec cannot be applied to it. The old pods end in any case.

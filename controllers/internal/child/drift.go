@@ -47,8 +47,8 @@ func baselineOf(result *outcome.Result) []string {
 	return fields
 }
 
-// isOrderContested reports whether a child differs only in the order of lists, and the operator has restored that too often. Nobody owns an
+// keepsBeingReordered reports whether a child differs only in the order of lists, and the operator has restored that too often. Nobody owns an
 // order, so no conflict stops two writers from alternating, and each turn replaces the pods.
-func (s *Set) isOrderContested(c *child) bool {
+func (s *Set) keepsBeingReordered(c *child) bool {
 	return c.plan.Difference.OfOrderAlone() && (c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested)
 }

@@ -101,11 +101,11 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	spec, digest, recorded := strings.Cut(s.app.Status.MutationDigest, "-")
 	recorded = recorded && c.ID == desired.DeploymentID
 	switch {
-	case recorded && digest != digestOfMutations(inPods(current)):
+	case recorded && digest != digestOfMutations(inPodTemplate(current)):
 	case reportedSync(s.app).Status == metav1.ConditionTrue && difference.OfValuesAlone():
 		c.mem.mutations, c.mem.mutatedSpec = current, s.want.unscaled.short()
 	case recorded:
-		c.mem.mutations, c.mem.mutatedSpec = inPods(current), spec
+		c.mem.mutations, c.mem.mutatedSpec = inPodTemplate(current), spec
 	}
 }
 
@@ -173,25 +173,25 @@ func (s *Set) isRecheckDue(c *child, known ssa.Result) bool {
 // MutationDigest returns the value of status.mutationDigest: the digests of the spec and of the mutations of its pod template.
 func (s *Set) MutationDigest() string {
 	c := s.byID(desired.DeploymentID)
-	switch ofPods := inPods(c.mem.mutations); {
+	switch podMutations := inPodTemplate(c.mem.mutations); {
 	case c.result.Live == nil && !c.result.ReadFailed:
 		return ""
 	case c.mem.mutations == nil || c.result.ReadFailed:
 		return s.app.Status.MutationDigest
-	case len(ofPods) > 0:
-		return c.mem.mutatedSpec + "-" + digestOfMutations(ofPods)
+	case len(podMutations) > 0:
+		return c.mem.mutatedSpec + "-" + digestOfMutations(podMutations)
 	default:
 		return ""
 	}
 }
 
-// inPods returns the mutations that set a value in the pod template. A missing field there may as well have been removed by another client.
-func inPods(mutations map[string]string) map[string]string {
-	ofPods := maps.Clone(mutations)
-	maps.DeleteFunc(ofPods, func(field, values string) bool {
+// inPodTemplate returns the mutations that set a value in the pod template. A missing field there may as well have been removed by another client.
+func inPodTemplate(mutations map[string]string) map[string]string {
+	podMutations := maps.Clone(mutations)
+	maps.DeleteFunc(podMutations, func(field, values string) bool {
 		return !strings.HasPrefix(field, templatePath.String()+".") || strings.HasSuffix(values, absent)
 	})
-	return ofPods
+	return podMutations
 }
 
 func digestOfMutations(mutations map[string]string) string {

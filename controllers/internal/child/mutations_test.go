@@ -32,18 +32,18 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 
 // TestRecoverMutationsAfterEdit: if the spec was edited while the operator was down, only what the digest covers is put down to admission.
 func TestRecoverMutationsAfterEdit(t *testing.T) {
-	ofPods := map[string]string{".spec.template.spec.hostname": "a b"}
+	podMutations := map[string]string{".spec.template.spec.hostname": "a b"}
 	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a" + absent}
-	maps.Copy(mutations, ofPods)
+	maps.Copy(mutations, podMutations)
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Generation: 2}, Status: v1alpha1.ApplicationStatus{
-		MutationDigest: "1234-" + digestOfMutations(ofPods),
+		MutationDigest: "1234-" + digestOfMutations(podMutations),
 		Conditions:     []metav1.Condition{{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionTrue, ObservedGeneration: 1}},
 	}}
 	difference := ownership.UpToDate()
 	difference.Changed = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
 	set := new(Syncer).newSet(t.Context(), app, &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)
-	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, ofPods) || c.mem.mutatedSpec != "1234" {
+	if set.recoverMutations(c, difference, mutations); !maps.Equal(c.mem.mutations, podMutations) || c.mem.mutatedSpec != "1234" {
 		t.Errorf("recovered %v for spec %q", c.mem.mutations, c.mem.mutatedSpec)
 	}
 }

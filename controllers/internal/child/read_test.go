@@ -14,11 +14,11 @@ import (
 
 func TestLastKnownReplicaCount(t *testing.T) {
 	for _, c := range []struct {
-		name  string
-		seen  *int32
-		told  *appsv1.DeploymentStatus
-		ready metav1.ConditionStatus
-		want  int32
+		name     string
+		seen     *int32
+		reported *appsv1.DeploymentStatus
+		ready    metav1.ConditionStatus
+		want     int32
 	}{
 		{"no Deployment has existed", nil, nil, metav1.ConditionFalse, 1},
 		{"the Deployment was observed", ptr.To[int32](20), &appsv1.DeploymentStatus{Replicas: 25}, metav1.ConditionFalse, 20},
@@ -30,7 +30,7 @@ func TestLastKnownReplicaCount(t *testing.T) {
 		app, live, mem := fixture.App(), fixture.Deployment(), &Memory{}
 		set := new(Syncer).newSet(t.Context(), app, &Desired{}, mem)
 		deployment := set.byID(desired.DeploymentID)
-		app.Status.DeploymentStatus = c.told
+		app.Status.DeploymentStatus = c.reported
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionReady, Status: c.ready}}
 		if live.Spec.Replicas = c.seen; c.seen != nil {
 			set.observe(deployment, live)
