@@ -109,14 +109,14 @@ func countConditions(applications *v1alpha1.ApplicationList) map[series]float64 
 
 func countConflicts(applications *v1alpha1.ApplicationList) map[series]float64 {
 	counts := map[series]float64{}
-	type held struct {
+	type claim struct {
 		field string
 		by    series
 	}
 	for i := range applications.Items {
-		counted := map[held]bool{}
+		counted := map[claim]bool{}
 		for _, c := range applications.Items[i].Status.Conflicts {
-			h := held{c.Field, series{outcome.KnownOr(c.Kind, knownKinds), outcome.KnownOr(c.Manager, knownManagers)}}
+			h := claim{c.Field, series{outcome.KnownOr(c.Kind, knownKinds), outcome.KnownOr(c.Manager, knownManagers)}}
 			if !counted[h] { // several managers may share a series
 				counted[h] = true
 				counts[h.by]++
