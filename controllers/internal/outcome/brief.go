@@ -25,11 +25,11 @@ func Brief(err error) error {
 		return err
 	}
 	causes := RejectedFields(err) // sorted, so that the same ones are kept each time
-	kept, room := 0, maxServerText
-	for ; kept < len(causes) && room > 0; kept++ {
-		room -= len(causes[kept].Field) + len(causes[kept].Message)
+	kept, remaining := 0, maxServerText
+	for ; kept < len(causes) && remaining > 0; kept++ {
+		remaining -= len(causes[kept].Field) + len(causes[kept].Message)
 	}
-	if room >= 0 && kept == len(causes) && len(long.ErrStatus.Message) <= maxServerText {
+	if remaining >= 0 && kept == len(causes) && len(long.ErrStatus.Message) <= maxServerText {
 		return err
 	}
 	status := long.ErrStatus

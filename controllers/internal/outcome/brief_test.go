@@ -24,14 +24,14 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 		}
 	}
 
-	var refused field.ErrorList
+	var rejected field.ErrorList
 	for n := range 500 {
-		refused = append(refused, field.Invalid(field.NewPath("metadata", "annotations").Key(strings.Repeat("k", n)), fmt.Sprintf("!%04d%0300d", n, 0), "name part must consist of alphanumeric characters"))
+		rejected = append(rejected, field.Invalid(field.NewPath("metadata", "annotations").Key(strings.Repeat("k", n)), fmt.Sprintf("!%04d%0300d", n, 0), "name part must consist of alphanumeric characters"))
 	}
-	answer := func() error {
-		return fmt.Errorf("writing: %w", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", refused))
+	response := func() error {
+		return fmt.Errorf("writing: %w", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", rejected))
 	}
-	first := Brief(answer())
+	first := Brief(response())
 	if size := len(fmt.Sprintf("%#v", first)) + len(fmt.Sprint(RejectedFields(first))); size > 4*maxServerText {
 		t.Errorf("%d bytes are left", size)
 	}
@@ -55,8 +55,8 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 			t.Errorf("%s: %d bytes are left", name, size)
 		}
 	}
-	slices.Reverse(refused)
-	if second := Brief(answer()); !slices.Equal(RejectedFields(first), RejectedFields(second)) {
+	slices.Reverse(rejected)
+	if second := Brief(response()); !slices.Equal(RejectedFields(first), RejectedFields(second)) {
 		t.Error("the order of the causes changes which fields are kept")
 	}
 }
@@ -72,14 +72,14 @@ func TestBriefAtTheLimit(t *testing.T) {
 		{message: 1, causes: []int{maxServerText + 1}, changed: true},
 		{message: 1, causes: []int{maxServerText, 2}, changed: true, incomplete: true},
 	} {
-		answer := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
+		response := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
 		details := &metav1.StatusDetails{}
 		for n, size := range c.causes {
 			details.Causes = append(details.Causes, metav1.StatusCause{Type: metav1.CauseTypeFieldValueInvalid, Field: strconv.Itoa(n), Message: strings.Repeat("c", size-1)})
 		}
-		answer.ErrStatus.Details = details
-		short := Brief(answer)
-		if changed, incomplete := !errors.Is(short, answer), apierrors.HasStatusCause(short, CauseTruncated); changed != c.changed || incomplete != c.incomplete {
+		response.ErrStatus.Details = details
+		short := Brief(response)
+		if changed, incomplete := !errors.Is(short, response), apierrors.HasStatusCause(short, CauseTruncated); changed != c.changed || incomplete != c.incomplete {
 			t.Errorf("%+v: changed is %t, incomplete is %t", c, changed, incomplete)
 		}
 	}

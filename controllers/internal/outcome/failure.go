@@ -78,7 +78,7 @@ func Classify(err error) Failure {
 		return FailureKindMissing
 	case errors.Is(err, ErrPanicked), errors.As(err, new(*managedfields.TooLargeError)):
 		return FailureServer
-	case errors.Is(err, context.DeadlineExceeded), isOfReplacedObject(err):
+	case errors.Is(err, context.DeadlineExceeded), isUIDMismatch(err):
 		return FailureTransient
 	case apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause):
 		return FailureTerminating
@@ -117,15 +117,15 @@ func IsLocal(err error) bool {
 // NeedsNewSpec reports whether a child is invalid in a way that no retry changes. An address or node port that is in use may become free,
 // and a 400 may come from a webhook or proxy.
 func NeedsNewSpec(err error) bool {
-	isOfAllocation := func(c metav1.StatusCause) bool { return allocation.MatchString(c.Message) }
-	return Classify(err) == FailureInvalid && !apierrors.IsBadRequest(err) && !slices.ContainsFunc(RejectedFields(err), isOfAllocation)
+	isAlreadyAllocated := func(c metav1.StatusCause) bool { return allocation.MatchString(c.Message) }
+	return Classify(err) == FailureInvalid && !apierrors.IsBadRequest(err) && !slices.ContainsFunc(RejectedFields(err), isAlreadyAllocated)
 }
 
 var allocation = regexp.MustCompile(`provided (?:port|IP) is already allocated$`)
 
 // IsLostRace reports whether a request failed because its object changed or was deleted after it was read. The event is on its way.
 func IsLostRace(err error) bool {
-	return errors.Is(err, ErrStale) || (apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isOfReplacedObject(err)) && Classify(err) == FailureTransient
+	return errors.Is(err, ErrStale) || (apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isUIDMismatch(err)) && Classify(err) == FailureTransient
 }
 
 // IsNetwork reports whether the connection to the API server failed.
@@ -134,8 +134,8 @@ func IsNetwork(err error) bool {
 		utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
 }
 
-// isOfReplacedObject recognizes the 422 for a write that carried the UID of an earlier object with the same name.
-func isOfReplacedObject(err error) bool {
+// isUIDMismatch recognizes the 422 for a write that carried the UID of an earlier object with the same name.
+func isUIDMismatch(err error) bool {
 	causes := RejectedFields(err)
 	return len(causes) == 1 && causes[0].Field == "metadata.uid"
 }

@@ -155,9 +155,9 @@ func TestSchedule(t *testing.T) {
 // TestEventsToCome: what an event ends needs no try before it.
 func TestIsLostRaceAndIsLocal(t *testing.T) {
 	for _, c := range []struct {
-		name            string
-		err             error
-		isAwaited, ends bool
+		name                string
+		err                 error
+		isLostRace, isLocal bool
 	}{
 		{"a read from a stale cache", fmt.Errorf("reading: %w", ErrStale), true, false},
 		{"409, stale resourceVersion", fixture.StaleVersion(), true, false},
@@ -167,10 +167,10 @@ func TestIsLostRaceAndIsLocal(t *testing.T) {
 		{"a schema violation that the operator finds itself", fmt.Errorf("%w: duplicate", ownership.ErrInvalid), false, true},
 		{"a partial object that cannot be read", fmt.Errorf("reading: %w", &partial.InvalidError{}), false, true},
 	} {
-		if got := IsLostRace(c.err); got != c.isAwaited {
+		if got := IsLostRace(c.err); got != c.isLostRace {
 			t.Errorf("%s: IsLostRace is %t", c.name, got)
 		}
-		if got := IsLocal(c.err); got != c.ends {
+		if got := IsLocal(c.err); got != c.isLocal {
 			t.Errorf("%s: IsLocal is %t", c.name, got)
 		}
 	}
