@@ -58,42 +58,42 @@ func Stub(object client.Object) client.Object {
 }
 
 func exceeds(value reflect.Value) bool {
-	room := Limit
-	subtract(value, &room)
-	return room < 0
+	remaining := Limit
+	subtract(value, &remaining)
+	return remaining < 0
 }
 
 // subtract takes the memory that a value refers to from room, and stops once that is negative.
-func subtract(value reflect.Value, room *int) {
-	if *room < 0 {
+func subtract(value reflect.Value, remaining *int) {
+	if *remaining < 0 {
 		return
 	}
 	switch value.Kind() {
 	case reflect.String:
-		*room -= value.Len()
+		*remaining -= value.Len()
 	case reflect.Pointer, reflect.Interface:
 		if !value.IsNil() {
-			*room -= int(value.Elem().Type().Size())
-			subtract(value.Elem(), room)
+			*remaining -= int(value.Elem().Type().Size())
+			subtract(value.Elem(), remaining)
 		}
 	case reflect.Struct:
 		if value.Type() == timeType { // its location is shared
 			return
 		}
 		for i := range value.NumField() { //nolint:modernize // Fields also builds the description of each field
-			subtract(value.Field(i), room)
+			subtract(value.Field(i), remaining)
 		}
 	case reflect.Slice:
-		*room -= value.Cap() * int(value.Type().Elem().Size())
-		for i := 0; i < value.Len() && *room >= 0 && value.Type().Elem().Kind() != reflect.Uint8; i++ {
-			subtract(value.Index(i), room)
+		*remaining -= value.Cap() * int(value.Type().Elem().Size())
+		for i := 0; i < value.Len() && *remaining >= 0 && value.Type().Elem().Kind() != reflect.Uint8; i++ {
+			subtract(value.Index(i), remaining)
 		}
 	case reflect.Map:
 		const slotsPerEntry = 2
-		*room -= slotsPerEntry * value.Len() * int(value.Type().Key().Size()+value.Type().Elem().Size())
-		for entry := value.MapRange(); *room >= 0 && entry.Next(); {
-			subtract(entry.Key(), room)
-			subtract(entry.Value(), room)
+		*remaining -= slotsPerEntry * value.Len() * int(value.Type().Key().Size()+value.Type().Elem().Size())
+		for entry := value.MapRange(); *remaining >= 0 && entry.Next(); {
+			subtract(entry.Key(), remaining)
+			subtract(entry.Value(), remaining)
 		}
 	default:
 	}
