@@ -131,7 +131,7 @@ func advice(sources *desired.Sources, result *outcome.Result) string {
 			ways = append(ways, way)
 			fallthrough
 		case i < maxNamedConflicts:
-			fields[way] = append(fields[way], shown(field.Field))
+			fields[way] = append(fields[way], displayPath(field.Field))
 		}
 	}
 	if len(ways) == 1 {

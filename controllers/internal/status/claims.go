@@ -49,7 +49,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 				}
 				continue
 			}
-			owners[shown(c.Field)] = append(owners[shown(c.Field)], fmt.Sprintf("%q", c.Manager))
+			owners[displayPath(c.Field)] = append(owners[displayPath(c.Field)], fmt.Sprintf("%q", c.Manager))
 			managers = append(managers, c.Owner())
 		}
 		if len(owners) > 0 {
@@ -98,7 +98,7 @@ func Dropped(result *outcome.Result) (fields []string, message string) {
 	owners := map[string][]string{}
 	for _, entry := range result.Dropped {
 		entry.Fields.Leaves().Iterate(func(path fieldpath.Path) {
-			owners[shown(path.String())] = append(owners[shown(path.String())], fmt.Sprintf("%q", entry.Name))
+			owners[displayPath(path.String())] = append(owners[displayPath(path.String())], fmt.Sprintf("%q", entry.Name))
 		})
 	}
 	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec has the live values of these fields of %s, so the operator dropped the claims of "+

@@ -68,8 +68,8 @@ func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) 
 	return available
 }
 
-// heldUpConditions returns the conditions of an Application whose children are not reconciled. Available and Reachable keep their last values.
-func heldUpConditions(app *v1alpha1.Application, s state, now time.Time) []metav1.Condition {
+// conditionsWithoutSync returns the conditions of an Application whose children are not reconciled. Available and Reachable keep their last values.
+func conditionsWithoutSync(app *v1alpha1.Application, s state, now time.Time) []metav1.Condition {
 	conditions := []metav1.Condition{conditionOf(app, v1alpha1.ConditionReady, s, now), conditionOf(app, v1alpha1.ConditionSynced, s, now)}
 	for _, conditionType := range []string{v1alpha1.ConditionAvailable, v1alpha1.ConditionReachable} {
 		if last := meta.FindStatusCondition(app.Status.Conditions, conditionType); last != nil {

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// list returns the JSON of a list of so many items, each made from its number.
-func list(size int, format string) string {
+// jsonList returns the JSON of a list of so many items, each made from its number.
+func jsonList(size int, format string) string {
 	items := make([]string, size)
 	for n := range items {
 		items[n] = strings.ReplaceAll(format, "#", fmt.Sprint(n))
@@ -32,12 +32,12 @@ func TestDeriveAllocatesLinearly(t *testing.T) {
 		change func(app *v1alpha1.Application, size int) (conflicts []ownership.Conflict)
 	}{
 		{"containers without an image", 200, func(app *v1alpha1.Application, size int) []ownership.Conflict {
-			inContainers(app, list(size, `{"name":"c#","tty":true}`))
+			inContainers(app, jsonList(size, `{"name":"c#","tty":true}`))
 			return nil
 		}},
 		{"Service ports without a target", 200, func(app *v1alpha1.Application, size int) []ownership.Conflict {
-			inContainers(app, list(size, `{"name":"c#","image":"i"}`))
-			app.Spec.Service = fixture.RawJSON(`{"spec":{"ports":` + list(size, `{"name":"p#","port":1#,"targetPort":"none"}`) + `}}`)
+			inContainers(app, jsonList(size, `{"name":"c#","image":"i"}`))
+			app.Spec.Service = fixture.RawJSON(`{"spec":{"ports":` + jsonList(size, `{"name":"p#","port":1#,"targetPort":"none"}`) + `}}`)
 			return nil
 		}},
 		{"conflicting annotations", 200, func(app *v1alpha1.Application, size int) (conflicts []ownership.Conflict) {
@@ -55,7 +55,7 @@ func TestDeriveAllocatesLinearly(t *testing.T) {
 			fixture.ExpectLinear(t, c.size, func(size int) func() v1alpha1.ApplicationStatus {
 				app := fixture.App()
 				conflicts := c.change(app, size)
-				deployment, service := contestedChild(t, app, "Deployment", conflicts...), contestedChild(t, app, "Service")
+				deployment, service := resultWithConflicts(t, app, "Deployment", conflicts...), resultWithConflicts(t, app, "Service")
 				if len(conflicts) > 0 {
 					deployment.Outcome = outcome.Conflict
 				}

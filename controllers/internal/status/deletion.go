@@ -17,8 +17,8 @@ import (
 func OfDeletion(app *v1alpha1.Application, children []ownership.Object, now time.Time) v1alpha1.ApplicationStatus {
 	status := *app.Status.DeepCopy()
 	status.Conflicts, status.ConflictCount = nil, 0
-	going := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
-	status.Conditions, status.Message = heldUpConditions(app, going, now), printable.Line(going.message, maxMessage)
+	terminating := state{status: falseStatus, reason: v1alpha1.ReasonTerminating, message: deletionMessage(app, children)}
+	status.Conditions, status.Message = conditionsWithoutSync(app, terminating, now), printable.Line(terminating.message, maxMessage)
 	status.ObservedGeneration = app.Generation
 	if status.Phase == "" {
 		status.Phase = v1alpha1.PhasePending

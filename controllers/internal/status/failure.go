@@ -19,18 +19,18 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	case outcome.Conflict:
 		sync.reason, sync.stalled, sync.message = v1alpha1.ReasonFieldConflict, true, finalizerMessage(app, failed.Conflicts)
 	case outcome.Rejected:
-		sync.reason, sync.message = outcome.Classify(failed.Err).Reason(), heldUp(app, failed)+rejectionMessage(desired.SourcesOf(app), failed)
+		sync.reason, sync.message = outcome.Classify(failed.Err).Reason(), consequenceOf(app, failed)+rejectionMessage(desired.SourcesOf(app), failed)
 	default:
 		return v1alpha1.ApplicationStatus{}, false
 	}
 	status := *app.Status.DeepCopy()
 	// The conflicts of the children keep their last value. Those of the Application are computed at each apply.
 	reported := countFields(status.Conflicts)
-	status.Conflicts = slices.DeleteFunc(status.Conflicts, ofApplication)
+	status.Conflicts = slices.DeleteFunc(status.Conflicts, isOnApplication)
 	left := countFields(status.Conflicts)
 	status.ConflictCount = max(left, status.ConflictCount-(reported-left))
 	addConflicts(&status, v1alpha1.Kind, app.Name, failed.Conflicts)
-	status.Conditions, status.Message = heldUpConditions(app, sync, now), printable.Line(sync.message, maxMessage)
+	status.Conditions, status.Message = conditionsWithoutSync(app, sync, now), printable.Line(sync.message, maxMessage)
 	if stalled, ok := stalledState(sync, rollout{}); ok {
 		status.Conditions = append(status.Conditions, conditionOf(app, v1alpha1.ConditionStalled, stalled, now))
 	}
@@ -48,8 +48,8 @@ func countFields(sorted []v1alpha1.FieldConflict) (count int32) {
 	return count
 }
 
-// heldUp describes the consequence of a failure.
-func heldUp(app *v1alpha1.Application, failed *outcome.Result) string {
+// consequenceOf describes the consequence of a failure.
+func consequenceOf(app *v1alpha1.Application, failed *outcome.Result) string {
 	if app.DeletionTimestamp.IsZero() {
 		return "The Application cannot be reconciled. "
 	}

@@ -19,7 +19,7 @@ func leavesOf(set *fieldpath.Set) (fields []string) {
 	if set == nil {
 		return nil
 	}
-	set.Leaves().Iterate(func(path fieldpath.Path) { fields = append(fields, shown(path.String())) })
+	set.Leaves().Iterate(func(path fieldpath.Path) { fields = append(fields, displayPath(path.String())) })
 	return fields
 }
 

@@ -34,7 +34,7 @@ func (h *hints) add(format string, args ...any) {
 	}
 	for i, arg := range args {
 		if text, ok := arg.(string); ok {
-			args[i] = shown(text)
+			args[i] = displayPath(text)
 		}
 	}
 	if hint := printable.Line(fmt.Sprintf(format, args...), maxNote); !slices.Contains(*h, hint) {
@@ -53,7 +53,7 @@ func Hints(app *v1alpha1.Application, results ...*outcome.Result) []string {
 func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*outcome.Result) (found hints) {
 	var pods *corev1.PodTemplateSpec
 	for _, result := range results {
-		switch child := eventual(result).(type) {
+		switch child := predictedChild(result).(type) {
 		case *appsv1.Deployment:
 			pods = &child.Spec.Template
 			found.onPods(app, sources, &pods.Spec)
@@ -71,8 +71,8 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 	return found
 }
 
-// eventual returns a child with the whole spec applied beside the other managers' fields, or nil if that is unknown.
-func eventual(result *outcome.Result) ownership.Object {
+// predictedChild returns a child with the whole spec applied beside the other managers' fields, or nil if that is unknown.
+func predictedChild(result *outcome.Result) ownership.Object {
 	if result.InSync() {
 		return result.Live
 	}
@@ -101,15 +101,15 @@ func (h *hints) onPods(app *v1alpha1.Application, sources *desired.Sources, pods
 			if h.full() {
 				return
 			}
-			if found := hintsOnContainer(app, &containers[i]); len(found) > 0 && isOfSpec(app, sources, containers[i].Name) {
+			if found := hintsOnContainer(app, &containers[i]); len(found) > 0 && isContainerInSpec(app, sources, containers[i].Name) {
 				*h = firstOf(append(*h, found...), maxHints)
 			}
 		}
 	}
 }
 
-// isOfSpec reports whether the spec sets any field of a container.
-func isOfSpec(app *v1alpha1.Application, sources *desired.Sources, container string) bool {
+// isContainerInSpec reports whether the spec sets any field of a container.
+func isContainerInSpec(app *v1alpha1.Application, sources *desired.Sources, container string) bool {
 	return container == app.ContainerName() || slices.ContainsFunc([]string{"containers", "initContainers"}, func(list string) bool {
 		path := fieldpath.MakePathOrDie("spec", "template", "spec", list, fieldpath.KeyByFields("name", container))
 		source, _ := sources.Of(desired.DeploymentKind.Kind, path)
@@ -164,8 +164,8 @@ type namedPort struct {
 	protocol corev1.Protocol
 }
 
-// numbers returns the numbers of the named container ports. Of duplicates, the first counts.
-func numbers(pods *corev1.PodSpec) map[namedPort]int32 {
+// portNumbers returns the numbers of the named container ports. Of duplicates, the first counts.
+func portNumbers(pods *corev1.PodSpec) map[namedPort]int32 {
 	byName := map[namedPort]int32{}
 	for _, container := range slices.Concat(pods.Containers, pods.InitContainers) {
 		for _, port := range container.Ports {
@@ -192,7 +192,7 @@ func namesOfPorts(c *corev1.Container) string {
 }
 
 func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, service *corev1.Service, pods *corev1.PodSpec) {
-	byName := numbers(pods)
+	byName := portNumbers(pods)
 	for _, port := range service.Spec.Ports {
 		if h.full() {
 			return
@@ -204,28 +204,28 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 		}
 		isMain := port.Port == ptr.Deref(app.ServicePort(), 0) && protocol == corev1.ProtocolTCP
 		switch main := app.Spec.Port; {
-		case isNamed && number == 0 && (isMain || isOfPartial(sources, port)):
+		case isNamed && number == 0 && (isMain || isFromPartial(sources, port)):
 			remedy := "give a port of a container that name, or correct targetPort"
-			if !isOfPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed it
+			if !isFromPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed it
 				remedy = "set spec.portName to the name that the port has"
 			}
 			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s", port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
-		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isOfPartial(sources, port)):
+		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isFromPartial(sources, port)):
 			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
 			if isMain && main != nil && number == *main {
 				remedy = fmt.Sprintf("set spec.servicePort to %d", number)
 			}
 			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", service.Name, number, port.Port, remedy)
-		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP && app.Spec.ServicePort == nil && isOfPartial(sources, port):
+		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP && app.Spec.ServicePort == nil && isFromPartial(sources, port):
 			h.add("Ports %d and %d of Service %s both lead to spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
 				port.Port, *main, service.Name)
 		}
 	}
 }
 
-// isOfPartial reports whether a port of a Service comes from spec.service.
-func isOfPartial(sources *desired.Sources, port corev1.ServicePort) bool {
+// isFromPartial reports whether a port of a Service comes from spec.service.
+func isFromPartial(sources *desired.Sources, port corev1.ServicePort) bool {
 	key := fieldpath.KeyByFields("port", int64(port.Port), "protocol", string(cmp.Or(port.Protocol, corev1.ProtocolTCP)))
 	source, _ := sources.Of(desired.ServiceKind.Kind, fieldpath.MakePathOrDie("spec", "ports", key))
 	return source.Partial != ""

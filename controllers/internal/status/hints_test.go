@@ -109,7 +109,7 @@ func TestHints(t *testing.T) {
 			if err := yaml.UnmarshalStrict([]byte(c.spec), &app.Spec); err != nil {
 				t.Fatal(err)
 			}
-			planned := []*outcome.Result{contestedChild(t, app, "Deployment"), contestedChild(t, app, "Service")}
+			planned := []*outcome.Result{resultWithConflicts(t, app, "Deployment"), resultWithConflicts(t, app, "Service")}
 			if diff := cmp.Diff(c.want, Hints(app, planned...)); diff != "" {
 				t.Errorf("hints before the apply (-want +got):\n%s", diff)
 			}
@@ -140,7 +140,7 @@ func TestHints(t *testing.T) {
 func TestHintsConsiderFieldsOfOtherManagers(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":[{"name":"side","tty":true}]}}}}`)
-	deployment := contestedChild(t, app, "Deployment")
+	deployment := resultWithConflicts(t, app, "Deployment")
 	deployment.Live = fixture.Deployment(func(d *appsv1.Deployment) {
 		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "side", Image: "theirs"}, {Name: "theirs"}}
 	})

@@ -42,11 +42,11 @@ func keptMessage(result *outcome.Result) string {
 	if len(kept) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s keeps values that the spec does not set, %s: %s", result.Describe(), ofNobody, strings.Join(kept, "; "))
+	return fmt.Sprintf("%s keeps values that the spec does not set, %s: %s", result.Describe(), unownedOrigins, strings.Join(kept, "; "))
 }
 
-// fixedMessage explains how to change an immutable field.
-func fixedMessage(result *outcome.Result) string {
+// immutableFieldMessage explains how to change an immutable field.
+func immutableFieldMessage(result *outcome.Result) string {
 	if !slices.ContainsFunc(outcome.RejectedFields(result.Err), func(c metav1.StatusCause) bool {
 		return strings.Contains(c.Message, "may not change once set") || strings.Contains(c.Message, "field is immutable")
 	}) {
@@ -74,8 +74,8 @@ func unownedIn(result *outcome.Result) func(...fieldpath.Path) bool {
 		}
 		for _, entry := range managed {
 			for _, field := range fields {
-				letsGo := entry.Manager == record.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
-				if managedfields.Holds(entry.Fields, field) && !letsGo {
+				isReleased := entry.Manager == record.Operator && result.Intent != nil && !managedfields.Holds(result.Intent.Fields(), field)
+				if managedfields.Holds(entry.Fields, field) && !isReleased {
 					return false
 				}
 			}

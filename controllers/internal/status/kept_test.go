@@ -18,16 +18,16 @@ import (
 
 // TestFixedMessage: what cannot be changed in a child takes another one.
 func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
-	for _, c := range []struct{ kind, field, words, want string }{
+	for _, c := range []struct{ kind, field, serverMessage, want string }{
 		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which gives up its address: the operator then recreates it"},
 		{"Service", "spec.clusterIPs[0]", "Required value", ""},
 		{"Deployment", "spec.selector", "Invalid value: {}: field is immutable", "To apply this change, delete Deployment web, which stops its pods: the operator then recreates it"},
 		{"Deployment", "spec.strategy", "Required value", ""},
 	} {
-		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.words}}}}}
+		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.serverMessage}}}}}
 		result := (&outcome.Result{Kind: c.kind, Name: "web"}).Fail(err)
 		if got := stateOf(desired.SourcesOf(fixture.App()), result).message; !strings.HasSuffix(got, c.want) || strings.Contains(got, "delete") != (c.want != "") {
-			t.Errorf("%s: %s: got %q", c.kind, c.words, got)
+			t.Errorf("%s: %s: got %q", c.kind, c.serverMessage, got)
 		}
 	}
 }
@@ -57,7 +57,7 @@ func TestKeptMessageNamesUnownedServiceValues(t *testing.T) {
 		{"the defaults of the API server are not reported", "192.0.2.1", corev1.IPFamilyPolicySingleStack, "type", "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			result := contestedChild(t, fixture.App(), "Service")
+			result := resultWithConflicts(t, fixture.App(), "Service")
 			live := fixture.Service()
 			live.Spec.ClusterIP, live.Spec.IPFamilyPolicy = c.clusterIP, &c.policy
 			live.ManagedFields = []metav1.ManagedFieldsEntry{
@@ -79,7 +79,7 @@ func TestKeptMessageNamesLeftoverNodePorts(t *testing.T) {
 		allocate *bool
 		number   int32
 		fields   string
-		told     bool
+		reported bool
 	}{
 		{"an unowned node port is reported", new(false), 30123, `{"f:spec":{"f:type":{}}}`, true},
 		{"a node port of another manager is not reported", new(false), 30123, owned, false},
@@ -88,13 +88,13 @@ func TestKeptMessageNamesLeftoverNodePorts(t *testing.T) {
 		{"a node port of another Service type is not reported", nil, 30123, `{"f:spec":{"f:type":{}}}`, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			result := contestedChild(t, fixture.App(), "Service")
+			result := resultWithConflicts(t, fixture.App(), "Service")
 			live := fixture.Service()
 			live.Spec.AllocateLoadBalancerNodePorts = c.allocate
 			live.Spec.Ports = []corev1.ServicePort{{Port: 80, Protocol: corev1.ProtocolTCP, NodePort: c.number}}
 			live.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields("ops", metav1.ManagedFieldsOperationApply, c.fields)}
 			result.Live = live
-			if got := keptMessage(result); strings.Contains(got, ": node ports, although allocateLoadBalancerNodePorts is false: remove") != c.told {
+			if got := keptMessage(result); strings.Contains(got, ": node ports, although allocateLoadBalancerNodePorts is false: remove") != c.reported {
 				t.Errorf("got %q", got)
 			}
 		})

@@ -28,8 +28,8 @@ func conflictMessage(sources *desired.Sources, result *outcome.Result) string {
 // maxShown bounds how much of a field's path a message shows, in bytes.
 const maxShown = 256
 
-// shown returns a printable, bounded form of a path. A map key can contain any text.
-func shown(path string) string { return printable.Line(path, maxShown) }
+// displayPath returns a printable, bounded form of a path. A map key can contain any text.
+func displayPath(path string) string { return printable.Line(path, maxShown) }
 
 // mutatedMessage names the fields that the API server or admission changes.
 func mutatedMessage(result *outcome.Result) string {
@@ -45,7 +45,7 @@ func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
 	valueAt, each := liveValues(result), "Each"
 	for _, field := range firstOf(abandoned, maxNamedConflicts) {
 		each = "Each whose owner is known"
-		parts = append(parts, fmt.Sprintf("For %s, %s", shown(field.Field), remedies(sources, result, valueAt, field)))
+		parts = append(parts, fmt.Sprintf("For %s, %s", displayPath(field.Field), remedies(sources, result, valueAt, field)))
 	}
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
 		parts = append(parts, each+" is taken back as soon as its manager releases it or has the desired value")
@@ -83,9 +83,9 @@ func listConflicts(conflicts []ownership.Conflict) string {
 			parts = append(parts, fmt.Sprintf("and %d more, see status.conflicts", len(fields)-i))
 			break
 		}
-		part := shown(field.Field) + " " + ownedBy(field.Conflicts)
+		part := displayPath(field.Field) + " " + ownedBy(field.Conflicts)
 		if against := field.Conflicts[0].Against; against != "" {
-			part += fmt.Sprintf(", and excludes the desired %s", shown(against))
+			part += fmt.Sprintf(", and excludes the desired %s", displayPath(against))
 		}
 		parts = append(parts, part)
 	}

@@ -102,7 +102,7 @@ func TestListConflictsIsBounded(t *testing.T) {
 }
 
 func TestConflictMessage(t *testing.T) {
-	child := contestedChild(t, fixture.App(), "Deployment", replicasConflict)
+	child := resultWithConflicts(t, fixture.App(), "Deployment", replicasConflict)
 	child.Live = fixture.Deployment()
 	message := conflictMessage(desired.SourcesOf(fixture.App()), child)
 	for _, part := range []string{
@@ -116,8 +116,8 @@ func TestConflictMessage(t *testing.T) {
 	}
 }
 
-// contestedObjects are children that have each field that TestAdvice contests.
-func contestedObjects(t *testing.T) map[string]ownership.Object {
+// conflictingObjects are children that have each field that TestAdvice contests.
+func conflictingObjects(t *testing.T) map[string]ownership.Object {
 	t.Helper()
 	deployment, service := &appsv1.Deployment{}, &corev1.Service{}
 	for text, object := range map[string]any{
@@ -231,8 +231,8 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 			if strings.HasPrefix(c.fields[0], ".spec.ports") || strings.HasPrefix(c.fields[0], ".spec.se") {
 				kind = "Service"
 			}
-			child := contestedChild(t, app, kind, fields(c.fields...)...)
-			child.Live = contestedObjects(t)[kind]
+			child := resultWithConflicts(t, app, kind, fields(c.fields...)...)
+			child.Live = conflictingObjects(t)[kind]
 			if diff := cmp.Diff(c.want, advice(desired.SourcesOf(app), child)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
@@ -244,7 +244,7 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	app := fixture.PartialApp()
 	for live, settable := range map[corev1.ServiceType]bool{corev1.ServiceTypeNodePort: true, corev1.ServiceTypeExternalName: false} {
-		child := contestedChild(t, app, "Service", ownership.Conflict{Field: ".spec.type", Manager: "m", Operation: byApply})
+		child := resultWithConflicts(t, app, "Service", ownership.Conflict{Field: ".spec.type", Manager: "m", Operation: byApply})
 		child.Live = &corev1.Service{Spec: corev1.ServiceSpec{Type: live}}
 		if got := advice(desired.SourcesOf(app), child); strings.Contains(got, "set the spec to the live value") != settable {
 			t.Errorf("%s: %s", live, got)
@@ -262,7 +262,7 @@ func TestAdviceForReplicaConflicts(t *testing.T) {
 		managedfields.ScaledToZero.Name: "For each field, set the spec to the live value, or remove it from the spec, or scale the object to the count in the spec, " +
 			"or take the field (kubectl application take)",
 	} {
-		child := contestedChild(t, app, "Deployment", ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
+		child := resultWithConflicts(t, app, "Deployment", ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
 		child.Live = &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Replicas: new(int32(0))}}
 		if got := advice(desired.SourcesOf(app), child); got != want {
 			t.Errorf("%q: got %q, want %q", manager, got, want)
@@ -279,9 +279,9 @@ func TestSentences(t *testing.T) {
 // TestSentencesBeginWithCapitals: messages about several children are joined.
 func TestRejectionMessagesBeginWithCapital(t *testing.T) {
 	for _, code := range []int32{403, 422, 500} {
-		said := messageFor(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
-		if first, _ := utf8.DecodeRuneInString(said); !unicode.IsUpper(first) {
-			t.Errorf("%d: %s", code, said)
+		message := messageFor(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
+		if first, _ := utf8.DecodeRuneInString(message); !unicode.IsUpper(first) {
+			t.Errorf("%d: %s", code, message)
 		}
 	}
 }

@@ -62,8 +62,8 @@ func TestQuoteIsBounded(t *testing.T) {
 	for i := range causes {
 		causes[i].Message += fmt.Sprint(i)
 	}
-	refused := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
-	for _, err := range []error{refused, fixture.Answered(500, "", long), errors.New(long), fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
+	rejected := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
+	for _, err := range []error{rejected, fixture.Answered(500, "", long), errors.New(long), fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
 		if got := len(cause(err) + quote(err, strings.Clone)); got > 2*maxCauses*(maxQuoted+10) {
 			t.Errorf("%d bytes", got)
 		}
@@ -75,13 +75,13 @@ func FuzzRejectionMessage(f *testing.F) {
 	f.Add(int32(422), "Invalid", "spec.template.spec.containers[0].image", "Required value")
 	f.Add(int32(422), "Invalid", strings.Repeat("f", 600), "ValidatingAdmissionPolicy '"+strings.Repeat("p", 600)+"' denied")
 	for _, err := range []error{fixture.OverQuota(), fixture.DeniedByRBAC(), fixture.WebhookFailed(1), fixture.DeniedByAdmissionPolicy(), fixture.Untyped()} {
-		answer := apierrors.APIStatus(nil)
-		errors.As(err, &answer)
-		f.Add(answer.Status().Code, string(answer.Status().Reason), "", answer.Status().Message)
+		apiStatus := apierrors.APIStatus(nil)
+		errors.As(err, &apiStatus)
+		f.Add(apiStatus.Status().Code, string(apiStatus.Status().Reason), "", apiStatus.Status().Message)
 	}
-	f.Fuzz(func(t *testing.T, code int32, reason, refused, message string) {
+	f.Fuzz(func(t *testing.T, code int32, reason, rejected, message string) {
 		err := fixture.Answered(code, metav1.StatusReason(reason), message)
-		err.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: refused, Message: message}}}
+		err.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: rejected, Message: message}}}
 		if text := messageFor(err); text != printable.Line(text, 4*maxQuoted) {
 			t.Errorf("%q", text)
 		}
@@ -90,15 +90,15 @@ func FuzzRejectionMessage(f *testing.F) {
 
 func TestMessageOmitsRecoveredChild(t *testing.T) {
 	app := fixture.App()
-	refused := func(kind string) *outcome.Result {
+	rejected := func(kind string) *outcome.Result {
 		return (&outcome.Result{Kind: kind, Name: "web"}).Fail(fixture.OverQuota())
 	}
-	app.Status = Derive(app, "", fixture.Start, refused("Deployment"), refused("Service"))
+	app.Status = Derive(app, "", fixture.Start, rejected("Deployment"), rejected("Service"))
 	if !strings.Contains(app.Status.Message, "Writing Service web") {
 		t.Fatal(app.Status.Message)
 	}
 	_, service := unchangedResults()
-	app.Status = Derive(app, "", fixture.Start, refused("Deployment"), service)
+	app.Status = Derive(app, "", fixture.Start, rejected("Deployment"), service)
 	if strings.Contains(app.Status.Message, "Service web") || !strings.Contains(app.Status.Message, "Writing Deployment web") {
 		t.Error(app.Status.Message)
 	}

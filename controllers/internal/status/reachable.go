@@ -52,7 +52,7 @@ func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) (reason, me
 	}
 	if ports := reach.WithoutTarget(&service.Spec, pods); len(ports) > 0 {
 		return v1alpha1.ReasonPortWithoutTarget, fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s: correct its targetPort, or name the container's port",
-			ports[0].Port, shown(ports[0].TargetPort.StrVal))
+			ports[0].Port, displayPath(ports[0].TargetPort.StrVal))
 	}
 	return "", ""
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // rejectedPods returns the reason why the pods or the ReplicaSet of a Deployment were rejected, if they were.
-func rejectedPods(deployment *appsv1.Deployment) (why string, refused bool) {
+func rejectedPods(deployment *appsv1.Deployment) (why string, rejected bool) {
 	c := rejectedReplicaSet(deployment)
 	if c == nil {
 		c = deploymentCondition(deployment, appsv1.DeploymentReplicaFailure)
@@ -18,11 +18,11 @@ func rejectedPods(deployment *appsv1.Deployment) (why string, refused bool) {
 			return "", false
 		}
 	}
-	words := usedQuota.ReplaceAllString(rejectedObject.ReplaceAllString(c.Message, ""), "$1")
-	if words == "" {
-		words = c.Reason
+	explanation := usedQuota.ReplaceAllString(rejectedObject.ReplaceAllString(c.Message, ""), "$1")
+	if explanation == "" {
+		explanation = c.Reason
 	}
-	return "cannot create its pods: " + printable.Line(words, maxReportedText), true
+	return "cannot create its pods: " + printable.Line(explanation, maxReportedText), true
 }
 
 // rejectedReplicaSet returns the condition that reports a rejected ReplicaSet, or nil.

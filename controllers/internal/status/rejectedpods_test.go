@@ -12,7 +12,7 @@ import (
 // TestR15: the message says why there are no pods, without what is another at each try.
 func TestRejectedPodsMessageIsStable(t *testing.T) {
 	const quota = `exceeded quota: few, requested: pods=1, limited: pods=0`
-	refused := func(conditionType appsv1.DeploymentConditionType, status corev1.ConditionStatus, reason, message string) func(*appsv1.Deployment) {
+	rejected := func(conditionType appsv1.DeploymentConditionType, status corev1.ConditionStatus, reason, message string) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) {
 			fixture.WithCondition(conditionType, status, reason)(d)
 			for i := range d.Status.Conditions {
@@ -23,10 +23,10 @@ func TestRejectedPodsMessageIsStable(t *testing.T) {
 		}
 	}
 	noPods := func(message string) func(*appsv1.Deployment) {
-		return refused(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate", message)
+		return rejected(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate", message)
 	}
 	overQuota := noPods(`pods "web-5c7b-x2x4z" is forbidden: exceeded quota: few, requested: pods=1, used: pods=7, limited: pods=0`)
-	noReplicaSet := refused(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ReplicaSetCreateError",
+	noReplicaSet := rejected(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ReplicaSetCreateError",
 		`Failed to create new replica set "web-5c7b": replicasets.apps "web-5c7b" is forbidden: exceeded quota: few, requested: pods=1, used: pods=7, limited: pods=0`)
 	unobserved := func(d *appsv1.Deployment) { d.Generation = 3 }
 	for _, c := range []struct {

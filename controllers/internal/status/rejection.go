@@ -34,13 +34,13 @@ func rejectionMessage(sources *desired.Sources, result *outcome.Result) string {
 	case errors.As(result.Err, &tooLarge):
 		return TooLarge(result, tooLarge)
 	case failure == outcome.FailureTransient:
-		return fmt.Sprintf("%s keeps failing: %s. The operator keeps trying", access(result), transientCause(result.Err))
+		return fmt.Sprintf("%s keeps failing: %s. The operator keeps trying", describeRequest(result), transientCause(result.Err))
 	case failure == outcome.FailureInvalid:
 		return "The API server rejects " + result.Describe() + olderCluster(result.Err) + ": " + quote(result.Err, named)
 	case failure == outcome.FailureForbidden:
-		return access(result) + " is forbidden" + cause(result.Err) + ": " + quote(result.Err, named)
+		return describeRequest(result) + " is forbidden" + cause(result.Err) + ": " + quote(result.Err, named)
 	default:
-		return access(result) + " failed" + cause(result.Err) + ": " + quote(result.Err, named)
+		return describeRequest(result) + " failed" + cause(result.Err) + ": " + quote(result.Err, named)
 	}
 }
 
@@ -76,8 +76,8 @@ func cause(err error) string {
 	return strings.TrimRight(" "+printable.Line(outcome.Cause(err), maxQuoted), " ")
 }
 
-// written matches the parts of a path as the API server writes it after a dot.
-var written = regexp.MustCompile(`\.[^.[]*|\[[^\]]*\]`)
+// pathSegment matches the parts of a path as the API server writes it after a dot.
+var pathSegment = regexp.MustCompile(`\.[^.[]*|\[[^\]]*\]`)
 
 // fieldNames returns a function that maps a rejected field to its path in the spec. A field that is not from the spec keeps its path in the
 // child.
@@ -101,7 +101,7 @@ func fieldNames(sources *desired.Sources, result *outcome.Result) func(rejected 
 			case !source.Copied:
 				return name
 			default:
-				parts := written.FindAllString("."+rejected, -1)
+				parts := pathSegment.FindAllString("."+rejected, -1)
 				return name + strings.Join(parts[min(n, len(parts)):], "") // a key may have a bracket in it
 			}
 		}
@@ -120,8 +120,8 @@ func olderCluster(err error) string {
 // maxNote bounds a quoted error, in bytes.
 const maxNote = 1024
 
-// access names the request that failed.
-func access(result *outcome.Result) string {
+// describeRequest names the request that failed.
+func describeRequest(result *outcome.Result) string {
 	if result.ReadFailed {
 		return "Reading " + result.Describe()
 	}

@@ -26,7 +26,7 @@ import (
 
 // The message names the child, and quotes the API server.
 func TestRejectionMessage(t *testing.T) {
-	for words, err := range map[string]error{
+	for want, err := range map[string]error{
 		`failed at webhook "check.example.com": Int`: fixture.WebhookFailed(40522),
 		`etcdserver: request timed out`:              fixture.Answered(500, "", "etcdserver: request timed out"),
 		`containers[0].image: Invalid value`:         fixture.Invalid(),
@@ -40,14 +40,14 @@ func TestRejectionMessage(t *testing.T) {
 		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.Answered(403, "", `admission webhook "check.example.com" denied the request: no`),
 		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
 	} {
-		if told := messageFor(err); !strings.Contains(told, "Deployment web") || !strings.Contains(told, words) {
-			t.Errorf("%q lacks the child or the text %q", told, words)
+		if message := messageFor(err); !strings.Contains(message, "Deployment web") || !strings.Contains(message, want) {
+			t.Errorf("%q lacks the child or the text %q", message, want)
 		}
 	}
 }
 
 func TestLocalRejectionMessage(t *testing.T) {
-	result := contestedChild(t, fixture.App(), "Deployment").Fail(fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid))
+	result := resultWithConflicts(t, fixture.App(), "Deployment").Fail(fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid))
 	if got := rejectionMessage(nil, result); !strings.HasPrefix(got, "The API server would reject Deployment web: ") {
 		t.Errorf("got %q", got)
 	}
@@ -87,9 +87,9 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	})
 	const pod = "spec.template.spec."
 	for _, c := range []struct {
-		kind          string
-		live          ownership.Object
-		refused, want string
+		kind           string
+		live           ownership.Object
+		rejected, want string
 	}{
 		{"Service", nil, "spec.ports[1].name", `spec.service.spec.ports[port=9090,protocol="TCP"].name`},
 		{"Service", nil, "spec.ports[0].name", "spec.port"},
@@ -105,10 +105,10 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 		{"Deployment", theirs, pod + "containers[0].image", pod + "containers[0].image"},
 		{"Deployment", theirs, pod + "containers[1].image", "spec.image"},
 	} {
-		result := contestedChild(t, app, c.kind)
+		result := resultWithConflicts(t, app, c.kind)
 		result.Live = c.live
-		if got := fieldNames(desired.SourcesOf(app), result)(c.refused); got != c.want {
-			t.Errorf("%s: got %s, want %s", c.refused, got, c.want)
+		if got := fieldNames(desired.SourcesOf(app), result)(c.rejected); got != c.want {
+			t.Errorf("%s: got %s, want %s", c.rejected, got, c.want)
 		}
 	}
 }
@@ -118,7 +118,7 @@ func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
-	got := remedies(desired.SourcesOf(app), contestedChild(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
+	got := remedies(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
 	if got != takeOrYield {
 		t.Errorf("got %q", got)
 	}

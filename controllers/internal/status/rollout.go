@@ -75,15 +75,15 @@ const maxReason = 1024
 
 func progress(deployment *appsv1.Deployment) state {
 	status := &deployment.Status
-	is := func(status metav1.ConditionStatus, reason, what string) state {
-		return state{status: status, reason: reason, message: fmt.Sprintf("Deployment %s %s", deployment.Name, what)}
+	is := func(status metav1.ConditionStatus, reason, text string) state {
+		return state{status: status, reason: reason, message: fmt.Sprintf("Deployment %s %s", deployment.Name, text)}
 	}
-	waiting := func(what string) state { return is(falseStatus, v1alpha1.ReasonProgressing, what) }
-	refused, isRefused := rejectedPods(deployment)
+	waiting := func(text string) state { return is(falseStatus, v1alpha1.ReasonProgressing, text) }
+	rejection, isRejected := rejectedPods(deployment)
 	if isOutdated(deployment) {
 		// The Deployment controller observes a generation only after it has created its ReplicaSet.
 		if rejectedReplicaSet(deployment) != nil {
-			return is(falseStatus, v1alpha1.ReasonReplicaFailure, refused)
+			return is(falseStatus, v1alpha1.ReasonReplicaFailure, rejection)
 		}
 		return waiting("has been changed and waits for the Deployment controller")
 	}
@@ -95,16 +95,16 @@ func progress(deployment *appsv1.Deployment) state {
 	}
 	if c := deploymentCondition(deployment, appsv1.DeploymentProgressing); c != nil && c.Reason == "ProgressDeadlineExceeded" {
 		why := "look at its pods, then correct the spec"
-		if isRefused {
-			why = "it " + refused
+		if isRejected {
+			why = "it " + rejection
 		}
 		return is(falseStatus, v1alpha1.ReasonProgressDeadlineExceeded, "made no progress within its deadline: "+why)
 	}
 
 	// The ReplicaSet retries rejected pods indefinitely.
 	complete := replaced && status.AvailableReplicas >= status.UpdatedReplicas
-	if isRefused && !complete {
-		return is(falseStatus, v1alpha1.ReasonReplicaFailure, refused)
+	if isRejected && !complete {
+		return is(falseStatus, v1alpha1.ReasonReplicaFailure, rejection)
 	}
 
 	switch {

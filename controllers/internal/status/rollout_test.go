@@ -32,19 +32,19 @@ func TestPausedRolloutNamesOwnerOfPause(t *testing.T) {
 	}
 	ours := owner(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply, "paused")
 	kubectl := owner("kubectl-rollout", metav1.ManagedFieldsOperationUpdate, "paused")
-	const goesOn = ": its rollout continues once its .spec.paused is no longer true"
+	const continues = ": its rollout continues once its .spec.paused is no longer true"
 	for _, c := range []struct {
 		name    string
 		live    *appsv1.Deployment
 		message string
 	}{
-		{"paused by the spec", fixture.Deployment(fixture.Counts(3, 0, 0), paused(ours)), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
+		{"paused by the spec", fixture.Deployment(fixture.Counts(3, 0, 0), paused(ours)), "Deployment web is paused by spec.deployment.spec.paused" + continues},
 		{"paused by another manager", fixture.Deployment(fixture.Counts(3, 0, 0), paused(kubectl, owner("other", metav1.ManagedFieldsOperationUpdate, "replicas"))),
-			`Deployment web is paused by field manager "kubectl-rollout"` + goesOn},
-		{"paused by the spec and another manager", fixture.Deployment(fixture.Counts(3, 2, 2), paused(ours, kubectl)), `Deployment web is paused by field manager "kubectl-rollout" and spec.deployment.spec.paused` + goesOn},
-		{"paused without a recorded owner", fixture.Deployment(fixture.Counts(4, 3, 3), paused()), "Deployment web is paused" + goesOn},
-		{"paused after the progress deadline", fixture.Deployment(fixture.Counts(4, 0, 3), paused(ours), deadline), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
-		{"paused after pods were rejected", fixture.Deployment(fixture.Counts(3, 0, 3), paused(ours), noPods), "Deployment web is paused by spec.deployment.spec.paused" + goesOn},
+			`Deployment web is paused by field manager "kubectl-rollout"` + continues},
+		{"paused by the spec and another manager", fixture.Deployment(fixture.Counts(3, 2, 2), paused(ours, kubectl)), `Deployment web is paused by field manager "kubectl-rollout" and spec.deployment.spec.paused` + continues},
+		{"paused without a recorded owner", fixture.Deployment(fixture.Counts(4, 3, 3), paused()), "Deployment web is paused" + continues},
+		{"paused after the progress deadline", fixture.Deployment(fixture.Counts(4, 0, 3), paused(ours), deadline), "Deployment web is paused by spec.deployment.spec.paused" + continues},
+		{"paused after pods were rejected", fixture.Deployment(fixture.Counts(3, 0, 3), paused(ours), noPods), "Deployment web is paused by spec.deployment.spec.paused" + continues},
 		{"paused with updated pods that are not yet available", fixture.Deployment(fixture.Counts(3, 3, 2), paused(kubectl)), "Deployment web waits for its pods to become available"},
 		{"paused after the rollout", fixture.Deployment(paused(kubectl)), "Deployment web has rolled out"},
 		{"paused with an unobserved generation", fixture.Deployment(paused(kubectl), func(d *appsv1.Deployment) { d.Generation = 3 }), "Deployment web has been changed and waits for the Deployment controller"},

@@ -48,7 +48,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 		}
 	}
 
-	sync, optional := overlay(throttling, syncedState(app, children...)), observeOptional(app, children)
+	sync, optional := withThrottling(throttling, syncedState(app, children...)), observeOptional(app, children)
 	status.Address = cmp.Or(optional.address, status.Address)
 	if !work.progress.isTrue() { // the hint may be the cause
 		work.progress.message = sentences(work.progress.message, sync.hint)
@@ -87,13 +87,13 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 // addConflicts adds contested fields of an object to the status, as far as there is room, and counts them all.
 func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflicts []ownership.Conflict) {
 	status.ConflictCount += int32(min(len(ownership.GroupByField(conflicts)), math.MaxInt16))
-	room := maxConflictBytes
+	remaining := maxConflictBytes
 	for i := range status.Conflicts {
-		room -= len(status.Conflicts[i].Field)
+		remaining -= len(status.Conflicts[i].Field)
 	}
 	for _, c := range firstOf(conflicts, maxConflicts-len(status.Conflicts)) {
-		reported := listed(kind, name, c)
-		if room -= len(reported.Field); room < 0 {
+		reported := statusConflict(kind, name, c)
+		if remaining -= len(reported.Field); remaining < 0 {
 			return
 		}
 		status.Conflicts = append(status.Conflicts, reported)
@@ -103,8 +103,8 @@ func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflic
 // maxPath bounds the path of a contested field in the status, in bytes.
 const maxPath = 1024
 
-// listed returns a conflict as the status lists it.
-func listed(kind, name string, c ownership.Conflict) v1alpha1.FieldConflict {
+// statusConflict returns a conflict as the status lists it.
+func statusConflict(kind, name string, c ownership.Conflict) v1alpha1.FieldConflict {
 	return v1alpha1.FieldConflict{
 		Kind:        kind,
 		Name:        name,
@@ -149,8 +149,8 @@ func phase(sync state, work rollout) v1alpha1.ApplicationPhase {
 	}
 }
 
-// matches returns the message for children that are in sync.
-func matches(results []*outcome.Result) string {
+// inSyncMessage returns the message for children that are in sync.
+func inSyncMessage(results []*outcome.Result) string {
 	var names []string
 	for _, result := range results {
 		if result.Outcome != outcome.Unwanted && result.Outcome != outcome.Deleted {
@@ -203,7 +203,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		synced.status, synced.reason, synced.stalled = falseStatus, v1alpha1.ReasonFieldConflict, true
 	}
 	if synced.message = sentences(messages...); synced.message == "" {
-		synced.message = sentences(matches(results), scaled)
+		synced.message = sentences(inSyncMessage(results), scaled)
 	}
 	synced.hint = sentences(hintsOn(app, sources, results...)...)
 	synced.message = sentences(synced.message, paused, synced.hint, sharedMessage(app, sources, results))
@@ -230,9 +230,9 @@ var bySeverity = []string{
 // stateOf returns the state of one child. It has no reason if the child simply matches the spec.
 func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	s = state{status: falseStatus, message: result.Message}
-	contested := ""
+	conflicts := ""
 	if len(result.Conflicts) > 0 {
-		contested = "Current conflicts: " + listConflicts(result.Conflicts)
+		conflicts = "Current conflicts: " + listConflicts(result.Conflicts)
 	}
 	if ownershipLost(result) && result.Outcome != outcome.Paused && result.Outcome != outcome.Rejected {
 		return state{status: falseStatus, reason: v1alpha1.ReasonOwnershipLost, message: ownershipLostMessage(result), stalled: true}
@@ -240,7 +240,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	switch result.Outcome {
 	case outcome.Rejected:
 		s.reason = outcome.Classify(result.Err).Reason()
-		s.message = sentences(rejectionMessage(sources, result), contested, result.Message, unownedObstacles(result), keptMessage(result), fixedMessage(result))
+		s.message = sentences(rejectionMessage(sources, result), conflicts, result.Message, unownedObstacles(result), keptMessage(result), immutableFieldMessage(result))
 		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:
@@ -251,7 +251,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		s.reason = v1alpha1.ReasonThrottled
 		return s
 	case outcome.Waiting:
-		s.message = sentences(result.Message, contested)
+		s.message = sentences(result.Message, conflicts)
 		return s
 	case outcome.Unordered:
 		s.reason, s.stalled = v1alpha1.ReasonOrderContested, true
@@ -272,7 +272,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		case result.Intent == nil:
 			differs, remedy = "is no longer wanted and is not deleted", "have it deleted"
 		}
-		s.message = sentences(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), contested)
+		s.message = sentences(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), conflicts)
 		return s
 	}
 

@@ -62,7 +62,7 @@ func TestDeriveStatus(t *testing.T) {
 			t.Run(outcome.name+", "+rollout.name, func(t *testing.T) {
 				app := fixture.App()
 				_, service := unchangedResults()
-				deployment := outcome.of("Deployment")
+				deployment := outcome.resultFor("Deployment")
 				if rollout.live != nil {
 					deployment.Live = rollout.live
 				}
@@ -117,14 +117,14 @@ func TestEmptyChildStatusIsOmitted(t *testing.T) {
 
 // TestReportedBefore: what a child reported is told for as long as it may be there.
 func TestChildStatusIsKeptWhileUnreadable(t *testing.T) {
-	for _, unseen := range []bool{true, false} {
+	for _, unreadable := range []bool{true, false} {
 		app := fixture.App()
 		app.Status.DeploymentStatus, app.Status.ServiceStatus = &appsv1.DeploymentStatus{Replicas: 1}, &corev1.ServiceStatus{}
 		deployment, service := unchangedResults()
-		deployment.Live, service.Live, deployment.ReadFailed, service.ReadFailed = nil, nil, unseen, unseen
+		deployment.Live, service.Live, deployment.ReadFailed, service.ReadFailed = nil, nil, unreadable, unreadable
 		got := Derive(app, "", fixture.Start, deployment, service)
-		if (got.DeploymentStatus != nil) != unseen || (got.ServiceStatus != nil) != unseen {
-			t.Errorf("unreadable: %t: %v, %v", unseen, got.DeploymentStatus, got.ServiceStatus)
+		if (got.DeploymentStatus != nil) != unreadable || (got.ServiceStatus != nil) != unreadable {
+			t.Errorf("unreadable: %t: %v, %v", unreadable, got.DeploymentStatus, got.ServiceStatus)
 		}
 	}
 }
@@ -224,7 +224,7 @@ func TestDeriveStatusIsStable(t *testing.T) {
 		for _, rollout := range rollouts {
 			app := fixture.App()
 			_, service := unchangedResults()
-			deployment := outcome.of("Deployment")
+			deployment := outcome.resultFor("Deployment")
 			if rollout.live != nil {
 				deployment.Live = rollout.live
 			}
@@ -249,14 +249,14 @@ func TestDeriveStatusIsStable(t *testing.T) {
 func TestTransitionTimeChangesOnlyWithConditionStatus(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
-	stepTo := func(at time.Time, word outcome.Action, live *appsv1.Deployment, want map[string]time.Time) {
+	stepTo := func(at time.Time, action outcome.Action, live *appsv1.Deployment, want map[string]time.Time) {
 		t.Helper()
-		deployment.Outcome, deployment.Live = word, live
+		deployment.Outcome, deployment.Live = action, live
 		app.Generation++
 		app.Status = fixture.AsStored(t, Derive(app, "", at, deployment, service))
-		for conditionType, moment := range want {
-			if got := fixture.Condition(t, app.Status, conditionType).LastTransitionTime; !got.Equal(&metav1.Time{Time: moment.Truncate(time.Second)}) {
-				t.Errorf("at %s %s has the time %s, want %s", at, conditionType, got, moment)
+		for conditionType, wantTime := range want {
+			if got := fixture.Condition(t, app.Status, conditionType).LastTransitionTime; !got.Equal(&metav1.Time{Time: wantTime.Truncate(time.Second)}) {
+				t.Errorf("at %s %s has the time %s, want %s", at, conditionType, got, wantTime)
 			}
 		}
 	}
@@ -331,11 +331,11 @@ func TestUnreadableDeploymentKeepsLastStatus(t *testing.T) {
 	app.Status.Phase = v1alpha1.PhaseRunning
 	app.Status.DeploymentStatus = &appsv1.DeploymentStatus{AvailableReplicas: 3}
 	app.Status.ServiceStatus = &corev1.ServiceStatus{LoadBalancer: corev1.LoadBalancerStatus{Ingress: []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}}}
-	unseen := func(kind string) *outcome.Result {
+	unreadable := func(kind string) *outcome.Result {
 		result := &outcome.Result{Kind: kind, Name: "web", ReadFailed: true}
 		return result.Fail(fixture.Answered(403, "Forbidden", "cannot get"))
 	}
-	status := Derive(app, "", fixture.Start, unseen("Deployment"), unseen("Service"))
+	status := Derive(app, "", fixture.Start, unreadable("Deployment"), unreadable("Service"))
 	available, synced := fixture.Condition(t, status, v1alpha1.ConditionAvailable), fixture.Condition(t, status, v1alpha1.ConditionSynced)
 	if available.Status != unknown || available.Reason != v1alpha1.ReasonDeploymentUnknown {
 		t.Errorf("Available is %s/%s", available.Status, available.Reason)

@@ -12,19 +12,19 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// statusContested begins the last sentence of a message where fields of the status are contested.
-const statusContested = ". Other field managers own fields of this Application's status, which may be wrong: "
+// ownConflictsWarning begins the last sentence of a message where fields of the status are contested.
+const ownConflictsWarning = ". Other field managers own fields of this Application's status, which may be wrong: "
 
 // WithOwnConflicts adds the conflicts on the status itself to a status.
-func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, contested []ownership.Conflict) *v1alpha1.ApplicationStatus {
+func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, conflicts []ownership.Conflict) *v1alpha1.ApplicationStatus {
 	status := derived.DeepCopy()
-	addConflicts(status, v1alpha1.Kind, app.Name, contested)
+	addConflicts(status, v1alpha1.Kind, app.Name, conflicts)
 	for i := range status.Conditions {
 		condition := &status.Conditions[i]
 		// No transition occurs while another manager owns the status of a condition.
 		field := fmt.Sprintf(".status.conditions[type=%q].status", condition.Type)
 		live := meta.FindStatusCondition(app.Status.Conditions, condition.Type)
-		if live != nil && slices.ContainsFunc(contested, func(c ownership.Conflict) bool { return c.Field == field }) {
+		if live != nil && slices.ContainsFunc(conflicts, func(c ownership.Conflict) bool { return c.Field == field }) {
 			condition.LastTransitionTime = live.LastTransitionTime
 		}
 	}
@@ -32,14 +32,14 @@ func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationSt
 	if synced.Reason == v1alpha1.ReasonSynced {
 		synced.Reason = v1alpha1.ReasonStatusContested
 	}
-	synced.Message = printable.Line(strings.TrimSuffix(synced.Message, ".")+statusContested+listConflicts(contested), maxMessage)
+	synced.Message = printable.Line(strings.TrimSuffix(synced.Message, ".")+ownConflictsWarning+listConflicts(conflicts), maxMessage)
 	return status
 }
 
 // HasOwnConflicts reports whether fields of the status itself are contested.
 func HasOwnConflicts(status *v1alpha1.ApplicationStatus) bool {
-	return slices.ContainsFunc(status.Conflicts, ofApplication)
+	return slices.ContainsFunc(status.Conflicts, isOnApplication)
 }
 
-// ofApplication reports whether a conflict is on the Application itself: on its status or finalizers.
-func ofApplication(c v1alpha1.FieldConflict) bool { return c.Kind == v1alpha1.Kind }
+// isOnApplication reports whether a conflict is on the Application itself: on its status or finalizers.
+func isOnApplication(c v1alpha1.FieldConflict) bool { return c.Kind == v1alpha1.Kind }

@@ -26,17 +26,17 @@ func TestConflictingConditionKeepsTransitionTime(t *testing.T) {
 		{Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonFieldConflict, LastTransitionTime: now},
 		{Type: v1alpha1.ConditionStalled, Status: metav1.ConditionTrue, LastTransitionTime: now},
 	}}
-	told := WithOwnConflicts(app, derived, []ownership.Conflict{
+	reported := WithOwnConflicts(app, derived, []ownership.Conflict{
 		{Field: `.status.conditions[type="Ready"].status`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 		{Field: `.status.conditions[type="Synced"].message`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 		{Field: `.status.conditions[type="Stalled"].status`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 	})
 	for conditionType, want := range map[string]metav1.Time{v1alpha1.ConditionReady: earlier, v1alpha1.ConditionSynced: now, v1alpha1.ConditionStalled: now} {
-		if got := fixture.Condition(t, *told, conditionType).LastTransitionTime; !got.Equal(&want) {
+		if got := fixture.Condition(t, *reported, conditionType).LastTransitionTime; !got.Equal(&want) {
 			t.Errorf("%s: transition at %s, want %s", conditionType, got, want)
 		}
 	}
-	if got := fixture.Condition(t, *told, v1alpha1.ConditionSynced).Reason; got != v1alpha1.ReasonFieldConflict {
+	if got := fixture.Condition(t, *reported, v1alpha1.ConditionSynced).Reason; got != v1alpha1.ReasonFieldConflict {
 		t.Errorf("Synced has the reason %s, want that of the children's conflict", got)
 	}
 }
@@ -51,7 +51,7 @@ func TestFailureRecountsConflictsOnApplication(t *testing.T) {
 		{Kind: "Deployment", Field: ".spec.replicas", Manager: "a"}, {Kind: "Deployment", Field: ".spec.replicas", Manager: "b"},
 	}
 	failed := &outcome.Result{Kind: v1alpha1.Kind, Name: app.Name, Outcome: outcome.Rejected, Err: fixture.DeniedByRBAC()}
-	if status, told := OfFailure(app, failed, fixture.Start); !told || status.ConflictCount != 300 || len(status.Conflicts) != 2 {
-		t.Errorf("reported: %t, %d conflicts, listed: %v", told, status.ConflictCount, status.Conflicts)
+	if status, reported := OfFailure(app, failed, fixture.Start); !reported || status.ConflictCount != 300 || len(status.Conflicts) != 2 {
+		t.Errorf("reported: %t, %d conflicts, listed: %v", reported, status.ConflictCount, status.Conflicts)
 	}
 }

@@ -46,8 +46,8 @@ var outcomeCases = []outcomeCase{
 	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }
 
-// of returns a copy of the result for a child of that kind.
-func (c *outcomeCase) of(kind string) *outcome.Result {
+// resultFor returns a copy of the result for a child of that kind.
+func (c *outcomeCase) resultFor(kind string) *outcome.Result {
 	result := c.result
 	result.Kind, result.Name = kind, "web"
 	return &result
@@ -57,7 +57,7 @@ func TestSyncedState(t *testing.T) {
 	_, fine := unchangedResults()
 	for _, c := range outcomeCases {
 		t.Run(c.name, func(t *testing.T) {
-			for _, results := range [][]*outcome.Result{{c.of("Deployment"), fine}, {fine, c.of("Service")}} {
+			for _, results := range [][]*outcome.Result{{c.resultFor("Deployment"), fine}, {fine, c.resultFor("Service")}} {
 				got := syncedState(fixture.App(), results...)
 				want := state{status: trueStatus, reason: v1alpha1.ReasonSynced}
 				if c.reason != "" {
@@ -66,8 +66,8 @@ func TestSyncedState(t *testing.T) {
 				if got.status != want.status || got.reason != want.reason || got.stalled != want.stalled {
 					t.Errorf("got %+v, want %+v", got, want)
 				}
-				if !strings.Contains(got.message, c.words()) || got.message == "" {
-					t.Errorf("message %q, want %q in it", got.message, c.words())
+				if !strings.Contains(got.message, c.text()) || got.message == "" {
+					t.Errorf("message %q, want %q in it", got.message, c.text())
 				}
 				if synced := results[0].InSync() && results[1].InSync(); synced != got.isTrue() {
 					t.Errorf("InSync() is %t, the condition %s", synced, got.status)
@@ -89,8 +89,8 @@ func TestSyncedStateHasMostSevereReason(t *testing.T) {
 		for _, other := range worstFirst[i:] {
 			worse, lesser := byName[name], byName[other]
 			for _, results := range [][]*outcome.Result{
-				{worse.of("Deployment"), lesser.of("Service")},
-				{lesser.of("Deployment"), worse.of("Service")},
+				{worse.resultFor("Deployment"), lesser.resultFor("Service")},
+				{lesser.resultFor("Deployment"), worse.resultFor("Service")},
 			} {
 				got := syncedState(fixture.App(), results...)
 				if want := worse.reason; want != "" && got.reason != want {
@@ -100,8 +100,8 @@ func TestSyncedStateHasMostSevereReason(t *testing.T) {
 					t.Errorf("%s and %s: stalled %t, want %t", name, other, got.stalled, want)
 				}
 				for _, c := range []*outcomeCase{worse, lesser} {
-					if !strings.Contains(got.message, c.words()) {
-						t.Errorf("%s and %s: the message lacks %q: %s", name, other, c.words(), got.message)
+					if !strings.Contains(got.message, c.text()) {
+						t.Errorf("%s and %s: the message lacks %q: %s", name, other, c.text(), got.message)
 					}
 				}
 			}
@@ -140,7 +140,7 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			app := fixture.App()
-			child := contestedChild(t, app, "Deployment", c.conflicts...)
+			child := resultWithConflicts(t, app, "Deployment", c.conflicts...)
 			child.Outcome, child.Live = c.outcome, fixture.Deployment()
 			_, service := unchangedResults()
 			status := Derive(app, "", fixture.Start, child, service)
@@ -196,8 +196,8 @@ func TestReadyStateKeepsUnknown(t *testing.T) {
 	}
 }
 
-// words are what the case has to say itself.
-func (c *outcomeCase) words() string {
+// text are what the case has to say itself.
+func (c *outcomeCase) text() string {
 	if c.result.Err != nil {
 		return c.result.Err.Error()
 	}
@@ -210,8 +210,8 @@ func unchangedResults() (deployment, service *outcome.Result) {
 		&outcome.Result{Kind: "Service", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Service()}
 }
 
-// contestedChild returns the result of a child of which these fields are contested.
-func contestedChild(t *testing.T, app *v1alpha1.Application, kind string, conflicts ...ownership.Conflict) *outcome.Result {
+// resultWithConflicts returns the result of a child of which these fields are contested.
+func resultWithConflicts(t *testing.T, app *v1alpha1.Application, kind string, conflicts ...ownership.Conflict) *outcome.Result {
 	t.Helper()
 	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), app)
 	if err != nil {
@@ -252,23 +252,23 @@ func TestSyncedMessage(t *testing.T) {
 
 // TestWaitingServiceIsNotSynced: a Service that waits counts as a conflict. If the Deployment has a reason of its own, that one is shown.
 func TestWaitingServiceIsNotSynced(t *testing.T) {
-	for word, want := range map[outcome.Action]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
+	for action, want := range map[outcome.Action]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
 		deployment, service := unchangedResults()
-		deployment.Outcome, service.Outcome = word, outcome.Waiting
+		deployment.Outcome, service.Outcome = action, outcome.Waiting
 		if got := syncedState(fixture.App(), deployment, service); got.isTrue() || got.reason != want {
-			t.Errorf("beside a Deployment that is %s: %s, %s; want False, %s", word, got.status, got.reason, want)
+			t.Errorf("beside a Deployment that is %s: %s, %s; want False, %s", action, got.status, got.reason, want)
 		}
 	}
 }
 
 // TestPhaseOfUnseenDeployment: the phase stays as it was only while the Deployment cannot be read.
 func TestPhaseIsKeptWhileDeploymentIsUnreadable(t *testing.T) {
-	for unseen, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
+	for unreadable, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
 		app := fixture.App()
 		deployment, service := unchangedResults()
-		app.Status.Phase, deployment.Live, deployment.ReadFailed = v1alpha1.PhaseRunning, nil, unseen
+		app.Status.Phase, deployment.Live, deployment.ReadFailed = v1alpha1.PhaseRunning, nil, unreadable
 		if got := Derive(app, "", fixture.Start, deployment, service).Phase; got != want {
-			t.Errorf("unreadable: %t: %s, want %s", unseen, got, want)
+			t.Errorf("unreadable: %t: %s, want %s", unreadable, got, want)
 		}
 	}
 }

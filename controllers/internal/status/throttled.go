@@ -13,10 +13,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// overlay returns Throttled until the budget has recovered, so that the condition does not flap.
-func overlay(contest string, s state) state {
-	if contest != "" {
-		s.status, s.reason, s.message, s.stalled = falseStatus, v1alpha1.ReasonThrottled, contest, false
+// withThrottling returns Throttled until the budget has recovered, so that the condition does not flap.
+func withThrottling(throttling string, s state) state {
+	if throttling != "" {
+		s.status, s.reason, s.message, s.stalled = falseStatus, v1alpha1.ReasonThrottled, throttling, false
 	}
 	return s
 }
@@ -28,23 +28,23 @@ func ThrottlingCause(result *outcome.Result) string {
 		return result.Describe() + " keeps being deleted, so the operator recreates it less often. " +
 			"The audit log of the API server shows who deletes it"
 	}
-	what := ""
-	if changing := changing(result.Difference); len(changing) > 0 {
-		what = "Changing fields: " + listSome(changing) + ". "
+	fields := ""
+	if changingFields := changingFields(result.Difference); len(changingFields) > 0 {
+		fields = "Changing fields: " + listSome(changingFields) + ". "
 	}
 	return fmt.Sprintf("The operator's changes to %s keep being undone, so it writes less often. %s%s",
-		result.Describe(), what, whoChanges(result.Live, result.Difference))
+		result.Describe(), fields, likelyWriter(result.Live, result.Difference))
 }
 
-// changing names the fields in which a child differs from the desired state.
-func changing(difference ownership.Difference) []string {
+// changingFields names the fields in which a child differs from the desired state.
+func changingFields(difference ownership.Difference) []string {
 	fields := slices.Concat(mutations(&difference), leavesOf(difference.Missing), leavesOf(difference.Extra))
 	slices.Sort(fields)
 	return slices.Compact(fields)
 }
 
-// whoChanges names the managers that may be reverting the writes.
-func whoChanges(live ownership.Object, difference ownership.Difference) string {
+// likelyWriter names the managers that may be reverting the writes.
+func likelyWriter(live ownership.Object, difference ownership.Difference) string {
 	switch {
 	case !isEmpty(difference.Extra):
 		// Only an apply under the operator's own name gives the operator fields.

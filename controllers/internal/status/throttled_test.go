@@ -48,7 +48,7 @@ func TestLikelyWriter(t *testing.T) {
 		{"fields are removed", live, removed, "removes fields"},
 		{"no other manager is recorded", live, changed, "webhooks"},
 	} {
-		if got := whoChanges(c.live, c.difference); !strings.Contains(got, c.want) {
+		if got := likelyWriter(c.live, c.difference); !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s", c.name, got)
 		}
 	}
@@ -57,10 +57,10 @@ func TestLikelyWriter(t *testing.T) {
 // TestOverlay: what fails between is not told each time.
 func TestThrottlingReplacesOtherFailures(t *testing.T) {
 	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
-	if got := overlay("", failed); got.reason != failed.reason {
+	if got := withThrottling("", failed); got.reason != failed.reason {
 		t.Errorf("without throttling: %+v", got)
 	}
-	if got := overlay("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.message != "undone" || got.stalled {
+	if got := withThrottling("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.message != "undone" || got.stalled {
 		t.Errorf("got %+v", got)
 	}
 }

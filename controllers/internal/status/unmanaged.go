@@ -39,23 +39,23 @@ func unmanagedMessage(result *outcome.Result) string {
 			part := foreignPart(path, result.Intent.Fields())
 			isEntry := managedfields.IsWithin(path, specPath) && part[len(part)-1].Key != nil
 			if isEntry {
-				owners[shown(part.String())] = append(owners[shown(part.String())], fmt.Sprintf("%q", entry.Name))
+				owners[displayPath(part.String())] = append(owners[displayPath(part.String())], fmt.Sprintf("%q", entry.Name))
 			}
 		})
 	}
-	nobodys := map[string][]string{}
+	unownedItems := map[string][]string{}
 	unowned.Iterate(func(path fieldpath.Path) {
 		isEntry := managedfields.IsWithin(path, specPath) && path[len(path)-1].Key != nil
 		if isEntry {
-			nobodys[shown(path.String())] = nil
+			unownedItems[displayPath(path.String())] = nil
 		}
 	})
 	var parts []string
 	if len(owners) > 0 {
 		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them", result.Describe(), listOwned(owners)))
 	}
-	if len(nobodys) > 0 {
-		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s", result.Describe(), listOwned(nobodys), ofNobody))
+	if len(unownedItems) > 0 {
+		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s", result.Describe(), listOwned(unownedItems), unownedOrigins))
 	}
 	return sentences(parts...)
 }
@@ -74,7 +74,7 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 			continue
 		}
 		entry.Fields.Intersection(released).Iterate(func(path fieldpath.Path) {
-			field := shown(foreignPart(path, result.Intent.Fields()).String())
+			field := displayPath(foreignPart(path, result.Intent.Fields()).String())
 			owners[field] = append(owners[field], fmt.Sprintf("%q", entry.Name))
 		})
 	}
@@ -90,7 +90,7 @@ func unownedObstacles(result *outcome.Result) string {
 	}
 	var fields []string
 	for _, path := range plan.UnownedObstacles(result.Intent, result.Live, outcome.RejectedFields(result.Err)) {
-		fields = append(fields, shown(path.String()))
+		fields = append(fields, displayPath(path.String()))
 	}
 	if len(fields) == 0 {
 		return ""
@@ -98,8 +98,8 @@ func unownedObstacles(result *outcome.Result) string {
 	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the spec, or remove the field from the %s", result.Describe(), listSome(fields), result.Kind)
 }
 
-// ofNobody lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.
-const ofNobody = "left over from an earlier spec, or set by a webhook or policy"
+// unownedOrigins lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.
+const unownedOrigins = "left over from an earlier spec, or set by a webhook or policy"
 
 // foreignPart returns the outermost part of the object around a field that the operator has no field in.
 func foreignPart(path fieldpath.Path, own *fieldpath.Set) fieldpath.Path {

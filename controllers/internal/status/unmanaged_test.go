@@ -39,11 +39,11 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 	ours := entryOf(v1alpha1.FieldManager, byApply, inApp+`".":{},"f:name":{},"f:image":{}}}`)
 	adopted := func(d *appsv1.Deployment) { d.Annotations = map[string]string{v1alpha1.AnnotationAdopt: "web"} }
 	for _, c := range []struct {
-		name   string
-		change func(d *appsv1.Deployment)
-		owners []metav1.ManagedFieldsEntry
-		kept   bool // not adopted
-		want   string
+		name       string
+		change     func(d *appsv1.Deployment)
+		owners     []metav1.ManagedFieldsEntry
+		notAdopted bool // not adopted
+		want       string
 		// unowned are the entries of nobody, if these are all.
 		unowned string
 	}{
@@ -75,7 +75,7 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 		{
 			name:   "a scalar field of another manager is not reported",
 			change: func(d *appsv1.Deployment) { d.Spec.Template.Spec.HostNetwork = true },
-			owners: []metav1.ManagedFieldsEntry{ours, entryOf("a", byApply, `"f:hostNetwork":{}`)}, kept: true,
+			owners: []metav1.ManagedFieldsEntry{ours, entryOf("a", byApply, `"f:hostNetwork":{}`)}, notAdopted: true,
 		},
 		{
 			name: "a list item after managedFields were cleared",
@@ -84,7 +84,7 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 				d.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "OLD", Value: "a"}}
 			},
 			owners: []metav1.ManagedFieldsEntry{ours, entryOf(managedfields.BeforeFirstApply, byUpdate,
-				`"f:hostNetwork":{},`+inApp+`"f:env":{"k:{\"name\":\"OLD\"}":{".":{},"f:name":{},"f:value":{}}}}}`)}, kept: true,
+				`"f:hostNetwork":{},`+inApp+`"f:env":{"k:{\"name\":\"OLD\"}":{".":{},"f:name":{},"f:value":{}}}}}`)}, notAdopted: true,
 			want: app + `env[name="OLD"] of "before-first-apply"`,
 		},
 		{
@@ -94,7 +94,7 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 				d.Spec.Template.Spec.Containers = append(d.Spec.Template.Spec.Containers, corev1.Container{Name: "side"})
 				d.Spec.Template.Spec.DNSPolicy = corev1.DNSClusterFirst
 			},
-			owners: []metav1.ManagedFieldsEntry{ours}, kept: true,
+			owners: []metav1.ManagedFieldsEntry{ours}, notAdopted: true,
 			unowned: app + `env[name="OLD"]; ` + pod + `containers[name="side"]`,
 		},
 	} {
@@ -113,7 +113,7 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 				d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: application.Spec.Image}}
 				d.ManagedFields = c.owners
 			})
-			if !c.kept {
+			if !c.notAdopted {
 				adopted(live)
 			}
 			if c.change != nil {

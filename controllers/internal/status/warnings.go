@@ -20,7 +20,7 @@ func Warnings(app *v1alpha1.Application, child *outcome.Result) (warnings []stri
 			break
 		}
 		warnings = append(warnings, fmt.Sprintf("%s will not take effect: %s of %s %s",
-			specField(sources, child, field.Conflicts[0]), shown(field.Field), child.Describe(), ownedBy(field.Conflicts)))
+			specField(sources, child, field.Conflicts[0]), displayPath(field.Field), child.Describe(), ownedBy(field.Conflicts)))
 	}
 	switch isFirm := slices.ContainsFunc(child.Conflicts, ownership.Conflict.IsFirm); {
 	case isFirm:
@@ -37,5 +37,5 @@ func specField(sources *desired.Sources, child *outcome.Result, conflict ownersh
 	if !exists || !source.Held {
 		return "A part of the spec"
 	}
-	return shown(strings.TrimPrefix(source.Path.String(), "."))
+	return displayPath(strings.TrimPrefix(source.Path.String(), "."))
 }

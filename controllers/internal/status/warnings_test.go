@@ -32,7 +32,7 @@ func TestSpecField(t *testing.T) {
 	} {
 		app := fixture.PartialApp()
 		field, against, _ := strings.Cut(c.field, " against ")
-		child := contestedChild(t, app, c.kind, ownership.Conflict{Field: field, Against: against})
+		child := resultWithConflicts(t, app, c.kind, ownership.Conflict{Field: field, Against: against})
 		if got := specField(desired.SourcesOf(app), child, child.Conflicts[0]); got != c.want {
 			t.Errorf("%s %s: %q, want %q", c.kind, c.field, got, c.want)
 		}
@@ -43,7 +43,7 @@ func TestConflictWarnings(t *testing.T) {
 	on := func(field, manager, subresource string) ownership.Conflict {
 		return ownership.Conflict{Field: field, Manager: manager, Operation: byUpdate, Subresource: subresource}
 	}
-	held := "Deployment web is not updated while fields conflict; spec.conflictPolicy Yield would apply the other fields"
+	notUpdated := "Deployment web is not updated while fields conflict; spec.conflictPolicy Yield would apply the other fields"
 	renamed := on(`.spec.template.spec.containers[name="old"].image`, "kubectl-create", "")
 	renamed.Against = `.spec.template.spec.containers[name="app"]`
 	var many []ownership.Conflict
@@ -53,12 +53,12 @@ func TestConflictWarnings(t *testing.T) {
 	for _, c := range []struct {
 		name      string
 		policy    v1alpha1.ConflictPolicy
-		contested []ownership.Conflict
+		conflicts []ownership.Conflict
 		want      []string
 	}{
 		{"no conflict", "", nil, nil},
 		{"one conflict", "", []ownership.Conflict{on(".spec.replicas", "kubectl", "scale")}, []string{
-			"spec.replicas will not take effect: .spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)", held}},
+			"spec.replicas will not take effect: .spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)", notUpdated}},
 		{"a scale to zero", v1alpha1.ConflictYield, []ownership.Conflict{on(".spec.replicas", "", "scale")}, []string{
 			"spec.replicas will not take effect: .spec.replicas of Deployment web has no recorded owner (left by a scale to zero)"}},
 		{"two owners, one with a newline in its name", v1alpha1.ConflictYield, []ownership.Conflict{on(".spec.replicas", "kubectl", "scale"), on(".spec.replicas", "an odd\nname", "")}, []string{
@@ -69,12 +69,12 @@ func TestConflictWarnings(t *testing.T) {
 	} {
 		app := fixture.App()
 		app.Spec.ConflictPolicy = c.policy
-		got := Warnings(app, contestedChild(t, app, "Deployment", c.contested...))
+		got := Warnings(app, resultWithConflicts(t, app, "Deployment", c.conflicts...))
 		if diff := cmp.Diff(c.want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
 	}
-	got := Warnings(fixture.App(), contestedChild(t, fixture.App(), "Deployment", many...))
+	got := Warnings(fixture.App(), resultWithConflicts(t, fixture.App(), "Deployment", many...))
 	if len(got) != maxListedFields+2 || got[maxListedFields] != "2 more fields of Deployment web will not take effect" {
 		t.Errorf("%d warnings: %q", len(got), got[len(got)-2])
 	}
