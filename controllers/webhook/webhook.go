@@ -87,19 +87,19 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 	results := make([]*outcome.Result, len(desired.Table))
 	for i, row := range desired.Table {
 		results[i] = &outcome.Result{Kind: row.Kind.Kind, Name: row.Name(app), Intent: intents[row.ID]}
-		about, child, err := w.plan(ctx, app, row, results[i])
+		childWarnings, child, err := w.plan(ctx, app, row, results[i])
 		if err != nil {
 			log.FromContext(ctx).V(outcome.LevelElided).Info("Cannot plan for the warnings", outcome.KeyChild, row.Kind.Kind, "error", err.Error())
 		}
-		if warnings = append(warnings, about...); child != nil {
+		if warnings = append(warnings, childWarnings...); child != nil {
 			children = append(children, *child)
 		}
 	}
-	return slices.Concat(warnings, waiting(app, children), status.Hints(app, results...))
+	return slices.Concat(warnings, waitWarnings(app, children), status.Hints(app, results...))
 }
 
-// waiting returns a warning for each child that would wait for another one. It assumes that the API server accepts every apply.
-func waiting(app *v1alpha1.Application, children []together.Child) (warnings admission.Warnings) {
+// waitWarnings returns a warning for each child that would wait for another one. It assumes that the API server accepts every apply.
+func waitWarnings(app *v1alpha1.Application, children []together.Child) (warnings admission.Warnings) {
 	for i := range children {
 		row := children[i].Row
 		if wait, _, _ := together.Check(app, row.ID, children); wait != "" { // after an error, only the status tells

@@ -44,7 +44,7 @@ func (c *cachedDeployment) Get(_ context.Context, key client.ObjectKey, into cli
 // TestWarnerNeverDenies: whatever goes wrong, the user's request goes through.
 func TestWebhookWarnsButNeverDenies(t *testing.T) {
 	foreign := fixture.Deployment(func(d *appsv1.Deployment) { d.OwnerReferences = nil })
-	going := fixture.Deployment(func(d *appsv1.Deployment) { d.DeletionTimestamp = &metav1.Time{Time: fixture.Start} })
+	terminating := fixture.Deployment(func(d *appsv1.Deployment) { d.DeletionTimestamp = &metav1.Time{Time: fixture.Start} })
 	large := fixture.Deployment(func(d *appsv1.Deployment) {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{{
 			Manager: "made-up", Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1",
@@ -57,8 +57,8 @@ func TestWebhookWarnsButNeverDenies(t *testing.T) {
 	deleted.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 	misspelt := fixture.App()
 	misspelt.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"template": {"spec": {"contianers": []}}}}`)}
-	astray := fixture.App()
-	astray.Spec.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromString("http")}}}
+	unknownPort := fixture.App()
+	unknownPort.Spec.ReadinessProbe = &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromString("http")}}}
 	for _, c := range []struct {
 		name  string
 		cache *cachedDeployment
@@ -71,9 +71,9 @@ func TestWebhookWarnsButNeverDenies(t *testing.T) {
 		{"an uncontrolled Deployment while the Application is paused", &cachedDeployment{deployment: foreign}, paused, 0},
 		{"an uncontrolled Deployment while the Application is being deleted", &cachedDeployment{deployment: foreign}, deleted, 0},
 		{"a child whose managedFields are too large", &cachedDeployment{deployment: large}, fixture.App(), 1},
-		{"a child that is being deleted", &cachedDeployment{deployment: going}, fixture.App(), 0},
+		{"a child that is being deleted", &cachedDeployment{deployment: terminating}, fixture.App(), 0},
 		{"a partial object with a misspelled field", &cachedDeployment{}, misspelt, 1},
-		{"a probe that uses an unknown port name", &cachedDeployment{}, astray, 1},
+		{"a probe that uses an unknown port name", &cachedDeployment{}, unknownPort, 1},
 	} {
 		w := &warner{cache: c.cache, childTypes: applyconfigurations.NewTypeConverter(scheme.Scheme)}
 		for verb, validate := range map[string]func() (admission.Warnings, error){
