@@ -108,7 +108,8 @@ func TestDeprecatedSetupAgainstServer(t *testing.T) {
 		})
 		g.Expect(err).NotTo(gomega.HaveOccurred())
 		g.Expect(SetupWithManager(mgr, Options{
-			Scope: Scope{Namespaces: []string{app.Namespace}}, Lease: client.ObjectKey{Namespace: app.Namespace, Name: v1alpha1.LeaseName}, SeesNeighbours: true,
+			Scope: Scope{Namespaces: []string{app.Namespace}}, Lease: client.ObjectKey{Namespace: app.Namespace, Name: v1alpha1.LeaseName},
+			SeesNeighbours: true,
 		})).To(gomega.Succeed())
 		stopped := make(chan error, 1)
 		go func() { stopped <- mgr.Start(t.Context()) }()

@@ -19,10 +19,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// newForeignCache returns the cache of the objects that CacheByObject leaves out, since they lack the operator's label: what
-// others made under the name of an Application, and a child whose label another manager removed. It answers whether an
-// object is there without a request, and wakes the Application when one comes, goes or changes hands. Of each object it
-// keeps a few words of metadata only, so it may hold a whole cluster's.
+// newForeignCache returns the cache of the objects that CacheByObject omits because they lack the operator's label:
+// objects that other clients created, and children whose label another manager removed. It shows without a request
+// whether a name is taken, and triggers a reconcile when such an object is created, is deleted or gets another owner.
+// It keeps only a few metadata fields of each object, so it can hold those of a whole cluster.
 func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	byObject := map[client.Object]cache.ByObject{}
 	for _, child := range desired.Kinds {
@@ -58,10 +58,11 @@ func NamespaceCaches(namespaces []string) map[string]cache.Config {
 	return configs
 }
 
-// maxOwnerText bounds each text of an owner reference, in bytes. No name of an object is longer.
+// maxOwnerText bounds each string of a cached owner reference, in bytes. No object has a longer name.
 const maxOwnerText = 256
 
-// trimForeign drops all of an object but what tells whose it is. It implements cache.TransformFunc.
+// trimForeign reduces an object to its identity, deletion timestamp, controller and consent annotation. It implements
+// cache.TransformFunc.
 func trimForeign(object any) (any, error) {
 	full, ok := object.(*metav1.PartialObjectMetadata)
 	if !ok {
@@ -82,14 +83,15 @@ func trimForeign(object any) (any, error) {
 	return kept, nil
 }
 
-// relevantForeignUpdates drops the updates of foreign objects that cannot matter: nothing has changed of what is kept of them. Of an
-// object that an Application controls, or may adopt, every change may matter: metadata do not tell of changed values, not even
-// by managedFields if a manager changes what it owns already.
+// relevantForeignUpdates drops the updates of a foreign object that leave its UID, deletion timestamp and owner
+// unchanged. It passes every update of an object that an Application controls or may adopt, because metadata does not
+// reveal changed values: even managedFields stay the same when a manager changes a field that it already owns.
 func relevantForeignUpdates() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		was, is := e.ObjectOld, e.ObjectNew
 		return concernsApplication(is) || concernsApplication(was) || is.GetUID() != was.GetUID() ||
-			!is.GetDeletionTimestamp().Equal(was.GetDeletionTimestamp()) || !equality.Semantic.DeepEqual(is.GetOwnerReferences(), was.GetOwnerReferences())
+			!is.GetDeletionTimestamp().Equal(was.GetDeletionTimestamp()) ||
+			!equality.Semantic.DeepEqual(is.GetOwnerReferences(), was.GetOwnerReferences())
 	}}
 }
 

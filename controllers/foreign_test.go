@@ -46,7 +46,7 @@ func TestRelevantForeignUpdates(t *testing.T) {
 		{"consent given", nil, []change{adoptable}, true},
 		{"consent withdrawn", []change{adoptable}, []change{func(o *metav1.PartialObjectMetadata) { o.OwnerReferences = nil }}, true},
 		{"an adoptable object changes", []change{adoptable}, []change{adoptable, version("201")}, true},
-		// A child that lost its label: metadata do not tell which of its values changed.
+		// For a child that has lost its label, the metadata does not show which values changed.
 		{"a child changes", []change{ownedByApplication(fixture.AppUID)}, []change{ownedByApplication(fixture.AppUID), version("201")}, true},
 	} {
 		before, err := trimForeign(fixture.ForeignObject(c.before...))
@@ -68,7 +68,7 @@ func TestRelevantForeignUpdates(t *testing.T) {
 	}
 }
 
-// TestKeepForeign: a cluster may have any number of foreign objects, of any size.
+// A cluster may have any number of foreign objects, of any size.
 func TestTrimForeignKeepsOnlyBoundedMetadata(t *testing.T) {
 	full := fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) {
 		o.Labels = map[string]string{"a": "b"}

@@ -30,25 +30,26 @@ import (
 const (
 	// startTimeout bounds the first list of an optional kind.
 	startTimeout = 30 * time.Second
-	// attemptInterval is how long Applications share the result of a failed start.
+	// attemptInterval is the minimum time between two attempts to start a kind. Until then, all Applications get the
+	// last failure.
 	attemptInterval = time.Second
 )
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// optionalKinds gives each optional kind caches of its own. In the manager's cache, one informer that cannot list would block all others,
-// and readiness.
+// optionalKinds gives each optional kind its own caches. In the manager's cache, one informer that cannot list would
+// block all other informers, and the readiness check.
 //
-// Each kind is tried once when the manager starts, so that a standby has warm caches too. After that, only the retries of the Applications
-// that use it try again, so a kind that nobody uses causes no requests.
+// Each kind is tried once when the manager starts, so that a standby replica has warm caches too. After that, it is
+// tried again only when an Application that uses it is retried, so an unused kind causes no requests.
 type optionalKinds struct {
 	mgr        ctrl.Manager
 	namespaces []string
 	kinds      map[*desired.Kind]*optionalKind
-	// lifetime ends with the manager.
+	// lifetime is canceled when the manager stops.
 	lifetime context.Context //nolint:containedctx // caches that a reconcile starts must outlive it
 	end      context.CancelFunc
-	// queue is the controller's. It is set when leading is closed.
+	// queue is the controller's work queue. It is set before leading is closed.
 	queue   queue
 	leading chan struct{}
 }
@@ -57,7 +58,7 @@ type optionalKind struct {
 	*desired.Child
 
 	running atomic.Pointer[child.Caches]
-	// starting guards the attempts, and their last result.
+	// starting serializes the attempts to start the caches, and guards failure and failedAt.
 	starting sync.Mutex
 	failure  error
 	failedAt time.Time
@@ -74,7 +75,8 @@ func newOptionalKinds(mgr ctrl.Manager, namespaces []string) *optionalKinds {
 	return o
 }
 
-// watch is the controller's source of events for these kinds.
+// watch is the controller's event source for the optional kinds. It stores the work queue, to which the caches send
+// their events.
 func (o *optionalKinds) watch(_ context.Context, q queue) error {
 	o.queue = q
 	close(o.leading)

@@ -24,7 +24,7 @@ const (
 	byWantedName = "renamedChild.name"
 )
 
-// owners connects Applications with the children that have another name.
+// owners maps between Applications and the children whose name differs from their Application's.
 type owners struct {
 	own, foreign cache.Cache
 	scheme       *runtime.Scheme
@@ -48,7 +48,8 @@ func (o *owners) index(ctx context.Context) error {
 	})
 	for _, row := range desired.Table {
 		if row.Renamable {
-			err = errors.Join(err, o.own.IndexField(ctx, row.Kind.New(), byOwner, ownerOf), o.foreign.IndexField(ctx, row.Kind.Metadata(), byOwner, ownerOf))
+			err = errors.Join(err, o.own.IndexField(ctx, row.Kind.New(), byOwner, ownerOf),
+				o.foreign.IndexField(ctx, row.Kind.Metadata(), byOwner, ownerOf))
 		}
 	}
 	return err
@@ -61,7 +62,8 @@ func controllerOf(object client.Object) *metav1.OwnerReference {
 	return nil
 }
 
-// handler enqueues the Applications that an object concerns: the one with its name, its owner, and those that want its name.
+// handler enqueues the Applications that an object affects: the Application with the same name, the object's
+// controller, and the Applications whose spec asks for a child with that name.
 func (o *owners) handler(row *desired.Child) handler.EventHandler {
 	if !row.Renamable {
 		return &handler.EnqueueRequestForObject{}
@@ -74,8 +76,10 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 		if owner := controllerOf(object); owner != nil {
 			requests = append(requests, request(owner.Name))
 		}
-		// A list from an index fails only while the cache is empty, and then every Application is about to be reconciled.
-		_ = o.own.List(ctx, wanting, client.InNamespace(object.GetNamespace()), client.MatchingFields{byWantedName: object.GetName()}, client.UnsafeDisableDeepCopy)
+		// A list from an index fails only before the cache has synced, and then every Application is about to be
+		// reconciled anyway.
+		_ = o.own.List(ctx, wanting, client.InNamespace(object.GetNamespace()),
+			client.MatchingFields{byWantedName: object.GetName()}, client.UnsafeDisableDeepCopy)
 		for i := range wanting.Items {
 			requests = append(requests, request(wanting.Items[i].Name))
 		}
@@ -83,7 +87,7 @@ func (o *owners) handler(row *desired.Child) handler.EventHandler {
 	})
 }
 
-// formerName returns the name of a child of an Application that differs from the one in the spec, or nothing.
+// formerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
 func (o *owners) formerName(ctx context.Context, app *v1alpha1.Application, row *desired.Child) string {
 	kind := row.Kind.GroupVersion().WithKind(row.Kind.Kind + "List")
 	typed, _ := o.scheme.New(kind) // the caches have been started with this scheme
@@ -97,7 +101,8 @@ func (o *owners) formerName(ctx context.Context, app *v1alpha1.Application, row 
 		}
 	}
 	search := func(reader client.Reader, list client.ObjectList, object client.Object) {
-		if reader.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingFields{byOwner: string(app.UID)}, client.UnsafeDisableDeepCopy) == nil {
+		if reader.List(ctx, list, client.InNamespace(app.Namespace),
+			client.MatchingFields{byOwner: string(app.UID)}, client.UnsafeDisableDeepCopy) == nil {
 			_ = meta.EachListItem(list, func(item runtime.Object) error { collect(item); return nil })
 		}
 		// A child with the Application's name is not indexed.

@@ -1,8 +1,8 @@
 package controllers
 
-// The operator applies (patch, and create for what is not there) and never updates. Two rights are for clusters whose API
-// server enforces OwnerReferencesPermissionEnforcement: to set blockOwnerDeletion takes an update of the owner's finalizers,
-// and to change the owner references of a child takes its deletion.
+// The operator writes by Server-Side Apply, which needs patch, and create for a new object. It never sends an update.
+// Two permissions are for clusters that enable OwnerReferencesPermissionEnforcement: setting blockOwnerDeletion needs
+// update on the owner's finalizers, and changing the owner references of a child needs delete on the child.
 
 // +kubebuilder:rbac:groups=application.mycompany.io,resources=applications,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=application.mycompany.io,resources=applications/status,verbs=patch

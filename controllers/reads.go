@@ -9,27 +9,27 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// catchUpTimeout is how long a read waits until the cache shows the operator's own writes. Some it never shows: etcd was put back
-// to a time before them, or admission took the label from the object by which the cache selects.
+// catchUpTimeout is how long a read waits for the cache to show the operator's own writes. The cache never shows some
+// writes: etcd was restored to an earlier state, or admission removed the label that the cache selects by.
 const catchUpTimeout = 5 * time.Second
 
-// shortWait is how long a read waits after another waited in vain. The cache may never show that write: controller-runtime misses a
-// deletion if the watch had to begin anew and another object of the name is there by then.
+// shortWait replaces catchUpTimeout after a read of the same object has timed out. The cache may never show that write:
+// controller-runtime misses a deletion if the watch restarts and another object with the same name exists by then.
 const shortWait = 20 * time.Millisecond
 
-// shortWaitPeriod is how long reads of an object wait no longer than that, unless the cache catches up.
+// shortWaitPeriod is how long the reads of an object use shortWait, unless the cache catches up earlier.
 const shortWaitPeriod = 10 * time.Minute
 
-// readsOwnWrites is a client whose reads from the cache wait for the operator's own writes, though not for ever.
+// readsOwnWrites is a client whose reads from the cache wait for the operator's own writes, up to a timeout.
 type readsOwnWrites struct {
 	client.Client
-	// fallback is read in place of a cache that does not show them in time.
+	// fallback is read if the cache does not show the writes in time.
 	fallback client.Reader
 
-	timedOut sync.Map // the objects that are waited for only a moment
+	timedOut sync.Map // the keys of the objects whose reads use shortWait
 }
 
-// cacheKey names an object in the cache.
+// cacheKey identifies an object in the cache.
 type cacheKey struct {
 	kind reflect.Type
 	key  client.ObjectKey
@@ -39,7 +39,7 @@ type cacheKey struct {
 func (c *readsOwnWrites) Get(ctx context.Context, key client.ObjectKey, object client.Object, options ...client.GetOption) error {
 	name, wait := cacheKey{reflect.TypeOf(object), key}, catchUpTimeout
 	if deadline, limited := ctx.Deadline(); limited {
-		wait = min(wait, time.Until(deadline)/4) // or the reconcile would end before it has waited in vain
+		wait = min(wait, time.Until(deadline)/4) // leave the reconcile time to continue after a timeout
 	}
 	_, timedOut := c.timedOut.Load(name)
 	if timedOut {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReadsWaitForOwnWritesButNotForEver: a cache that never shows a write does not keep an Application from being read.
+// An Application can still be read if the cache never shows one of the operator's writes.
 func TestReadsWaitForOwnWritesUntilTimeout(t *testing.T) {
 	type get = func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error
 	stale := func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {

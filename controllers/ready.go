@@ -15,10 +15,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// readyTimeout bounds a readiness check. Caches that have synced answer at once.
+// readyTimeout bounds a readiness check. A cache that has synced responds at once.
 const readyTimeout = 500 * time.Millisecond
 
-// cachesSynced is ready once the caches have been filled.
+// cachesSynced returns a readiness check that passes once the cache has synced.
 func cachesSynced(c cache.Cache) healthz.Checker {
 	return func(req *http.Request) error {
 		ctx, cancel := context.WithTimeout(req.Context(), readyTimeout)
@@ -30,14 +30,16 @@ func cachesSynced(c cache.Cache) healthz.Checker {
 	}
 }
 
-// cacheFiller makes a replica that does not lead fill its caches all the same: to take over costs no list. Its queue stays empty until then,
-// or edits would have to wait for all that it had never worked off. It implements manager.LeaderElectionRunnable.
+// cacheFiller fills the caches of a replica that is not the leader, so that a failover needs no list request. It leaves
+// the work queue empty, because edits would otherwise wait behind the backlog after a failover. It implements
+// manager.LeaderElectionRunnable.
 type cacheFiller struct{ own, foreign cache.Cache }
 
-// NeedLeaderElection is false.
+// NeedLeaderElection returns false, so that every replica fills its caches.
 func (*cacheFiller) NeedLeaderElection() bool { return false }
 
-// Start begins to watch, and does not wait for the lists. What fails here is tried again by a replica that leads.
+// Start starts the informers, and does not wait for them to sync. An informer that fails here is started again once the
+// replica is the leader.
 func (f *cacheFiller) Start(ctx context.Context) error {
 	fill := func(c cache.Cache, object client.Object) {
 		if _, err := c.GetInformer(ctx, object, cache.BlockUntilSynced(false)); err != nil {

@@ -36,13 +36,13 @@ import (
 // ControllerName names the controller in logs, metrics and Events.
 const ControllerName = "application-operator"
 
-// WriteBudget bounds the writes for one Application that no change of its spec calls for.
+// WriteBudget bounds the writes for one Application between two changes of its spec.
 type WriteBudget = pace.WriteBudget
 
 // Metric describes one of the operator's own metrics.
 type Metric = metrics.Metric
 
-// Metrics lists the metrics of the operator's own, beside those of controller-runtime and the work queue.
+// Metrics lists the operator's own metrics. It omits those of controller-runtime and the work queue.
 func Metrics() []Metric { return metrics.All() }
 
 // Options tune the controller. A field with the zero value gets its default.
@@ -52,19 +52,20 @@ type Options struct {
 	// MinBackoff is the delay before the first retry of an Application whose reconcile failed; it doubles with each
 	// further failure. Default: 500 ms.
 	MinBackoff time.Duration
-	// MaxBackoff bounds that delay, and so the time that the operator takes to notice that people have fixed what is
-	// no event: rights, a quota, a webhook.
-	// Default: one minute, and at least MinBackoff.
+	// MaxBackoff bounds that delay. It is thus the longest time until the operator notices a fix that causes no event,
+	// such as a change of RBAC, a quota or a webhook. Default: one minute, and at least MinBackoff.
 	MaxBackoff time.Duration
-	// WriteBudget bounds the writes for one Application that nobody asked for. Default: a burst of 20, then one every 10 seconds.
+	// WriteBudget bounds the writes for one Application between two changes of its spec. Default: a burst of 20, then
+	// one every 10 seconds.
 	WriteBudget WriteBudget
-	// LegacyFieldManagers are the field managers of older operators whose Update entries on children are folded into the
-	// operator's Apply entry. The operator's own name need not be among them, unless an older operator wrote after this one.
+	// LegacyFieldManagers are the field managers of older operators whose Update entries on children are folded into
+	// the operator's Apply entry. The operator's own name needs to be listed only if an older operator wrote after this
+	// one.
 	LegacyFieldManagers []string
 	// OneTimeFieldManagers are field managers, such as kubectl-edit, whose Update claim on a field of a child is dropped once the spec has
 	// the same value.
 	OneTimeFieldManagers []string
-	// Namespaces are those that the manager's cache was limited to. Empty: all.
+	// Namespaces are the namespaces to which the manager's cache is limited. Empty means all.
 	Namespaces []string
 	// ReconciliationTimeout bounds one reconcile. Default: one minute.
 	ReconciliationTimeout time.Duration
@@ -97,8 +98,8 @@ func (o Options) withDefaults() Options {
 	return o
 }
 
-// CacheByObject limits the caches of the children to the operator's own. managedFields must not be stripped from them:
-// they are what ownership is read from.
+// CacheByObject limits the caches of Deployments and Services to the objects with the operator's label. Do not strip
+// managedFields from these caches: the operator reads ownership from them.
 func CacheByObject() map[client.Object]cache.ByObject {
 	own := cache.ByObject{Label: ownSelector()}
 	return map[client.Object]cache.ByObject{&appsv1.Deployment{}: own, &corev1.Service{}: own}
@@ -117,8 +118,8 @@ func StubOversized(object any) (any, error) {
 	return object, nil
 }
 
-// ClientOptions make reads from the cache wait for the operator's own writes. That does not hold for several namespaces, each
-// of which has a watch of its own: there a read may come a moment too early.
+// ClientOptions returns client options with which reads from the cache wait for the operator's own writes. With several
+// namespaces, each of which has its own watch, a read may still be briefly stale.
 func ClientOptions() client.Options {
 	return client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: new(true)}}
 }
@@ -189,8 +190,9 @@ type dependencies struct {
 // newReconciler creates the reconciler with everything that it uses.
 func newReconciler(deps dependencies, options *Options) *application.Reconciler {
 	clk, types := deps.clock, schemas.NewTypeConverter(deps.client.Scheme())
-	// An old Application costs a needless request at most: writes of its status are bound to its resourceVersion, and before the first write to
-	// a child the API server is asked for it. An old child could pass for what an edit asks for.
+	// After a timeout, an Application is read from the stale cache, and a child from the API server. A stale
+	// Application costs at most a needless request: its status is applied with its resourceVersion, and it is confirmed
+	// before the first write to a child. A stale child, however, could appear to match an edited spec.
 	cached := &readsOwnWrites{Client: deps.client, fallback: deps.client}
 	children := &readsOwnWrites{Client: deps.client, fallback: deps.apiReader}
 	instruments := metrics.New()
@@ -218,7 +220,8 @@ func newReconciler(deps dependencies, options *Options) *application.Reconciler 
 	}
 }
 
-// SetupWarnings registers a validating webhook with mgr that warns the author of an Application of what will not take effect.
+// SetupWarnings registers a validating webhook with mgr that warns the author of an Application about changes that will
+// not take effect.
 func SetupWarnings(mgr ctrl.Manager, options Options) error {
 	if err := desired.AddToScheme(mgr.GetScheme()); err != nil {
 		return fmt.Errorf("registering the kinds of the children: %w", err)
@@ -228,9 +231,9 @@ func SetupWarnings(mgr ctrl.Manager, options Options) error {
 
 func (o Options) forController(limiter workqueue.TypedRateLimiter[reconcile.Request]) controller.Options {
 	return controller.Options{
-		// Twice as many, so that some are left when that many hang. See pace.Turns.
+		// Use twice as many workers as slots, so that some remain when that many reconciles hang. See pace.Turns.
 		MaxConcurrentReconciles: 2 * o.MaxConcurrentReconciles,
-		// An edit passes all that is reconciled since the operator has just started, or every ten hours.
+		// Reconcile an edit before the Applications that are queued by the initial list or by the ten-hourly resync.
 		UsePriorityQueue:      new(true),
 		ReconciliationTimeout: o.ReconciliationTimeout,
 		RateLimiter:           limiter,

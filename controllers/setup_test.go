@@ -33,14 +33,14 @@ import (
 )
 
 func TestControllerName(t *testing.T) {
-	// Metrics, alerts and the reporting controller of Events have it.
+	// Metrics, alerts and the reportingController of Events depend on this name.
 	if ControllerName != "application-operator" {
 		t.Errorf("the controller is called %q", ControllerName)
 	}
 }
 
-// TestCacheByObject: the caches hold the operator's own children, whole. A transform that saved memory by dropping
-// managedFields would make every ownership fact vanish.
+// The caches hold the operator's own children unchanged. A transform that dropped managedFields to save memory would
+// remove all information about ownership.
 func TestCacheByObject(t *testing.T) {
 	var kinds []string
 	for object, by := range CacheByObject() {
@@ -68,7 +68,7 @@ func TestCacheByObject(t *testing.T) {
 	}
 }
 
-// TestStubOversized: an ordinary object stays whole, because ownership is read from its managedFields.
+// An ordinary object is cached unchanged, because ownership is read from its managedFields.
 func TestStubOversized(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*appsv1.Deployment)
@@ -121,7 +121,8 @@ func TestServiceAccountOf(t *testing.T) {
 	}
 }
 
-// TestManagedFieldsAreNeverSent: the API server takes them for a wish to reset them.
+// An intent must not contain managedFields, and a cache must not strip them. The API server would treat them as a
+// request to reset ownership.
 func TestManagedFieldsAreNeverSent(t *testing.T) {
 	for _, name := range identifiers(t, "../cmd/application-operator", "../applyconfigs/desired") {
 		if strings.Contains(name, "ManagedFields") {
@@ -130,7 +131,7 @@ func TestManagedFieldsAreNeverSent(t *testing.T) {
 	}
 }
 
-// identifiers returns every identifier in the source of packages, tests left out.
+// identifiers returns every identifier in the non-test sources of the given directories.
 func identifiers(t *testing.T, folders ...string) []string {
 	t.Helper()
 	var names []string
@@ -175,7 +176,7 @@ func TestOptionsDefaults(t *testing.T) {
 	}
 }
 
-// readiness records the checks of a manager.
+// readiness is a manager that records its readiness checks.
 type readiness struct {
 	ctrl.Manager
 	checks map[string]healthz.Checker
@@ -186,7 +187,7 @@ func (r readiness) AddReadyzCheck(name string, check healthz.Checker) error {
 	return nil
 }
 
-// TestNotReadyBeforeCaches: nothing is reconciled before both caches are filled.
+// The operator is not ready until both caches have synced, because it reconciles nothing before that.
 func TestNotReadyBeforeCaches(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := errors.Join(clientgoscheme.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {

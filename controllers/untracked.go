@@ -9,8 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// untracked writes the optional kinds without read-your-writes consistency, for which the client would start an informer in the manager's
-// cache. A stale read of such a child costs a request that its resourceVersion rejects.
+// untracked is a client that writes the optional kinds without read-your-writes consistency, which would start an
+// informer in the manager's cache. A stale read of such a child costs at most one request, which fails on its
+// resourceVersion.
 type untracked struct{ client.Client }
 
 func (c untracked) isOptional(object runtime.Object) bool {
