@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// appliedDeployment returns a Deployment of which the operator owns something, but by far not all that it wants.
+// appliedDeployment returns a Deployment in which the operator owns only one of the desired fields.
 func appliedDeployment() *appsv1.Deployment {
 	return fixture.Deployment(func(d *appsv1.Deployment) {
 		d.ManagedFields = []metav1.ManagedFieldsEntry{{
@@ -26,7 +26,7 @@ func appliedDeployment() *appsv1.Deployment {
 	})
 }
 
-// TestApplyIsBoundToTheUID: a child that is deleted between the look at it and the apply must not come back by mistake.
+// The UID keeps an apply from re-creating a child that was deleted after it was read.
 func TestApplyToExistingChildCarriesUID(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.store(appliedDeployment())
@@ -42,8 +42,8 @@ func TestApplyToExistingChildCarriesUID(t *testing.T) {
 	}
 }
 
-// TestOldSpec: after a fail-over the cache may show the Application as it was before its last edit, which the operator that led before has
-// applied. To find that out takes one request for each process.
+// After a failover, the cache may show the Application as it was before an edit that the previous leader has applied.
+// Detecting that costs one request per process.
 func TestStaleSpecIsNotApplied(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
@@ -74,7 +74,8 @@ func TestStaleSpecIsNotApplied(t *testing.T) {
 	}
 }
 
-// TestOldSpecOfHiddenChild: the cache of children is behind as well. The Application seems to be new, and to create its child is refused.
+// The cache of children is stale too, so the Application looks new, and the creation of its child is rejected. The next
+// reconcile must not apply the stale spec.
 func TestStaleSpecIsNotAppliedToUncachedChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
@@ -89,7 +90,7 @@ func TestStaleSpecIsNotAppliedToUncachedChild(t *testing.T) {
 	}
 }
 
-// withReplicas makes the operator the owner of a count.
+// withReplicas makes the operator the owner of spec.replicas.
 func withReplicas(d *appsv1.Deployment) {
 	d.ManagedFields = []metav1.ManagedFieldsEntry{{
 		Manager: v1alpha1.FieldManager, Operation: byApply, APIVersion: "apps/v1",
@@ -114,7 +115,7 @@ func TestStepsCarryResourceVersion(t *testing.T) {
 	}
 }
 
-// TestPinnedStepRefused: 409 is not always a lost race. A race is tried again; a denial is told, too.
+// A 409 is not always a lost race. A lost race is only retried; a webhook's denial is also reported.
 func TestHandOverRejectedWith409(t *testing.T) {
 	for name, c := range map[string]struct {
 		response error
@@ -131,7 +132,7 @@ func TestHandOverRejectedWith409(t *testing.T) {
 			if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 				t.Errorf("retry in %s, %v", next, err)
 			}
-			// What mends a violation keeps the replicas, and is bound to a version for that.
+			// An apply after the failed hand-over is allowed only if it carries a resourceVersion.
 			if version, sent := s.versions["apply Deployment"]; sent && version == "" {
 				t.Error("the plan continued without a resourceVersion after the hand-over failed")
 			}
@@ -148,7 +149,8 @@ func TestHandOverRejectedWith409(t *testing.T) {
 	}
 }
 
-// TestViolation: a policy came into force that the Deployment violates. What changes only its owners is denied, whatever the spec corrects.
+// The live Deployment violates a new policy, so a step that changes only ownership is denied even if the spec corrects
+// the violation. The message explains how to proceed.
 func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 	const advice = "If the denial is about Deployment web as it is now"
 	recreating := func(s *server) {
@@ -171,7 +173,8 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 			s.store(fixture.Deployment(withReplicas, func(d *appsv1.Deployment) {
-				d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1))}}
+				d.Spec.Strategy = appsv1.DeploymentStrategy{Type: appsv1.RollingUpdateDeploymentStrategyType,
+					RollingUpdate: &appsv1.RollingUpdateDeployment{MaxSurge: new(intstr.FromInt32(1))}}
 			}))
 			c.change(s)
 			r.Pacer.Min = time.Minute
@@ -184,14 +187,15 @@ func TestDeniedOwnershipStepGetsAdvice(t *testing.T) {
 				s.clock.SetTime(s.clock.Now().Add(r.Pacer.Min / 2))
 			}
 			expectRequests(t, s, append(c.requests, "apply status")...)
-			if got := fixture.Condition(t, s.status, "Synced"); got.Reason != v1alpha1.ReasonForbidden || strings.Contains(got.Message, advice) != c.advised {
+			if got := fixture.Condition(t, s.status, "Synced"); got.Reason != v1alpha1.ReasonForbidden ||
+				strings.Contains(got.Message, advice) != c.advised {
 				t.Errorf("Synced: %+v", got)
 			}
 		})
 	}
 }
 
-// TestRefusedAtEachVersion: what is bound to a version is not tried again because pods report, but for a race that was lost.
+// A status update of the Deployment changes its resourceVersion. That triggers an early retry only after a lost race.
 func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 	fold := func(d *appsv1.Deployment) {
 		withReplicas(d)
@@ -230,8 +234,7 @@ func TestChildStatusUpdateRetriesOnlyLostRaces(t *testing.T) {
 	}
 }
 
-// TestNoApplyThatMustFail: what the managedFields tell beforehand is not tried out. The apply of the server itself is for
-// the suites to see.
+// The operator sends no apply if managedFields predict a conflict. The suites test conflicts on a real API server.
 func TestPredictedConflictSendsNoApply(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(1))
@@ -259,7 +262,7 @@ func TestPredictedConflictSendsNoApply(t *testing.T) {
 	}
 }
 
-// TestNoApplyToWhatIsGoing: the next is created once this one is gone.
+// The operator creates a new child only after the terminating one is gone.
 func TestTerminatingChildIsNotApplied(t *testing.T) {
 	r, s, events := newReconciler(t)
 	live := fixture.Deployment()

@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// storeDeployment makes the cache show a Deployment that is the operator's, as app wants it but for what the change does.
+// storeDeployment stores a Deployment that the operator owns and that matches the spec, except for the given change.
 func storeDeployment(t *testing.T, s *server, change func(*appsv1.Deployment)) {
 	t.Helper()
 	app := s.cached["Application"].(*v1alpha1.Application)
@@ -29,13 +29,13 @@ func storeDeployment(t *testing.T, s *server, change func(*appsv1.Deployment)) {
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(intent.Object().Object, live); err != nil {
 		t.Fatal(err)
 	}
-	live.UID, live.ResourceVersion = "child-uid", "9999999" // newer than what the server answered
+	live.UID, live.ResourceVersion = "child-uid", "9999999" // newer than any response of the fake server
 	recordOwner(t, live, intent)
 	change(live)
 	s.cached["Deployment"], s.stored["Deployment"] = live, live.DeepCopy()
 }
 
-// storeStatus gives the Application the status that was last applied, which the cache shows.
+// storeStatus copies the last applied status into the cached and the stored Application.
 func storeStatus(t *testing.T, r *Reconciler, s *server) {
 	t.Helper()
 	app := s.cached["Application"].(*v1alpha1.Application).DeepCopy()
@@ -49,7 +49,8 @@ func storeStatus(t *testing.T, r *Reconciler, s *server) {
 	s.store(app)
 }
 
-// TestI8: what somebody keeps undoing is written again within the budget, told of once, and forgotten after a rest.
+// A field that another client keeps reverting is rewritten only within the write budget. Throttling is reported once,
+// and ends when the client stops.
 func TestRevertedWritesAreThrottled(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
@@ -99,7 +100,7 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 	}
 
 	s.requests = nil
-	for range 60 { // ten minutes, looked at as planned
+	for range 60 { // ten minutes
 		next := flip()
 		if next == 0 {
 			t.Fatal("no retry is scheduled")
@@ -111,7 +112,7 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 		t.Errorf("%d writes in ten minutes of continuous reverts", writes)
 	}
 
-	// The flipper ends.
+	// The other client stops.
 	for range 30 {
 		storeDeployment(t, s, func(*appsv1.Deployment) {})
 		next, err := reconcileOnce(t, r)
@@ -130,7 +131,8 @@ func TestRevertedWritesAreThrottled(t *testing.T) {
 	}
 }
 
-// TestLostRacesAreNoContest: a child whose status changes faster than a webhook answers has refused every write, and nobody has undone any.
+// If the status of a child changes faster than a webhook responds, every write loses a race. No write was reverted, so
+// the reason is not Throttled.
 func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
@@ -161,8 +163,9 @@ func TestLostRacesAreNotReportedAsThrottled(t *testing.T) {
 	}
 }
 
-// TestRefusedIsNoContest: a limit of another manager excludes what the spec requests, as only the API server knows, and others keep changing
-// the Deployment. To ask again each time uses the budget up, but nobody undoes anything.
+// Another manager's limit makes the desired request invalid, which only the API server can detect, and other clients
+// keep changing the Deployment. The repeated requests exhaust the budget, but no write was reverted, so the status
+// keeps reporting the conflict.
 func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 	containers := field.NewPath("spec", "template", "spec", "containers")
 	rejection := apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web", field.ErrorList{
@@ -203,10 +206,10 @@ func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 				t.Errorf("applied %d times", got)
 			}
 
-			// Once there was another answer, that is no longer told when the budget is used up.
+			// After a different response, the conflict is no longer reported, even while the budget is exhausted.
 			previous := s.status.DeepCopy()
 			s.fails["apply Deployment"] = fixture.DeniedByRBAC()
-			s.clock.SetTime(s.clock.Now().Add(r.WriteBudget.Interval)) // for one question
+			s.clock.SetTime(s.clock.Now().Add(r.WriteBudget.Interval)) // enough for one request
 			for n := range 2 {
 				change(-1 - n)
 				if _, err := reconcileOnce(t, r); err != nil {
@@ -221,8 +224,8 @@ func TestRepeatedRejectionsAreNotReportedAsThrottled(t *testing.T) {
 	}
 }
 
-// TestRestored: what somebody removes from a child leaves no owner and comes back, as an Event tells. What an operator of another
-// version did not want has been removed by nobody.
+// A field that another client removes is restored, with an Event. After a restart there is no Event, because another
+// version of the operator may never have applied the field.
 func TestRestoredFieldCausesEventExceptAfterRestart(t *testing.T) {
 	withoutPort := func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Ports = nil }
 	for _, restarted := range []bool{false, true} {
@@ -246,17 +249,19 @@ func TestRestoredFieldCausesEventExceptAfterRestart(t *testing.T) {
 		if restarted {
 			want = nil
 		}
-		if !slices.Equal(events.Events, want) || !restarted && !strings.Contains(events.Notes[0], `.spec.template.spec.containers[name="app"].ports[`) {
+		if !slices.Equal(events.Events, want) ||
+			!restarted && !strings.Contains(events.Notes[0], `.spec.template.spec.containers[name="app"].ports[`) {
 			t.Errorf("restarted %t: Events %v: %v", restarted, events.Events, events.Notes)
 		}
 	}
 }
 
-// TestRestoredDefault: the spec does not set a default label, so nobody is told that it was restored.
+// A default label is not part of the spec, so restoring it causes no Event.
 func TestRestoredDefaultCausesNoEvent(t *testing.T) {
 	r, s, events := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
-	for _, change := range []func(*appsv1.Deployment){func(*appsv1.Deployment) {}, func(d *appsv1.Deployment) { d.Labels[v1alpha1.LabelName] = "other" }} {
+	for _, change := range []func(*appsv1.Deployment){func(*appsv1.Deployment) {},
+		func(d *appsv1.Deployment) { d.Labels[v1alpha1.LabelName] = "other" }} {
 		events.Events = nil
 		storeDeployment(t, s, change)
 		if _, err := reconcileOnce(t, r); err != nil {
@@ -269,7 +274,7 @@ func TestRestoredDefaultCausesNoEvent(t *testing.T) {
 	}
 }
 
-// TestBudgetWhateverTheStatusTells: a conflict that somebody wrote into the status, and that never goes, allows no write.
+// A false conflict that another client keeps in the status does not allow additional writes.
 func TestWriteBudgetIgnoresConflictsInStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
@@ -286,7 +291,7 @@ func TestWriteBudgetIgnoresConflictsInStatus(t *testing.T) {
 	}
 }
 
-// TestChildBeforeFlappingStatus: whatever keeps changing the status, a child that was deleted comes back at once.
+// A deleted child is re-created at once, even if a flapping status has exhausted its own budget.
 func TestFlappingStatusDoesNotDelayChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
@@ -316,7 +321,7 @@ func TestFlappingStatusDoesNotDelayChild(t *testing.T) {
 	}
 }
 
-// TestC9: an order that somebody keeps changing is restored a few times, then left alone and told, also by the next process.
+// The operator restores the order of a list a few times, then stops and reports it. A restart does not reset the limit.
 func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
@@ -342,7 +347,7 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 		t.Errorf("Synced: %+v", synced)
 	}
 
-	// Nor does an autoscaler begin it anew.
+	// A new replica count, as an autoscaler sets it, does not reset the limit.
 	s.requests = nil
 	s.cached["Application"].(*v1alpha1.Application).Generation++
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(7))
@@ -358,7 +363,7 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectRequests(t, s)
-	// Another spec is a new try.
+	// A new spec resets the limit.
 	s.cached["Application"].(*v1alpha1.Application).Generation++
 	s.cached["Application"].(*v1alpha1.Application).Spec.Image = "other"
 	storeDeployment(t, s, sorted)
@@ -367,20 +372,20 @@ func TestReorderedListIsRestoredOnlyFewTimes(t *testing.T) {
 	}
 }
 
-// drifts returns how many children of a kind were counted as changed by others.
+// drifts returns the value of the drift counter for a kind.
 func drifts(t *testing.T, r *Reconciler, kind string) float64 {
 	t.Helper()
 	counted, _ := fixture.Gather(t, r.Metrics.DriftRepaired)
 	return counted["application_operator_drift_repaired_total "+kind]
 }
 
-// TestRestoredWhateverElseIsWrong: the other child, or a field that is left to another manager, has nothing to do with it.
+// A restored field is reported and counted even while the Service fails and another field is yielded.
 func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 	r, s, events := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)
 	app.Spec.ConflictPolicy, app.Spec.Replicas = v1alpha1.ConflictYield, new(int32(3))
 	s.fails["apply Service"] = fixture.OverQuota()
-	// show makes the cache show a Deployment whose replicas are 5, whoever owns them, and a change.
+	// show stores a Deployment with 5 replicas, which owner owns unless it is empty, and with the given change.
 	show := func(owner string, change func(*appsv1.Deployment)) {
 		t.Helper()
 		desiredReplicas := app.Spec.Replicas
@@ -419,7 +424,8 @@ func TestRestoredFieldIsReportedDespiteOtherProblems(t *testing.T) {
 				restored = append(restored, events.Notes[i])
 			}
 		}
-		if (len(restored) == 1) != (step.reported != "") || step.reported != "" && (!strings.Contains(restored[0], step.reported) || strings.Contains(restored[0], "replicas")) {
+		if (len(restored) == 1) != (step.reported != "") ||
+			step.reported != "" && (!strings.Contains(restored[0], step.reported) || strings.Contains(restored[0], "replicas")) {
 			t.Errorf("%s: Events %q", step.name, restored)
 		}
 		if got := drifts(t, r, "Deployment"); got != step.drifts {

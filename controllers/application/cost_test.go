@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestCostOfMadeUpOwners: whoever may write an Application may fill its managedFields with anything. Decoded, that takes dozens of times
-// its size, in each worker.
+// Any client that may write an Application can fill its managedFields with arbitrary data. Decoding that would take
+// dozens of times its size, in each worker.
 func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
 	largeFields := `{"v:[` + strings.Repeat(`{\"\":0},`, 20_000) + `0]":{}}`
 	for _, place := range []string{`{"f:status":%s}`, `{"f:spec":%s}`, `{"f:metadata":{"f:finalizers":%s}}`} {
@@ -45,10 +45,10 @@ func TestOversizedManagedFieldsOfApplicationAreNotDecoded(t *testing.T) {
 	}
 }
 
-// oversizedEntry is an entry that is too large to be decoded.
+// oversizedEntry is a managedFields entry that is too large to decode.
 var oversizedEntry = fixture.OwnedFields("made-up", byApply, `{"f:spec":{"v:[`+strings.Repeat(`{\"\":0},`, 40_000)+`0]":{}}}`)
 
-// withOversizedEntry adds that entry to the answer for a Deployment.
+// withOversizedEntry adds oversizedEntry to the response for a Deployment.
 func withOversizedEntry(applied []byte) []byte {
 	object := appsv1.Deployment{}
 	if json.Unmarshal(applied, &object) != nil || object.Kind != "Deployment" {
@@ -62,7 +62,7 @@ func withOversizedEntry(applied []byte) []byte {
 	return response
 }
 
-// TestMadeUpOwnersOfChild: an oversized entry is not decoded, even if it is added after the cache was read and shows only in the answer.
+// An oversized entry is not decoded, even if it was added after the cache was read and appears only in the response.
 func TestOversizedManagedFieldsOfChildAreReported(t *testing.T) {
 	for _, cached := range []bool{true, false} {
 		r, s := appAtRest(t, false)
@@ -78,8 +78,8 @@ func TestOversizedManagedFieldsOfChildAreReported(t *testing.T) {
 	}
 }
 
-// BenchmarkWrites measures reconciles that write, without what the client and the API server add, and the first one after a
-// restart, which does not.
+// BenchmarkWrites measures reconciles that write, and the first reconcile after a restart, which does not. It excludes
+// the cost of the client and the API server.
 func BenchmarkWrites(b *testing.B) {
 	for _, c := range []struct {
 		name     string
@@ -89,7 +89,8 @@ func BenchmarkWrites(b *testing.B) {
 		{"create", func(r *Reconciler, s *server, _ int) {
 			r.memories.of = nil
 			app := fixture.App()
-			app.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: byApply, FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)}}
+			app.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: byApply,
+				FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)}}
 			s.cached["Application"] = app
 			delete(s.cached, "Deployment")
 			delete(s.cached, "Service")

@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestInvalidPartial: neither child is touched, whichever the partial object is of, and nothing is left to be tried again.
+// An invalid partial object of either kind blocks the writes to both children, and schedules no retry.
 func TestInvalidPartialObjectBlocksAllChildren(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -41,7 +41,7 @@ func TestInvalidPartialObjectBlocksAllChildren(t *testing.T) {
 	}
 }
 
-// TestInvalidPartialOfStranger: what an object reports that is not the Application's is not reported as its own.
+// Even with an invalid spec, the status does not include that of a Deployment that the Application does not control.
 func TestInvalidSpecOmitsStatusOfForeignDeployment(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app, foreign := fixture.App(), fixture.Deployment()

@@ -16,15 +16,15 @@ import (
 	"mycompany.io/application-operator/controllers/internal/status"
 )
 
-// schedule picks the earliest retry of the Application and its children. It returns the error only if it is the operator's own, because
-// controller-runtime logs it and counts it for the alerts.
+// schedule requeues the Application for the earliest retry of itself and its children. It returns err only if an
+// administrator should see it, because controller-runtime logs a returned error and counts it for the alerts.
 func (r *Reconciler) schedule(app *v1alpha1.Application, mem *memory, started time.Time, err error) (ctrl.Result, error) {
 	result := r.record(app, &mem.statusRetry, err)
 	now := r.Clock.Now()
 	mem.pickNext(started, now)
 	switch {
 	case err == nil, errors.As(err, new(*pace.ThrottledError)):
-	case outcome.IsTooLarge(err): // an Event tells the author
+	case outcome.IsTooLarge(err): // an Event reports it to the user
 	case outcome.IsLostRace(err) && result.Deferred(): // if it persists for one resourceVersion, a proxy or webhook is at fault
 	default:
 		return ctrl.Result{}, err
@@ -32,8 +32,8 @@ func (r *Reconciler) schedule(app *v1alpha1.Application, mem *memory, started ti
 	return ctrl.Result{RequeueAfter: mem.untilNext(now)}, nil
 }
 
-// record updates a retry of the Application itself with the outcome of a write, and returns that outcome. A race that is lost against a
-// new edit starts the count again.
+// record updates a back-off of the Application itself with the outcome of a write, and returns that outcome. A race
+// that is lost at a new resourceVersion resets the back-off.
 func (r *Reconciler) record(app *v1alpha1.Application, retry *pace.Retry, err error) *outcome.Result {
 	result := (&outcome.Result{Kind: v1alpha1.Kind, Name: app.Name}).Fail(err)
 	var version [sha256.Size]byte
@@ -56,18 +56,18 @@ func (r *Reconciler) reportFailure(ctx context.Context, app *v1alpha1.Applicatio
 	if failed.Kind != v1alpha1.Kind || failed.Err == nil || failed.Outcome == outcome.Throttled {
 		return err
 	}
-	if err != nil || outcome.Classify(failed.Err) == outcome.FailureTransient { // only the log can show it
+	if err != nil || outcome.Classify(failed.Err) == outcome.FailureTransient { // the status does not report this failure, so it must be logged
 		return errors.Join(err, failed.Err)
 	}
 	return nil
 }
 
-// reportPanic reports a panic in the status and lets it continue, so that controller-runtime logs and counts it.
+// reportPanic reports a panic in the status and then panics again, so that controller-runtime logs and counts it.
 func (r *Reconciler) reportPanic(ctx context.Context, app *v1alpha1.Application, mem *memory, started time.Time) {
 	if fault := recover(); fault != nil {
 		failed := r.record(app, &mem.statusRetry, outcome.ErrPanicked)
 		mem.pickNext(started, r.Clock.Now())
-		_ = r.reportFailure(ctx, app, mem, failed) // the panic is the error
+		_ = r.reportFailure(ctx, app, mem, failed) // the panic takes precedence over this error
 		panic(fault)
 	}
 }

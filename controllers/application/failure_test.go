@@ -16,8 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReportFailureTwice: a status that differed at each report of one failure would be a write, and that an event, and
-// that the next report.
+// If the status differed at each report of one failure, each write would cause an event, and each event another write.
 func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()
@@ -27,7 +26,7 @@ func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 		Manager: "dashboard", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "status",
 		APIVersion: v1alpha1.SchemeGroupVersion.String(), FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:phase":{}}}`),
 	}
-	// report returns the status that is applied while others hold fields of the status that the operator applied before.
+	// report returns the status that the operator applies while the given entries own fields of the status.
 	report := func(others ...metav1.ManagedFieldsEntry) v1alpha1.ApplicationStatus {
 		t.Helper()
 		own := app.Status.DeepCopy()
@@ -38,7 +37,8 @@ func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 		}
 		app.ManagedFields = others
 		recordOwner(t, app, intent)
-		if err := r.reportFailure(t.Context(), app, memoryFor(r, app), (&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
+		if err := r.reportFailure(t.Context(), app, memoryFor(r, app),
+			(&outcome.Result{Kind: v1alpha1.Kind}).Fail(fixture.DeniedByRBAC())); err != nil {
 			t.Fatalf("returned %v", err)
 		}
 		app.Status = fixture.AsStored(t, s.status)
@@ -59,10 +59,9 @@ func TestRepeatedFailureGivesSameStatus(t *testing.T) {
 	}
 }
 
-// TestPanic: whatever fault of the operator a spec brings to light, users are told.
 func TestPanicIsReportedInStatus(t *testing.T) {
 	r, s, _ := newReconciler(t)
-	r.Intents.Types = nil // the first look at what the spec wants is a nil dereference
+	r.Intents.Types = nil // building the desired state dereferences nil
 	defer func() {
 		if recover() == nil {
 			t.Error("the panic did not reach controller-runtime")

@@ -34,9 +34,10 @@ func (r *Reconciler) syncFinalizer(ctx context.Context, app *v1alpha1.Applicatio
 	return failed
 }
 
-// updateFinalizer returns a conflict if another manager has applied an empty list of finalizers, and so owns the list as a whole. If children
-// exist, they would be deleted with the Application, so the finalizer is patched into the list instead. That takes no value from the other
-// manager, and its next apply leaves the finalizer in place.
+// updateFinalizer adds or removes the finalizer. It returns a conflict if another manager has applied an empty list of
+// finalizers, and so owns the list as a whole. If children exist, however, they would be deleted with the Application,
+// so the finalizer is patched into the list instead. The patch takes no value from the other manager, whose next apply
+// leaves the finalizer in place.
 func (r *Reconciler) updateFinalizer(ctx context.Context, app *v1alpha1.Application, mem *memory) ([]ownership.Conflict, error) {
 	needed := app.Spec.DeletionPolicy == v1alpha1.DeletionOrphan
 	conflicts, err := r.applyFinalizer(ctx, app, mem, needed)
@@ -64,7 +65,7 @@ func (r *Reconciler) applyFinalizer(ctx context.Context, app *v1alpha1.Applicati
 	live.Status = v1alpha1.ApplicationStatus{}
 	if needed {
 		config.WithFinalizers(v1alpha1.Finalizer)
-		live.ResourceVersion = "" // adding it is safe at any version, and must not lose against every edit
+		live.ResourceVersion = "" // adding the finalizer is safe at any version, and must not fail at every concurrent edit
 	}
 	applier := &ssa.Applier{Client: r.Client, Types: r.Types, FieldManager: record.Finalizer.Name}
 	intent, err := applier.Intent(config)
@@ -89,8 +90,10 @@ func (r *Reconciler) applyFinalizer(ctx context.Context, app *v1alpha1.Applicati
 	return result.Conflicts, nil
 }
 
-// patchFinalizers changes the list of finalizers where an apply cannot.
-func (r *Reconciler) patchFinalizers(ctx context.Context, app *v1alpha1.Application, mem *memory, patchOf func(*v1alpha1.Application) ([]byte, error)) error {
+// patchFinalizers changes the list of finalizers with a JSON patch, for the cases that an apply cannot handle.
+func (r *Reconciler) patchFinalizers(
+	ctx context.Context, app *v1alpha1.Application, mem *memory, patchOf func(*v1alpha1.Application) ([]byte, error),
+) error {
 	patch, err := patchOf(app)
 	if err != nil {
 		return err
@@ -105,8 +108,9 @@ func (r *Reconciler) patchFinalizers(ctx context.Context, app *v1alpha1.Applicat
 	return nil
 }
 
-// finalize orphans the children of an Application that is being deleted, removes the finalizer, and reports what the deletion still waits
-// for. Each step checks whether it is done, so a crash between two steps loses nothing. No child is applied: it would outlive the Application.
+// finalize orphans the children of an Application that is being deleted, removes the finalizer, and reports the
+// remaining finalizers and children in the status. Each step is idempotent, so a crash between two steps loses nothing.
+// It applies no child, because that child would outlive the Application.
 //
 // If the policy became Orphan during the deletion, the finalizer can no longer be added. The children are still orphaned, as long as another
 // finalizer keeps the Application.

@@ -16,7 +16,7 @@ import (
 
 const finalizerField = `{"f:metadata":{"f:finalizers":{"v:\"application.mycompany.io/orphan\"":{}}}}`
 
-// orphaningApp returns an Application that orphans its children and has the finalizer for that.
+// orphaningApp returns an Application with deletionPolicy Orphan and the operator's finalizer.
 func orphaningApp() *v1alpha1.Application {
 	app := fixture.App()
 	app.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
@@ -25,7 +25,7 @@ func orphaningApp() *v1alpha1.Application {
 	return app
 }
 
-// TestFinalizerIsApplied exactly when the operator's own part of the record, or the list, is not as wanted.
+// The finalizer is applied if and only if the list, or the operator's entry in managedFields, differs from the desired state.
 func TestFinalizerIsAppliedOnlyWhenItDiffers(t *testing.T) {
 	old := fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, byApply, finalizerField)
 	old.APIVersion = "application.mycompany.io/v1alpha0"
@@ -61,7 +61,7 @@ func TestFinalizerIsAppliedOnlyWhenItDiffers(t *testing.T) {
 	}
 }
 
-// TestPatchedFinalizerIsDropped: without an operator it would keep the Application from being deleted.
+// A leftover finalizer would block the deletion of the Application once the operator is uninstalled.
 func TestPatchedFinalizerIsDropped(t *testing.T) {
 	for manager, want := range map[string]bool{v1alpha1.FieldManagerFinalizer: true, "before-first-apply": true, "backup": false} {
 		r, s, _ := newReconciler(t)
@@ -77,7 +77,7 @@ func TestPatchedFinalizerIsDropped(t *testing.T) {
 	}
 }
 
-// TestFinalizerComesFirst: what follows in the same reconcile goes by the version that the finalizer made.
+// The finalizer is applied before the children, and the status is applied to the resourceVersion that results.
 func TestFinalizerIsAppliedFirst(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaningApp()
@@ -95,7 +95,7 @@ func TestFinalizerIsAppliedFirst(t *testing.T) {
 	}
 }
 
-// TestContestedFinalizerIsNoError: the user has to resolve it, which causes an event.
+// A conflict on the finalizer needs no retry: the user has to resolve it, and that causes an event.
 func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaningApp()
@@ -122,12 +122,12 @@ func TestFinalizerConflictIsReportedWithoutRetry(t *testing.T) {
 	}
 }
 
-// TestLostRaceThatLasts: what answers 404 or 409 for ever is a proxy or a webhook, and not a cache that is behind.
+// A 404 or 409 that persists comes from a proxy or a webhook, not from a stale cache, so it is returned as an error.
 func TestPersistentLostRaceBecomesError(t *testing.T) {
 	for _, c := range []struct {
 		request  string
 		response error
-		quiet    int // tries before the error is the operator's
+		quiet    int // the number of attempts before the error is returned
 	}{
 		{"apply status", fixture.Answered(404, metav1.StatusReasonNotFound, "no such page"), 2},
 		{"apply status", fixture.StaleVersion(), 2},
@@ -143,8 +143,9 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 		s.store(app)
 		s.fails[c.request] = c.response
 		for n := range 5 {
-			for range 3 { // events make it no worse
-				if next, err := reconcileOnce(t, r); (err == nil) != (n < c.quiet) || err == nil && next == 0 || err != nil && !strings.Contains(err.Error(), c.response.Error()) {
+			for range 3 { // events do not count as further failures
+				if next, err := reconcileOnce(t, r); (err == nil) != (n < c.quiet) || err == nil && next == 0 ||
+					err != nil && !strings.Contains(err.Error(), c.response.Error()) {
 					t.Errorf("%s, %v: attempt %d: retry in %s, %v", c.request, c.response, n, next, err)
 				}
 			}
@@ -156,7 +157,7 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 	}
 }
 
-// TestRefusedFinalizerHoldsUpNoChild: however often it was refused, the children are written as soon as it gets through.
+// However often the finalizer was rejected, the children are applied as soon as it is accepted.
 func TestRejectedFinalizerDoesNotUseBudgetOfChildren(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := orphaningApp()
@@ -180,14 +181,15 @@ func TestRejectedFinalizerDoesNotUseBudgetOfChildren(t *testing.T) {
 	expectRequests(t, s, "apply Application", "apply Deployment", "apply Service", "apply status")
 }
 
-// deniedAs is the answer to what a webhook denies with a code of its choice.
+// deniedAs returns a webhook's denial with the given status code.
 func deniedAs(code int32) error {
 	return fixture.Answered(code, metav1.StatusReasonConflict, `admission webhook "freeze.example.com" denied the request: no`)
 }
 
-// TestFinalizerOfApplicationThatIsGone: its children are none of the operator's business any more.
+// No child is applied after the apply of the finalizer shows that the Application was deleted or replaced.
 func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
-	for name, response := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), "replaced": fixture.UIDMismatch()} {
+	for name, response := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"),
+		"replaced": fixture.UIDMismatch()} {
 		r, s, _ := newReconciler(t)
 		app := orphaningApp()
 		app.Finalizers, app.ManagedFields = nil, nil
@@ -220,8 +222,8 @@ func TestDropFinalizer(t *testing.T) {
 	}
 }
 
-// TestR14: without the operator's finalizer, nothing is left to do but to say what the Application waits for, and to release children that
-// are to stay since the policy was changed during the deletion.
+// Without the operator's finalizer, the deletion only reports the remaining finalizers. It still orphans the children
+// if the policy became Orphan during the deletion.
 func TestDeletionWithoutOwnFinalizer(t *testing.T) {
 	for _, c := range []struct {
 		policy   v1alpha1.DeletionPolicy
@@ -245,13 +247,13 @@ func TestDeletionWithoutOwnFinalizer(t *testing.T) {
 		}
 		expectRequests(t, s, c.requests...)
 		ready := fixture.Condition(t, s.status, v1alpha1.ConditionReady)
-		if ready.Status != metav1.ConditionFalse || ready.Reason != v1alpha1.ReasonTerminating || !strings.Contains(ready.Message, "example.com/backup") {
+		if ready.Status != metav1.ConditionFalse || ready.Reason != v1alpha1.ReasonTerminating ||
+			!strings.Contains(ready.Message, "example.com/backup") {
 			t.Errorf("%s: Ready: %+v", c.policy, ready)
 		}
 	}
 }
 
-// TestDeletionThatHangs: users are told which object the operator cannot release.
 func TestBlockedDeletionNamesTheObject(t *testing.T) {
 	for request, want := range map[string]string{
 		"patch Service":     "release Service web. Writing Service web is forbidden by admission webhook",
@@ -283,7 +285,7 @@ func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
 	expectRequests(t, s, "patch Deployment", "patch Service", "patch Application")
 }
 
-// TestFailureIsReported: what keeps the operator from the children is all that can be said, and what was said of them stays.
+// A failure of the finalizer is reported in Ready and Synced, and the conditions about the children keep their last value.
 func TestFinalizerFailureIsReported(t *testing.T) {
 	earlier := metav1.NewTime(fixture.Start.Add(-time.Hour).Truncate(time.Second))
 	app := orphaningApp()
@@ -329,7 +331,8 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 			if !c.reported {
 				return
 			}
-			if s.status.Phase != v1alpha1.PhaseFailed || s.status.ObservedGeneration != app.Generation || !strings.HasPrefix(s.status.Message, "The Application cannot be reconciled. ") {
+			if s.status.Phase != v1alpha1.PhaseFailed || s.status.ObservedGeneration != app.Generation ||
+				!strings.HasPrefix(s.status.Message, "The Application cannot be reconciled. ") {
 				t.Errorf("phase %s of generation %d: %s", s.status.Phase, s.status.ObservedGeneration, s.status.Message)
 			}
 			for conditionType, want := range map[string]metav1.ConditionStatus{
@@ -345,7 +348,7 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 	}
 }
 
-// TestContestedFinalizerProtectsChildren: once there are children to lose, the finalizer is added to the empty list that somebody owns.
+// If there are children to protect, the finalizer is patched into an empty list that another manager owns.
 func TestConflictingFinalizerIsPatchedIfChildrenExist(t *testing.T) {
 	for _, hasChildren := range []bool{false, true} {
 		r, s, _ := newReconciler(t)

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestHangingIsTold: a child whose apply takes all the time that a reconcile has does not keep the status from being written.
+// The status is still written if the apply of a child hangs until its timeout.
 func TestHangingApplyIsReported(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s, _ := newReconciler(t)
@@ -49,10 +49,10 @@ func TestHangingApplyIsReported(t *testing.T) {
 	})
 }
 
-// TestRefusedTurn: an Application of a slow namespace that gets no turn asks again.
+// An Application in a slow namespace is requeued if it gets no turn.
 func TestApplicationWithoutTurnIsRequeued(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		r, s, _ := newReconciler(t) // one at a time
+		r, s, _ := newReconciler(t) // slow namespaces get one turn at a time
 		other := client.ObjectKey{Namespace: fixture.WebKey.Namespace, Name: "hangs"}
 		r.Turns.Take(other)
 		time.Sleep(3 * time.Second)

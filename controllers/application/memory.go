@@ -16,10 +16,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/report"
 )
 
-// memory is the state that the process keeps for one Application. Nothing of it is stored: after a restart it is computed again. Results
-// are keyed by digests of content, because generations and resourceVersions repeat after an etcd restore.
+// memory is the state that the process keeps for one Application. It is not persisted, and is rebuilt after a restart.
+// Results are keyed by digests of content, because generations and resourceVersions repeat after an etcd restore.
 //
-// Only the reconcile of the Application writes it, and there is one at a time.
+// Only the reconcile of the Application writes it, and at most one such reconcile runs at a time.
 type memory struct {
 	uid      types.UID
 	children child.Memory
@@ -27,7 +27,8 @@ type memory struct {
 	pods     pods.Memory
 	// The children, the status and the finalizer have separate budgets, so that none of them can use up another's.
 	finalizerBudget pace.Budget
-	// finalizerRetry is the back-off of the finalizer, and statusRetry that of the status and of the operator's own errors.
+	// finalizerRetry is the back-off of the finalizer. statusRetry is the back-off of the status and of the operator's
+	// own errors.
 	finalizerRetry, statusRetry pace.Retry
 	// next is the time of the next reconcile, or nil if that waits for an event. The work queue reads it concurrently.
 	next atomic.Pointer[time.Time]
@@ -40,7 +41,8 @@ func (m *memory) fill(options pace.WriteBudget, spec [sha256.Size]byte) {
 	m.reported.Budget.Fill(options, spec)
 }
 
-// pickNext sets next to the earliest retry. One that was already due when the reconcile started belongs to a stage that was not reached.
+// pickNext sets next to the earliest retry. It ignores a retry that was already due when the reconcile started, because
+// that retry belongs to a stage that was not reached.
 func (m *memory) pickNext(started, now time.Time) {
 	times := append(m.children.Retries(), m.finalizerRetry.At(), m.statusRetry.At(), m.pods.Next())
 	if _, wait := m.children.Budget.Cause(now); wait > 0 {

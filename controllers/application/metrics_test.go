@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// counterDeltas returns the counters that grew from one gathering to the next.
+// counterDeltas returns the increase of each counter that changed between two scrapes.
 func counterDeltas(before, after map[string]float64) map[string]float64 {
 	grown := map[string]float64{}
 	for series, value := range after {
@@ -42,7 +42,7 @@ func TestReconcileIsCounted(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			maps.Copy(s.fails, c.fails)
 			before, _ := fixture.Gather(t, r.Metrics.Collectors()...)
-			_, _ = reconcileOnce(t, r) // TestReconcileErrors is about what it returns
+			_, _ = reconcileOnce(t, r) // TestReconcileErrors checks the return values
 			after, _ := fixture.Gather(t, r.Metrics.Collectors()...)
 			if diff := cmp.Diff(c.want, counterDeltas(before, after)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestMutated: a webhook pins the tag of an image to what it means at the time, and a policy changes a variable. What they made of
-// a spec stays for as long as the spec and they do.
+// A webhook pins an image tag to its current digest, and a policy changes a variable. The mutated values are kept while
+// the spec, the webhook and the policy stay the same.
 func TestMutatedValuesAreKept(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	pin := func(digest string) func([]byte) []byte {
@@ -106,8 +106,8 @@ func TestMutatedValuesAreKept(t *testing.T) {
 	}
 }
 
-// TestPinnedImageAfterRestart: a webhook pins tags, and both have been pushed again. The status tells a new process which spec the pods are of,
-// whatever else there was to tell.
+// A webhook pins image tags, and the tags have been pushed again. After a restart, status.mutationDigest identifies the
+// spec that the pods run, regardless of the other problems that the status reports.
 func TestPinnedImageAfterRestart(t *testing.T) {
 	const first, second = "registry.example/web:1", "registry.example/web:2"
 	setSyncedReason := func(app *v1alpha1.Application, reason string) {
@@ -149,11 +149,13 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 			setSyncedReason(app, v1alpha1.ReasonFieldConflict)
 		}, first, v1alpha1.ReasonFieldsMutated},
 		{"another webhook denies every change, as in a freeze", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
-			s.fails["try Deployment"] = apierrors.NewForbidden(appsv1.Resource("deployments"), "web", errors.New(`admission webhook "freeze" denied the request: not today`))
+			s.fails["try Deployment"] = apierrors.NewForbidden(appsv1.Resource("deployments"), "web",
+				errors.New(`admission webhook "freeze" denied the request: not today`))
 		}, "", v1alpha1.ReasonFieldsMutated},
 		{"the spec is invalid without the webhook's mutation", func(s *server, _ *v1alpha1.Application, _ *appsv1.Deployment) {
 			s.fails["try Deployment"] = apierrors.NewInvalid(appsv1.SchemeGroupVersion.WithKind("Deployment").GroupKind(), "web",
-				field.ErrorList{field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("image"), first, "must have a digest")})
+				field.ErrorList{field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("image"),
+					first, "must have a digest")})
 		}, "", v1alpha1.ReasonInvalid},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -173,7 +175,7 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 			s.store(app)
 			user.reconcile()
 			if !s.received("apply Deployment") {
-				sent = "" // by a dry run at most
+				sent = "" // only a dry run can have sent an image
 			}
 			if got := fixture.Condition(t, s.status, v1alpha1.ConditionSynced).Reason; sent != c.want || got != c.reason {
 				t.Errorf("applied %q, and Synced has the reason %s; want %q, %s (%v)", sent, got, c.want, c.reason, s.requests)
@@ -182,7 +184,8 @@ func TestPinnedImageAfterRestart(t *testing.T) {
 	}
 }
 
-// TestHandOverBesideMutation: nothing but the replicas changes, and that is denied. What a webhook keeps changing is no edit to apply before.
+// Only the replicas change, and the hand-over is denied. A field that a webhook mutates is not a pending change, so
+// nothing else is applied.
 func TestDeniedHandOverDoesNotApplyMutatedFields(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	user := testUser{t, r, s}
@@ -198,7 +201,7 @@ func TestDeniedHandOverDoesNotApplyMutatedFields(t *testing.T) {
 	user.expectSynced(metav1.ConditionFalse, v1alpha1.ReasonForbidden, "hand over Deployment")
 }
 
-// TestPinnedImageBesideIgnoredField: the API server drops a variable each time, as it does with fields whose feature is off.
+// The pinned image is kept even if the API server drops another field at each apply, as it does for a disabled feature.
 func TestPinnedImageBesideIgnoredField(t *testing.T) {
 	const tag = "registry.example/web:1"
 	r, s, _ := newReconciler(t)
@@ -222,7 +225,7 @@ func TestPinnedImageBesideIgnoredField(t *testing.T) {
 	}
 }
 
-// pinned returns what pins the tag of a Deployment's image to a digest, and notes down the image that was sent.
+// pinned returns a mutation that appends *digest to the image of a Deployment, and stores the image of the request in *sent.
 func pinned(digest, sent *string) func(applied []byte) []byte {
 	return func(applied []byte) []byte {
 		object := appsv1.Deployment{}

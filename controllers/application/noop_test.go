@@ -27,7 +27,8 @@ const (
 	somePartialService = `{"metadata": {"annotations": {"example.com/scheme": "internal"}}, "spec": {"ports": [{"name": "metrics", "port": 9090}]}}`
 )
 
-// atRest makes the server hold app and children that are just as it wants them, each with a record of owners that says so.
+// atRest stores app with a current status and with children that match its spec, each with the operator's entry in
+// managedFields.
 func atRest(t testing.TB, r *Reconciler, s *server, app *v1alpha1.Application) {
 	t.Helper()
 	for kind, live := range map[string]client.Object{"Deployment": &appsv1.Deployment{}, "Service": &corev1.Service{}} {
@@ -53,7 +54,7 @@ func atRest(t testing.TB, r *Reconciler, s *server, app *v1alpha1.Application) {
 		t.Fatal(err)
 	}
 	recordOwner(t, app, intent)
-	app.ResourceVersion = "2000" // later than what the server answered
+	app.ResourceVersion = "2000" // newer than any response of the fake server
 	s.requests = nil
 }
 
@@ -80,8 +81,7 @@ func appAtRest(t testing.TB, partial bool) (*Reconciler, *server) {
 	return r, s
 }
 
-// TestNoOp: what is as wanted needs no request, with and without partial objects, even by an operator that has just
-// started.
+// Children that match the spec cause no request, with or without partial objects, even right after a restart.
 func TestMatchingChildrenCauseNoRequest(t *testing.T) {
 	for _, partial := range []bool{false, true} {
 		r, s := appAtRest(t, partial)
@@ -95,8 +95,8 @@ func TestMatchingChildrenCauseNoRequest(t *testing.T) {
 	}
 }
 
-// maxNoOpAllocations bounds what a reconcile allocates that finds nothing to do. Nearly all are of that kind. Some 325 are usual;
-// the race detector has pools forget things at random, which takes some 50 more.
+// maxNoOpAllocations bounds the allocations of a reconcile that has nothing to do, which is by far the most common
+// kind. About 325 are usual. The race detector adds about 50, because it makes sync.Pool drop items at random.
 const maxNoOpAllocations = 400
 
 func TestNoOpAllocations(t *testing.T) {
@@ -112,8 +112,8 @@ func TestNoOpAllocations(t *testing.T) {
 	}
 }
 
-// BenchmarkNoOp measures a reconcile that finds nothing to do, with and without partial objects, and what it would cost to
-// work out at each reconcile what is wanted.
+// BenchmarkNoOp measures a reconcile that has nothing to do, with and without partial objects. The "not-remembered"
+// cases show the cost of building the desired state at each reconcile.
 func BenchmarkNoOp(b *testing.B) {
 	for _, c := range []struct {
 		name            string
@@ -147,7 +147,7 @@ func memoryFor(r *Reconciler, app *v1alpha1.Application) *memory {
 	return mem
 }
 
-// desiredBy returns what app wants of its children.
+// desiredBy returns the desired state of the children of app.
 func desiredBy(t testing.TB, r *Reconciler, app *v1alpha1.Application) *child.Desired {
 	t.Helper()
 	want, err := r.Intents.For(app)
@@ -157,7 +157,7 @@ func desiredBy(t testing.TB, r *Reconciler, app *v1alpha1.Application) *child.De
 	return want
 }
 
-// intentOf returns what app wants of a child.
+// intentOf returns the intent for the child of the given kind.
 func intentOf(t testing.TB, app *v1alpha1.Application, kind string) *ownership.Intent {
 	t.Helper()
 	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), app)
@@ -167,7 +167,7 @@ func intentOf(t testing.TB, app *v1alpha1.Application, kind string) *ownership.I
 	return intents[kind]
 }
 
-// statusIntent returns what the operator applies of a status.
+// statusIntent returns the intent with which the operator applies a status.
 func statusIntent(r *Reconciler, app *v1alpha1.Application, status *v1alpha1.ApplicationStatus) (*ownership.Intent, error) {
 	config, err := desired.Status(app, status)
 	if err != nil {

@@ -15,14 +15,15 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestOrphan: which children are let go, and which are missed, when an Application that orphans them is deleted.
+// When an Application with deletionPolicy Orphan is deleted, its children are orphaned, and an Event names those that
+// were already deleted.
 func TestDeletionOrphansChildren(t *testing.T) {
 	withoutOwner := func(child client.Object) { child.SetOwnerReferences(nil) }
 	for _, c := range []struct {
 		name    string
 		change  func(app *v1alpha1.Application, s *server)
 		patched []string
-		lost    string // the children that the Event names, or none
+		lost    string // the children that the Event names; empty for no Event
 	}{
 		{"both children exist", func(*v1alpha1.Application, *server) {}, []string{"patch Deployment", "patch Service"}, ""},
 		{"the cache misses both children", func(_ *v1alpha1.Application, s *server) {
@@ -52,15 +53,17 @@ func TestDeletionOrphansChildren(t *testing.T) {
 			[]string{"patch Service"}, ""},
 		{"the Deployment has another controller and the operator's claims", func(_ *v1alpha1.Application, s *server) {
 			s.stored["Deployment"].GetOwnerReferences()[0].UID = "other"
-			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:spec":{"f:replicas":{}}}`)})
+			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager,
+				byApply, `{"f:spec":{"f:replicas":{}}}`)})
 		}, []string{"patch Service"}, ""},
 		{"the Deployment has no controller", func(_ *v1alpha1.Application, s *server) { withoutOwner(s.stored["Deployment"]) }, []string{"patch Service"}, ""},
 		{"the Deployment is already orphaned", func(_ *v1alpha1.Application, s *server) {
 			withoutOwner(s.stored["Deployment"])
-			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:metadata":{"f:labels":{"f:owner":{}}}}`)})
+			s.stored["Deployment"].SetManagedFields([]metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager,
+				byApply, `{"f:metadata":{"f:labels":{"f:owner":{}}}}`)})
 		}, []string{"patch Service"}, ""},
 		{"the garbage collector orphaned the Deployment, but left the operator's claims", func(app *v1alpha1.Application, s *server) {
-			app.Status.Conditions[0].Status = metav1.ConditionFalse // for a conflict
+			app.Status.Conditions[0].Status = metav1.ConditionFalse // as during a conflict
 			withoutOwner(s.stored["Deployment"])
 			s.stored["Deployment"].SetManagedFields(claimedAt(app.CreationTimestamp.Time))
 		}, []string{"patch Deployment", "patch Service"}, ""},
@@ -84,15 +87,16 @@ func TestDeletionOrphansChildren(t *testing.T) {
 			switch {
 			case c.lost == "" && len(events.Events) > 0:
 				t.Errorf("Events %v: %v", events.Events, events.Notes)
-			case c.lost != "" && (len(events.Events) != 1 || events.Events[0] != "Warning ChildrenLost" || !strings.Contains(events.Notes[0], ": "+c.lost+".")):
+			case c.lost != "" && (len(events.Events) != 1 || events.Events[0] != "Warning ChildrenLost" ||
+				!strings.Contains(events.Notes[0], ": "+c.lost+".")):
 				t.Errorf("Events %v: %v, want that %s were lost", events.Events, events.Notes, c.lost)
 			}
 		})
 	}
 }
 
-// TestNotFoundIsDoubted: who answers 404 may be a load balancer. An Application that believes it goes, and its children with it. What becomes
-// of one child does not hold up the other.
+// A 404 may come from a load balancer. If the operator trusted it and removed the finalizer, the child would be deleted
+// with the Application. The failure of one child does not delay the other.
 func TestOrphaningVerifiesNotFound(t *testing.T) {
 	for _, listed := range []error{nil, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting")} {
 		r, s, events := newReconciler(t)
@@ -110,14 +114,14 @@ func TestOrphaningVerifiesNotFound(t *testing.T) {
 	}
 }
 
-// claimedAt returns the record of a child to which the operator last applied other fields than before at that time.
+// claimedAt returns managedFields in which the operator's entry has the given time.
 func claimedAt(at time.Time) []metav1.ManagedFieldsEntry {
 	entry := fixture.OwnedFields(v1alpha1.FieldManager, byApply, `{"f:spec":{"f:type":{}}}`)
 	entry.Time = new(metav1.NewTime(at))
 	return []metav1.ManagedFieldsEntry{entry}
 }
 
-// TestLostBesideAConflict: whatever else was wrong, a child that this process has seen is missed.
+// A child that this process has seen is reported as lost, even if the Application was not Synced.
 func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 	r, s, events := newReconciler(t)
 	app := orphaningApp()
@@ -139,7 +143,7 @@ func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 	}
 }
 
-// TestRefusedReleaseWaits: the pods go on running, and each change of theirs is an event.
+// The pods keep running, and each change of theirs causes an event. Those events must not repeat the rejected patch.
 func TestRejectedOrphaningBacksOff(t *testing.T) {
 	t.Run("a webhook denies the patch", func(t *testing.T) { expectOrphaningBacksOff(t, deniedAs(403)) })
 	t.Run("the API server is unavailable", func(t *testing.T) {
@@ -161,7 +165,7 @@ func expectOrphaningBacksOff(t *testing.T, response error) {
 			var err error
 			next, err = reconcileOnce(t, r)
 			if sent := pods == 0; sent && err != nil {
-				continue // controller-runtime plans the next try
+				continue // controller-runtime schedules the retry
 			}
 			if next == 0 || next > r.Pacer.Max || err != nil {
 				t.Fatalf("retry in %s, %v", next, err)

@@ -19,14 +19,14 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// testUser edits a spec, and sees what comes of it.
+// testUser edits the spec of an Application, and checks the result of the reconcile.
 type testUser struct {
 	*testing.T
 	r *Reconciler
 	s *server
 }
 
-// edit changes the spec and has the Application reconciled.
+// edit changes the spec and reconciles the Application.
 func (a testUser) edit(change func(*v1alpha1.ApplicationSpec)) {
 	a.Helper()
 	app := a.s.cached["Application"].(*v1alpha1.Application).DeepCopy()
@@ -41,7 +41,7 @@ func (a testUser) setPaused(paused bool) {
 	a.edit(func(spec *v1alpha1.ApplicationSpec) { spec.Paused = paused })
 }
 
-// reconcile has the Application reconciled, and shows its status.
+// reconcile reconciles the Application once, and stores its new status.
 func (a testUser) reconcile() {
 	a.Helper()
 	a.s.requests = nil
@@ -51,7 +51,7 @@ func (a testUser) reconcile() {
 	storeStatus(a.T, a.r, a.s)
 }
 
-// expectSynced compares the condition Synced, and the requests that were sent for children.
+// expectSynced checks the condition Synced, and the requests that were sent for children.
 func (a testUser) expectSynced(status metav1.ConditionStatus, reason string, requests ...string) {
 	a.Helper()
 	if got := fixture.Condition(a.T, a.s.status, v1alpha1.ConditionSynced); got.Status != status || got.Reason != reason {
@@ -62,8 +62,8 @@ func (a testUser) expectSynced(status metav1.ConditionStatus, reason string, req
 	}
 }
 
-// TestPinnedImage: a webhook pins the tag of an image to what it means at the time. Whatever happens while the spec wants the same pods,
-// they keep their image.
+// A webhook pins an image tag to its current digest. The pods keep that image as long as the pod template in the spec
+// is unchanged.
 func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	const tag = "registry.example/web:1.4"
 	r, s, _ := newReconciler(t)
@@ -76,7 +76,7 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 		return bytes.ReplaceAll(applied, []byte(tag+`"`), []byte(tag+digest+`"`))
 	}
 	env := []v1alpha1.EnvVar{{Name: "A", Value: new("a")}}
-	// show makes the cache show a Deployment where the operator owns these variables.
+	// show stores a Deployment in which the operator owns the given variables, and reconciles the Application.
 	show := func(owned []v1alpha1.EnvVar, change func(*appsv1.Deployment)) {
 		t.Helper()
 		spec := &s.cached["Application"].(*v1alpha1.Application).Spec
@@ -92,7 +92,7 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	show(env, func(*appsv1.Deployment) {})
 	digest = "@b"
 
-	// A pause, while others scale and label the Deployment, and the operator starts anew.
+	// During a pause, other clients scale and label the Deployment, and the operator restarts.
 	user.setPaused(true)
 	show(env, func(d *appsv1.Deployment) { d.Spec.Replicas, d.Labels["note"] = new(int32(7)), "mine" })
 	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated)
@@ -102,7 +102,7 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	user.setPaused(false)
 	user.expectSynced(metav1.ConditionTrue, v1alpha1.ReasonFieldsMutated, "try Deployment")
 
-	// A conflict about a variable, which its owner then removes.
+	// Another manager causes a conflict on a variable, and then removes the variable.
 	show(nil, func(d *appsv1.Deployment) {
 		d.Spec.Template.Spec.Containers[0].Env = []corev1.EnvVar{{Name: "A", Value: "x"}}
 		d.ManagedFields = append(d.ManagedFields, fixture.OwnedFields("kubectl", byUpdate,
@@ -117,8 +117,8 @@ func TestPinnedImageSurvivesPauseAndConflict(t *testing.T) {
 	}
 }
 
-// TestPausedWhereRefused: that others own what excludes the spec is known from the API server's refusal alone. It is told during a pause,
-// too, for as long as the spec and the child are the same.
+// Some conflicts are known only from the API server's rejection. They are still reported during a pause, as long as the
+// spec and the child are unchanged.
 func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 	for policy, want := range map[v1alpha1.ConflictPolicy]struct {
 		status         metav1.ConditionStatus
@@ -138,7 +138,8 @@ func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 					`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:resources":{"f:limits":{"f:memory":{}}}}}}}}}`))
 			})
 			s.fails["apply Deployment"] = apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", field.ErrorList{
-				field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("resources", "requests"), "128Mi", "must be less than or equal to memory limit of 64Mi")})
+				field.Invalid(field.NewPath("spec", "template", "spec", "containers").Index(0).Child("resources", "requests"),
+					"128Mi", "must be less than or equal to memory limit of 64Mi")})
 			user.edit(func(spec *v1alpha1.ApplicationSpec) {
 				spec.Resources = &corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}}
 			})
@@ -162,7 +163,7 @@ func TestConflictFromRejectionIsKeptDuringPause(t *testing.T) {
 	}
 }
 
-// TestRetriedAfterPause: what kept the spec from being applied may have been mended during the pause.
+// The cause of a failure may have been fixed during a pause, so the apply is retried as soon as the pause ends.
 func TestApplyIsRetriedAfterPause(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	user := testUser{t, r, s}

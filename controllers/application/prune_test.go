@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// unexposed makes the Application want no Service any more, while there is one.
+// unexposed removes spec.expose from the Application, and stores a Service that is left to prune.
 func unexposed(s *server) {
 	for _, app := range []client.Object{s.cached["Application"], s.stored["Application"]} {
 		app.(*v1alpha1.Application).Spec.Expose = ""
@@ -72,8 +72,8 @@ func TestPruneErrors(t *testing.T) {
 	}
 }
 
-// TestPruneForOldSpec: after a fail-over, or if etcd was put back to an older copy, the cache may show the Application as it was when it
-// wanted no Service, even if this process has written it.
+// After a failover or an etcd restore, the cache may show an earlier spec without a Service, even if this process has
+// applied the Service.
 func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	if err := reconcileWeb(t, r); err != nil || !s.received("apply Service") {
@@ -96,7 +96,6 @@ func TestStaleSpecDoesNotPruneService(t *testing.T) {
 	}
 }
 
-// TestPruneLeavesAlone what it need not or must not delete.
 func TestPruneSkipsService(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -125,7 +124,7 @@ func TestPruneSkipsService(t *testing.T) {
 	}
 }
 
-// TestPruneReadsNothingOfOthers: where no Service is wanted, one of somebody else's costs no request.
+// If the spec has no Service, a foreign Service with the Application's name costs no request.
 func TestPruneDoesNotReadForeignService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	unexposed(s)
@@ -138,18 +137,20 @@ func TestPruneDoesNotReadForeignService(t *testing.T) {
 	expectRequests(t, s, "apply Deployment", "apply status")
 }
 
-// TestPaused: nothing is written to the children, not even to migrate one of an older operator, and the status says so.
+// During a pause, no child is written, not even to migrate the entries of an older operator, and the status reports the pause.
 func TestPausedApplicationWritesNoChild(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.store(fixture.Deployment(func(d *appsv1.Deployment) {
-		d.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationUpdate, `{"f:spec":{"f:replicas":{}}}`)}
+		d.ManagedFields = []metav1.ManagedFieldsEntry{fixture.OwnedFields(v1alpha1.FieldManager,
+			metav1.ManagedFieldsOperationUpdate, `{"f:spec":{"f:replicas":{}}}`)}
 	}))
 	s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
 	expectRequests(t, s, "apply status")
-	if got := fixture.Condition(t, s.status, "Synced"); got.Status != metav1.ConditionFalse || got.Reason != v1alpha1.ReasonPaused || !strings.Contains(got.Message, "spec.paused") {
+	if got := fixture.Condition(t, s.status, "Synced"); got.Status != metav1.ConditionFalse ||
+		got.Reason != v1alpha1.ReasonPaused || !strings.Contains(got.Message, "spec.paused") {
 		t.Errorf("Synced: %+v", got)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// renamedPort returns an Application that was at rest until its port got another name, by which the Service is to find it.
+// renamedPort returns an Application that was in sync until its port was renamed, so that both children have to change.
 func renamedPort(t *testing.T) (*Reconciler, *server, *v1alpha1.Application) {
 	t.Helper()
 	r, s := appAtRest(t, false)
@@ -23,8 +23,8 @@ func renamedPort(t *testing.T) (*Reconciler, *server, *v1alpha1.Application) {
 	return r, s, app
 }
 
-// TestRefusedServiceIsFollowedInOrder: as long as the API server refuses the Service, neither child changes. After that the Deployment is
-// first, so that the Service never leads to a port that no pod may ever have.
+// While the API server rejects the dry run of the Service, neither child changes. Afterwards the Deployment is applied
+// first, so that the Service never targets a port that the pods might not get.
 func TestRejectedServiceBlocksDeployment(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = fixture.OverQuota()
@@ -39,7 +39,8 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 		}
 		s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 	}
-	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden || len(s.status.Conditions) != 4 {
+	if synced := fixture.Condition(t, s.status, v1alpha1.ConditionSynced); synced.Reason != v1alpha1.ReasonForbidden ||
+		len(s.status.Conditions) != 4 {
 		t.Errorf("conditions %+v", s.status.Conditions)
 	}
 	delete(s.fails, "try Service")
@@ -47,10 +48,10 @@ func TestRejectedServiceBlocksDeployment(t *testing.T) {
 	if err := reconcileWeb(t, r); err != nil {
 		t.Fatal(err)
 	}
-	expectRequests(t, s, "try Service", "apply Deployment", "apply Service") // as told before all this
+	expectRequests(t, s, "try Service", "apply Deployment", "apply Service") // the status is the same as before the failure
 }
 
-// TestChangedServiceIsTriedAtOnce: what kept it from following may have been what somebody just changed.
+// The change of the Service may have removed the cause of the rejection.
 func TestChangedServiceIsRetriedAtOnce(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = fixture.OverQuota()
@@ -65,7 +66,7 @@ func TestChangedServiceIsRetriedAtOnce(t *testing.T) {
 	}
 }
 
-// TestServiceIsTriedWithItsDeployment: an event asks nothing again while the Deployment itself is refused.
+// While the rejected Deployment is backing off, an event does not repeat the dry run of the Service.
 func TestServiceDryRunWaitsForRetryOfDeployment(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["apply Deployment"] = fixture.DeniedByRBAC()
@@ -79,7 +80,7 @@ func TestServiceDryRunWaitsForRetryOfDeployment(t *testing.T) {
 	}
 }
 
-// TestServiceThatCannotBeTried: an old webhook may not support dry runs. That refuses nothing.
+// An old webhook may not support dry runs. That does not count as a rejection of the Service.
 func TestUnsupportedDryRunDoesNotBlockApply(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.fails["try Service"] = apierrors.NewBadRequest(`admission webhook "old.example.com" does not support dry run`)
@@ -89,7 +90,8 @@ func TestUnsupportedDryRunDoesNotBlockApply(t *testing.T) {
 	expectRequests(t, s, "try Service", "apply Deployment", "apply Service")
 }
 
-// TestServiceRefusedForOthers: what others hold that makes the Service invalid is a conflict, or is yielded once the Deployment is updated.
+// A field of another manager that makes the Service invalid is a conflict under Abort. Under Yield, it is yielded after
+// the Deployment is updated.
 func TestServiceInvalidatedByOtherManager(t *testing.T) {
 	for policy, want := range map[v1alpha1.ConflictPolicy][]string{
 		v1alpha1.ConflictAbort: {"try Service", "apply status"},
@@ -114,7 +116,7 @@ func TestServiceInvalidatedByOtherManager(t *testing.T) {
 			if next != 0 || len(s.status.Conflicts) != 1 || s.status.Conflicts[0].Manager != "other" {
 				t.Errorf("retry in %s; status %+v", next, s.status)
 			}
-			// Time does not end it, nor does the progress of a load balancer.
+			// Neither time nor a status update of the load balancer repeats the dry run.
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 			live.ResourceVersion, live.Status.LoadBalancer.Ingress = "201", []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}
 			if err := reconcileWeb(t, r); err != nil || s.count("try Service") != 1 {
@@ -128,7 +130,8 @@ func TestServiceInvalidatedByOtherManager(t *testing.T) {
 	}
 }
 
-// TestUnreadServiceIsWaitedFor: nothing tells whether it could follow, and it is not the Deployment that has to be corrected.
+// It is unknown whether an unreadable Service can follow the change, so the Deployment waits, and the message names the
+// Service as the cause.
 func TestDeploymentWaitsForUnreadableService(t *testing.T) {
 	r, s, _ := renamedPort(t)
 	s.cached["Service"].SetManagedFields([]metav1.ManagedFieldsEntry{{FieldsV1: metav1.NewFieldsV1(`{"v:[` + strings.Repeat("0,", 60_000) + `0]":{}}`)}})
@@ -136,7 +139,8 @@ func TestDeploymentWaitsForUnreadableService(t *testing.T) {
 		t.Errorf("retry in %s, %v", next, err)
 	}
 	expectRequests(t, s, "apply status")
-	if message := s.status.Message; !strings.Contains(message, "Service web cannot be updated") || !strings.Contains(message, "until the Service can follow") {
+	if message := s.status.Message; !strings.Contains(message, "Service web cannot be updated") ||
+		!strings.Contains(message, "until the Service can follow") {
 		t.Errorf("message %q", message)
 	}
 }

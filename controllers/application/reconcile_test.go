@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// What is claimed here is about errors and about which requests are sent, never about ownership: that takes a server.
+// These tests cover errors, and which requests are sent. Ownership is tested in the suites, on a real API server.
 
 func expectRequests(t testing.TB, s *server, want ...string) {
 	t.Helper()
@@ -39,8 +39,8 @@ func TestReconcileCreates(t *testing.T) {
 	}
 }
 
-// TestReconcileErrors: how each request can fail, and what is written in spite of it. Whatever fails is tried again: what is
-// the operator's own trouble by a returned error, all else in silence.
+// Each case makes a request fail, and checks which requests are still sent. Every failure is retried: a failure of the
+// operator itself through a returned error, and all others through RequeueAfter.
 func TestReconcileErrors(t *testing.T) {
 	unexpected := errors.New("surprise")
 	all := []string{"apply Deployment", "apply Service", "apply status"}
@@ -49,7 +49,7 @@ func TestReconcileErrors(t *testing.T) {
 		name     string
 		fails    map[string]error
 		requests []string
-		returned error  // nil: the next try is planned
+		returned error  // nil if a retry is scheduled without an error
 		synced   string // reason of Synced, if a status is applied
 		events   []string
 	}{
@@ -77,7 +77,7 @@ func TestReconcileErrors(t *testing.T) {
 			r, s, events := newReconciler(t)
 			maps.Copy(s.fails, c.fails)
 			if c.fails["stored Application"] != nil {
-				wasReported(s) // it is not asked for before
+				wasReported(s) // a new Application is not read from the API server
 			}
 			next, err := reconcileOnce(t, r)
 			switch {
@@ -101,13 +101,13 @@ func TestReconcileErrors(t *testing.T) {
 	}
 }
 
-// TestReconcileWaitsForTheNextTry: an event that changes nothing about a refused write does not bring it forward.
+// An event that does not affect a rejected write does not trigger its retry early.
 func TestEventDoesNotAdvanceRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Expose = ""
 	s.fails["apply Deployment"] = fixture.Invalid()
 	next, err := reconcileOnce(t, r)
-	s.cached["Application"].SetResourceVersion("5000") // it shows the status that was written
+	s.cached["Application"].SetResourceVersion("5000") // the event for the status write
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,8 @@ func TestEventDoesNotAdvanceRetry(t *testing.T) {
 	}
 }
 
-// TestLostRace: that somebody has just taken a field is told once the change is seen, and not any more once the field is released.
+// A conflict that the cache does not show yet is reported once the cache has caught up, and no longer once the field is
+// released.
 func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Replicas = new(int32(3))
@@ -163,8 +164,8 @@ func TestNewConflictIsReportedOnceCached(t *testing.T) {
 	}
 }
 
-// TestConflictWithWhatIsGone: somebody made the child a moment before the operator, and deletes it later. What the API server said
-// then must not keep the operator from making another.
+// Another client creates the child just before the operator does, and deletes it later. The earlier conflict must not
+// keep the operator from creating the child then.
 func TestChildIsCreatedAfterForeignObjectIsDeleted(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.FieldConflict()
@@ -185,8 +186,8 @@ func TestChildIsCreatedAfterForeignObjectIsDeleted(t *testing.T) {
 	}
 }
 
-// TestPausedBetweenTheCaches: a child that has just lost the label that keeps it in the cache is not in the cache of foreign objects
-// yet. While paused, no apply would find it, and the status must not tell that it is gone.
+// A child that has just lost the operator's label is briefly in neither cache. During a pause, no apply would reveal
+// it, and the status must not report it as missing.
 func TestUncachedChildIsFoundDuringPause(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.cached["Application"].(*v1alpha1.Application).Spec.Paused = true
@@ -200,13 +201,12 @@ func TestUncachedChildIsFoundDuringPause(t *testing.T) {
 	expectRequests(t, s, "apply status")
 }
 
-// wasReported makes the Application one whose children may have been there before.
+// wasReported gives the Application a status, so that it no longer counts as new.
 func wasReported(s *server) {
 	s.cached["Application"].(*v1alpha1.Application).Status.ObservedGeneration = 1
 }
 
-// TestReconcileOfWhatIsGone: no child is written for an Application that is gone, going or replaced. Whatever were created
-// would outlive it.
+// No child is written for an Application that is deleted, being deleted or replaced, because the child would outlive it.
 func TestNoChildIsWrittenForDeletedApplication(t *testing.T) {
 	deleting := fixture.App()
 	deleting.DeletionTimestamp, deleting.Finalizers = &metav1.Time{Time: fixture.Start}, []string{"example.com/guard"}
@@ -225,7 +225,7 @@ func TestNoChildIsWrittenForDeletedApplication(t *testing.T) {
 		{"the Application is replaced, but the cache is stale", func(s *server) { s.stored["Application"] = successor }, false, nil},
 		{"a new Application is deleted, but the cache is stale", func(s *server) {
 			s.cached["Application"].(*v1alpha1.Application).Status.ObservedGeneration = -1
-			delete(s.stored, "Application") // the garbage collector removes what is made a moment too late
+			delete(s.stored, "Application") // the garbage collector removes the children that are created too late
 		}, true, []string{"apply Deployment", "apply Service", "apply status"}},
 		{"the Application is deleted before its status is applied", func(s *server) { s.fails["apply status"] = apierrors.NewNotFound(fixture.Deployments, "web") }, false, []string{"apply Deployment", "apply Service", "apply status"}},
 	} {
@@ -233,7 +233,7 @@ func TestNoChildIsWrittenForDeletedApplication(t *testing.T) {
 			r, s, _ := newReconciler(t)
 			wasReported(s)
 			c.arrange(s)
-			// What only the cache does not know is looked at again, lest the answer was wrong.
+			// A deletion that the cache does not show yet is retried, in case the response was wrong.
 			if next, err := reconcileOnce(t, r); err != nil || (next == 0) != c.done {
 				t.Errorf("retry in %s, %v", next, err)
 			}
@@ -254,7 +254,8 @@ func TestMemoryOfDeletedApplicationIsFreed(t *testing.T) {
 	}
 }
 
-// TestRefuse: who is in the way, and whether that passes by itself.
+// If an object with the child's name exists, the status names its controller. The Application is stalled unless that
+// object is about to disappear.
 func TestNameTakenByForeignObject(t *testing.T) {
 	owner := func(apiVersion, kind, name string) []metav1.OwnerReference {
 		return []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: name, UID: "other", Controller: new(true)}}
@@ -272,7 +273,7 @@ func TestNameTakenByForeignObject(t *testing.T) {
 		{"another kind controls the object", owner("example.com/v1", "Site", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Site front"},
 		{"another Application controls the object", owner(ours, "Application", "front"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application front"},
 		{"an Application of another API group controls the object", owner("argoproj.io/v1alpha1", "Application", "web"), false, v1alpha1.ReasonResourceExists, true, "controlled by Application web"},
-		// The garbage collector removes it. Nobody need act, so this must not be taken for failure.
+		// The garbage collector removes this object without any action of a user, so the Application is not stalled.
 		{"an earlier Application with the same name controls the object", owner(ours, "Application", "web"), false, v1alpha1.ReasonTerminating, false, "belongs to an earlier Application"},
 		{"the object has no controller and is being deleted", nil, true, v1alpha1.ReasonTerminating, false, "is being deleted"},
 	} {
@@ -283,7 +284,7 @@ func TestNameTakenByForeignObject(t *testing.T) {
 			if c.deleting {
 				live.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 			}
-			// It need not carry the labels of the cache.
+			// The object need not have the label that the operator's cache selects by.
 			s.stored["Deployment"] = live
 			s.foreign["Deployment"] = fixture.ForeignObject(func(o *metav1.PartialObjectMetadata) { o.ObjectMeta = live.ObjectMeta })
 			if err := reconcileWeb(t, r); err != nil {

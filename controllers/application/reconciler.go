@@ -33,7 +33,7 @@ type Reconciler struct {
 	Client client.Client
 	// APIReader reads pods and oversized Applications, which are not cached.
 	APIReader client.Reader
-	// Clock stamps the transitions of conditions, and times retries.
+	// Clock provides the transition times of conditions, and the times of retries.
 	Clock clock.PassiveClock
 	// Types has the schema of Applications.
 	Types apimanagedfields.TypeConverter
@@ -139,7 +139,8 @@ func (r *Reconciler) podFailure(ctx context.Context, app *v1alpha1.Application, 
 	return mem.pods.Cause(ctx, r.APIReader, deployment, wasFailing, r.Clock.Now())
 }
 
-// reserveTimeToReport returns the context for all writes but the status. It ends early enough to report a webhook that hangs.
+// reserveTimeToReport returns the context for all writes except that of the status. Its earlier deadline leaves time to
+// report a hanging webhook in the status.
 func reserveTimeToReport(ctx context.Context) (context.Context, context.CancelFunc) {
 	const share = 5
 	deadline, limited := ctx.Deadline()

@@ -20,7 +20,7 @@ func TestRetryOfChild(t *testing.T) {
 	for _, c := range []struct {
 		name         string
 		err          error
-		reportedFrom int // from which failure in a row on
+		reportedFrom int // the number of consecutive failures at which the status reports the error
 	}{
 		{"stale resourceVersion", fixture.StaleVersion(), 3},
 		{"unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), 3},
@@ -65,7 +65,7 @@ func TestRetryOfChild(t *testing.T) {
 	}
 }
 
-// TestHeldForLonger: an answer that still holds when the next try is due is no reason to look again at once.
+// A failure that recurs at each retry keeps increasing the back-off.
 func TestRecurringConflictErrorBacksOff(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.store(fixture.Deployment(withReplicas))
@@ -96,7 +96,7 @@ func TestDeletedApplicationIsNotReported(t *testing.T) {
 	expectRequests(t, s)
 }
 
-// TestSoonerRetry: a status that has to wait holds up no child.
+// A throttled status write does not delay the retry of a child.
 func TestThrottledStatusDoesNotDelayChildRetry(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.Invalid()
@@ -109,7 +109,7 @@ func TestThrottledStatusDoesNotDelayChildRetry(t *testing.T) {
 	}
 }
 
-// spendAll spends all of the budget that writes of a purpose can have.
+// spendAll spends the budget until a write of the given priority is throttled, and returns the number of writes.
 func spendAll(b *pace.Budget, priority pace.Priority, now time.Time) (writes int) {
 	for b.Spend(priority, now) == nil {
 		writes++
@@ -117,7 +117,7 @@ func spendAll(b *pace.Budget, priority pace.Priority, now time.Time) (writes int
 	return writes
 }
 
-// TestCorrectedSpecBeginsAnew: one passing fault does not hold it up for as long as the spec that was refused before it.
+// A corrected spec does not inherit the long back-off of the rejected spec.
 func TestNewSpecResetsBackOff(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	s.fails["apply Deployment"] = fixture.Invalid()
@@ -140,7 +140,7 @@ func TestNewSpecResetsBackOff(t *testing.T) {
 	if !s.received("apply Deployment") || s.received("apply status") {
 		t.Errorf("requests %v: a single transient error must not be reported", s.requests)
 	}
-	for range 6 { // the Service waits for the Deployment, and has tries of its own
+	for range 6 { // the Service waits for the Deployment, and has its own retries
 		s.clock.SetTime(s.clock.Now().Add(next))
 		if next, err = reconcileOnce(t, r); err != nil {
 			t.Fatal(err)
@@ -151,8 +151,8 @@ func TestNewSpecResetsBackOff(t *testing.T) {
 	}
 }
 
-// TestReplicasOutliveAFailure: a Deployment was deleted while no operator ran, and a webhook fails when it is to be created anew. The status
-// then tells of no Deployment any more, and so not of its replicas.
+// A Deployment was deleted while the operator was down, and a webhook fails when it is re-created. The status then
+// loses the Deployment's replica count, so the operator must remember it.
 func TestReplicaCountSurvivesFailedRecreation(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := s.cached["Application"].(*v1alpha1.Application)

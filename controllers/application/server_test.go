@@ -36,30 +36,31 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// server stands for an API server in those of its moods that a real one can't be brought into at will. It knows nothing
-// of ownership and merges nothing: it hands out what it is told to, or fails. What it is asked to write, it notes down.
+// server is a fake API server for the failures that a real one cannot produce on demand. It tracks no ownership and
+// merges nothing: it returns the objects and errors that a test has set, and records the writes.
 type server struct {
-	// cached and stored are what the cache and the API server hold, by kind; foreign is what the cache of foreign objects holds.
+	// cached, stored and foreign hold the objects in the cache, in the API server and in the cache of foreign objects, by kind.
 	cached, stored, foreign map[string]client.Object
-	// fails holds an error for "cached KIND", "stored KIND", "foreign KIND", "apply KIND", "apply status", "try KIND", "patch KIND" or "delete KIND".
+	// fails maps a request to its error. The keys are "cached KIND", "stored KIND" and "foreign KIND" for reads, "list
+	// KIND", "apply KIND", "apply status", "hand over KIND", "try KIND" for a dry run, "patch KIND" and "delete KIND".
 	fails map[string]error
-	// requests are the writes.
+	// requests lists the writes in the order in which they were sent.
 	requests []string
-	// uids are those that the writes were bound to, by request.
+	// uids has the UID that each apply carried, by request.
 	uids map[string]types.UID
-	// versions are the resource versions that the applies were bound to, by request.
+	// versions has the resourceVersion that each apply carried, by request.
 	versions map[string]string
 	// patches are the bodies of the patches, by request.
 	patches map[string]string
-	// mutate changes what is applied, as a mutating webhook does, if it is there.
+	// mutate, if set, changes the response to an apply, as a mutating webhook would.
 	mutate func(applied []byte) []byte
-	// clock is what the reconciler's time is read from.
+	// clock is the reconciler's clock.
 	clock *clocktesting.FakePassiveClock
 	// status is the status that was last applied.
 	status v1alpha1.ApplicationStatus
 }
 
-// newReconciler returns a reconciler on a server that holds an Application which is new.
+// newReconciler returns a reconciler with a fake server that holds one new Application.
 func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 	t.Helper()
 	scheme := runtime.NewScheme()
@@ -68,7 +69,8 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 			t.Fatal(err)
 		}
 	}
-	s := &server{cached: map[string]client.Object{}, stored: map[string]client.Object{}, foreign: map[string]client.Object{}, fails: map[string]error{}, uids: map[string]types.UID{},
+	s := &server{cached: map[string]client.Object{}, stored: map[string]client.Object{},
+		foreign: map[string]client.Object{}, fails: map[string]error{}, uids: map[string]types.UID{},
 		versions: map[string]string{}, patches: map[string]string{}, clock: clocktesting.NewFakePassiveClock(fixture.Start)}
 	s.cached["Application"], s.stored["Application"] = fixture.App(), fixture.App()
 	recorder := &fixture.Recorder{T: t}
@@ -122,7 +124,8 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 		},
 		Delete: func(_ context.Context, _ client.WithWatch, object client.Object, options ...client.DeleteOption) error {
 			only := new(client.DeleteOptions).ApplyOptions(options).Preconditions
-			if only == nil || only.UID == nil || *only.UID != object.GetUID() || only.ResourceVersion == nil || *only.ResourceVersion != object.GetResourceVersion() {
+			if only == nil || only.UID == nil || *only.UID != object.GetUID() || only.ResourceVersion == nil ||
+				*only.ResourceVersion != object.GetResourceVersion() {
 				t.Errorf("deleted with the preconditions %v, want the UID and the resourceVersion", only)
 			}
 			return s.write("delete "+kindOf(object), nil)
@@ -145,14 +148,15 @@ func newReconciler(t testing.TB) (*Reconciler, *server, *fixture.Recorder) {
 			Applier:   &ssa.Applier{Client: cachedClient, Types: childTypes, FieldManager: v1alpha1.FieldManager},
 			Clock:     s.clock, Pacer: pacer, Metrics: instruments,
 		},
-		Reporter:    &report.Reporter{Client: cachedClient, APIReader: apiReader, Recorder: recorder, Clock: s.clock, Types: types, Metrics: instruments},
+		Reporter: &report.Reporter{Client: cachedClient, APIReader: apiReader, Recorder: recorder,
+			Clock: s.clock, Types: types, Metrics: instruments},
 		Pacer:       pacer,
 		WriteBudget: pace.WriteBudget{Burst: fixture.WriteBurst, Interval: fixture.WriteInterval},
 		Metrics:     instruments,
 	}, s, recorder
 }
 
-// noClient fails the test, by a nil pointer, for whatever the reconciler has no business to do.
+// noClient panics with a nil pointer at every call that the test has not intercepted.
 type noClient struct {
 	client.WithWatch
 	scheme *runtime.Scheme
@@ -160,7 +164,9 @@ type noClient struct {
 
 func (c noClient) Scheme() *runtime.Scheme { return c.scheme }
 
-func (s *server) reader(where string, objects map[string]client.Object) func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
+func (s *server) reader(
+	where string, objects map[string]client.Object,
+) func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 	return func(_ context.Context, _ client.WithWatch, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
 		kind := kindOf(into)
 		if metadata, ok := into.(*metav1.PartialObjectMetadata); ok {
@@ -181,7 +187,7 @@ func (s *server) reader(where string, objects map[string]client.Object) func(con
 	}
 }
 
-// list answers which objects of a kind there are.
+// list returns the stored objects of a kind.
 func (s *server) list(_ context.Context, _ client.WithWatch, into client.ObjectList, _ ...client.ListOption) error {
 	list := into.(*metav1.PartialObjectMetadataList)
 	if object, found := s.stored[list.Kind]; found {
@@ -190,7 +196,7 @@ func (s *server) list(_ context.Context, _ client.WithWatch, into client.ObjectL
 	return s.fails["list "+list.Kind]
 }
 
-// apply is a write that is answered with what was applied.
+// apply records an apply, and responds with the applied object.
 func (s *server) apply(request string, config runtime.ApplyConfiguration) error {
 	if err := s.write(request, config.(*wire.Configuration).Object()); err != nil {
 		return err
@@ -205,7 +211,8 @@ func (s *server) apply(request string, config runtime.ApplyConfiguration) error 
 	return json.Unmarshal(response, config)
 }
 
-// write notes the request down. Unless it is to fail, the answer goes into object, as from a client.
+// write records a request, and returns its error if one is set. Otherwise it sets a new resourceVersion and any missing
+// UID in object, as a response would.
 func (s *server) write(request string, object *unstructured.Unstructured) error {
 	s.requests = append(s.requests, request)
 	if err := s.fails[request]; err != nil {
@@ -221,7 +228,7 @@ func (s *server) write(request string, object *unstructured.Unstructured) error 
 	return nil
 }
 
-// store makes both the cache and the API server hold an object.
+// store puts objects into both the cache and the API server.
 func (s *server) store(objects ...client.Object) {
 	for _, object := range objects {
 		s.cached[kindOf(object)], s.stored[kindOf(object)] = object, object
@@ -246,7 +253,7 @@ func applied(t testing.TB, config runtime.ApplyConfiguration) *unstructured.Unst
 	return content.Object()
 }
 
-// reconcileWeb reconciles once what leaves nothing to be tried again.
+// reconcileWeb reconciles the Application once, and fails the test if a retry is scheduled.
 func reconcileWeb(t testing.TB, r *Reconciler) error {
 	t.Helper()
 	next, err := reconcileOnce(t, r)
@@ -256,7 +263,7 @@ func reconcileWeb(t testing.TB, r *Reconciler) error {
 	return err
 }
 
-// reconcileOnce returns also when the next try is due: 0 for never.
+// reconcileOnce reconciles the Application once, and returns the delay until the retry, or 0 for none.
 func reconcileOnce(t testing.TB, r *Reconciler) (time.Duration, error) {
 	t.Helper()
 	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: fixture.WebKey})

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestSettled: for children that were found to match the spec, and are still the same, what it wants is not worked out again.
-// Whatever changed, the children or the spec, is noticed.
+// The desired state is not built again for children that matched the spec and have not changed. Any change of the
+// children or the spec is still detected.
 func TestDesiredStateIsBuiltOnlyAfterChange(t *testing.T) {
 	deployment := func(s *server) *appsv1.Deployment { return s.cached["Deployment"].(*appsv1.Deployment) }
 	for name, c := range map[string]struct {
@@ -35,7 +35,7 @@ func TestDesiredStateIsBuiltOnlyAfterChange(t *testing.T) {
 			c.change(s)
 			types := r.Children.Applier.Types
 			if c.requests == nil {
-				types = nil // to work out what is wanted would panic
+				types = nil // building the desired state would panic
 			}
 			r.Intents.Types = types
 			if err := reconcileWeb(t, r); err != nil {
@@ -54,7 +54,7 @@ func TestDesiredStateIsBuiltOnlyAfterChange(t *testing.T) {
 	}
 }
 
-// TestChildThatNoCacheShows: somebody removes the label that the caches select by, and the operator looks in between.
+// A child is briefly in neither cache after another client removes the label that the caches select by.
 func TestChildMissingFromBothCachesIsNotRecreated(t *testing.T) {
 	r, s := appAtRest(t, false)
 	delete(s.cached, "Deployment")
@@ -65,7 +65,7 @@ func TestChildMissingFromBothCachesIsNotRecreated(t *testing.T) {
 	expectRequests(t, s)
 }
 
-// TestNewChildThatNoCacheShows: the caches are behind once the operator has created the children.
+// The caches do not yet show the children that the operator has just created.
 func TestNewChildIsNotCreatedTwice(t *testing.T) {
 	r, s := appAtRest(t, false)
 	stored := maps.Clone(s.stored)
@@ -84,7 +84,7 @@ func TestNewChildIsNotCreatedTwice(t *testing.T) {
 	}
 }
 
-// TestRefusedCreation: the caches may stay behind. That there is something was just said, so the API server is asked for it.
+// A rejected creation shows that the child exists. The caches may stay stale, so the child is then read from the API server.
 func TestChildIsReadUncachedAfterRejectedCreation(t *testing.T) {
 	r, s := appAtRest(t, false)
 	delete(s.cached, "Deployment")
@@ -100,7 +100,7 @@ func TestChildIsReadUncachedAfterRejectedCreation(t *testing.T) {
 	expectRequests(t, s, "apply Deployment")
 }
 
-// TestSettledWithoutService: that there is none, and is to be none, is remembered as well.
+// The desired state is not built again just to find that no Service is needed.
 func TestDesiredStateIsNotRebuiltWithoutService(t *testing.T) {
 	r, s, _ := newReconciler(t)
 	app := fixture.App()

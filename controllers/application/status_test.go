@@ -17,7 +17,8 @@ import (
 )
 
 func TestDroppedVersionIsReportedInEvent(t *testing.T) {
-	dropped := fixture.Answered(http.StatusInternalServerError, "", "request to convert CR to an invalid group/version: application.mycompany.io/v1alpha0")
+	dropped := fixture.Answered(http.StatusInternalServerError, "",
+		"request to convert CR to an invalid group/version: application.mycompany.io/v1alpha0")
 	r, s, recorder := newReconciler(t)
 	app := fixture.App()
 	app.ManagedFields = []metav1.ManagedFieldsEntry{
@@ -37,14 +38,16 @@ func TestDroppedVersionIsReportedInEvent(t *testing.T) {
 	if len(recorder.Events) != 1 || !strings.Contains(recorder.Events[0], v1alpha1.ReasonVersionDropped) {
 		t.Fatalf("Events %v", recorder.Events)
 	}
-	for _, part := range []string{"Application web", `managedFields, of "gitops" (Apply) at application.mycompany.io/v1alpha0. `, "kubectl get appl web --namespace shop "} {
+	for _, part := range []string{"Application web", `managedFields, of "gitops" (Apply) at application.mycompany.io/v1alpha0. `,
+		"kubectl get appl web --namespace shop "} {
 		if !strings.Contains(recorder.Notes[0], part) {
 			t.Errorf("note %q lacks %q", recorder.Notes[0], part)
 		}
 	}
 }
 
-// TestNoRoomForStatus: whoever fills an Application up to the limit of the store is told, and no alert of the operator's fires.
+// If an Application is too large for etcd to store its status, an Event informs the user. No error is returned, so no
+// alert about the operator fires.
 func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	r, s, recorder := newReconciler(t)
 	s.store(fixture.App())
@@ -57,8 +60,8 @@ func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	}
 }
 
-// TestReclaimStatus: who owns the status is put right first, by one patch that fits the version it was made for, and all else
-// waits for the event that this brings.
+// After managedFields were cleared, the operator first reclaims the status with one patch under an optimistic lock. It
+// applies the status only after the resulting event.
 func TestReclaimStatus(t *testing.T) {
 	unexpected := errors.New("surprise")
 	for _, c := range []struct {
@@ -92,10 +95,11 @@ func TestReclaimStatus(t *testing.T) {
 	}
 }
 
-// TestNumbersAreCoalesced: what a roll-out counts is told about once a second, and the last of it always is. All else is told at once.
+// The pod counts of a rollout are written about once a second, and the last counts are always written. Other changes
+// are written at once.
 func TestPodCountsAreCoalesced(t *testing.T) {
 	r, s := appAtRest(t, false)
-	// counts makes the Deployment report, and returns when the Application is to be looked at again.
+	// counts sets the pod counts of the Deployment, reconciles, and returns the delay until the next reconcile.
 	counts := func(total, updated, available int32) time.Duration {
 		t.Helper()
 		live := s.cached["Deployment"].DeepCopyObject().(*appsv1.Deployment)
@@ -108,7 +112,7 @@ func TestPodCountsAreCoalesced(t *testing.T) {
 		}
 		return next
 	}
-	for _, updated := range []int32{9, 1} { // it has rolled out, and does so again
+	for _, updated := range []int32{9, 1} { // one rollout completes, and the next begins
 		s.requests = nil
 		counts(9, updated, 9)
 		expectRequests(t, s, "apply status")
