@@ -15,15 +15,17 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// admit decides whether a write may be sent now. The dry runs of its followers share its cost.
+// admit decides whether a write to c may be sent now, and charges it to the write budget. The same charge covers the
+// dry runs of the followers, the later children that depend on the write.
 //
-// The retry of a failed write is free: the back-off bounds it, and the budget must not be empty when it finally succeeds.
+// The retry of a failed write is not charged: the back-off already limits it, and the budget must not be empty when the
+// write finally succeeds.
 func (s *Set) admit(priority pace.Priority, c *child, followers ...*child) error {
 	free, err := s.backOff(c)
 	if err != nil {
 		return err
 	}
-	for _, f := range followers { // their retries are due
+	for _, f := range followers { // the caller has checked that their retries are due
 		isRetry, _ := s.backOff(f)
 		free = free || isRetry
 	}
@@ -50,8 +52,9 @@ func (s *Set) backOff(c *child) (isRetry bool, err error) {
 	}
 }
 
-// stateOf identifies the state of a child that an error depends on. A lost race holds for one resourceVersion; other errors hold while the
-// content stays the same, whatever the status of a rollout does.
+// stateOf returns a digest of the state in which a request for a child would fail again with err. For a lost race, that
+// is the resourceVersion. For other errors it is the content, so that the status updates of a rollout do not count as a
+// change.
 func (s *Set) stateOf(live client.Object, err error) Digest {
 	state := s.Applier.Digest(live)
 	if live != nil && (apierrors.IsConflict(err) && outcome.IsLostRace(err) || errors.As(err, new(*managedfields.TooLargeError))) {
@@ -60,11 +63,12 @@ func (s *Set) stateOf(live client.Object, err error) Digest {
 	return state
 }
 
-// confirm makes sure that the cached Application is current before a write. The child's resourceVersion cannot show that. The check costs
-// a request, so it is made only where a stale Application does harm:
+// confirm checks that the cached Application is current before a write to a child; the child's resourceVersion cannot
+// show that. The check costs a request, so it is made only where a stale Application does harm:
 //
 //   - The first write of a process could revert a later spec that the previous leader has applied.
-//   - An adopted or re-created child would be collected if its Application is gone. The first child of a new Application loses nothing.
+//   - An adopted or re-created child would be garbage-collected if its Application is gone. That is harmless for the
+//     first child of a new Application.
 func (s *Set) confirm(ctx context.Context, c *child) error {
 	var err error
 	switch {
@@ -83,7 +87,8 @@ func (s *Set) confirm(ctx context.Context, c *child) error {
 func (s *Set) checkCurrent(ctx context.Context, reader client.Reader) error {
 	current := &v1alpha1.Application{}
 	err := reader.Get(ctx, client.ObjectKeyFromObject(s.app), current, client.UnsafeDisableDeepCopy)
-	if apierrors.IsNotFound(err) || err == nil && (current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero()) {
+	if apierrors.IsNotFound(err) ||
+		err == nil && (current.UID != s.app.UID || current.Generation != s.app.Generation || !current.DeletionTimestamp.IsZero()) {
 		return outcome.ErrStale
 	}
 	return err

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Apply is the last stage. It sends the plan of each child that is safe beside the others, and returns the results.
+// Apply is the last stage. It executes the plan of each child that need not wait for another child, and returns the results.
 func (s *Set) Apply(ctx context.Context) []*outcome.Result {
 	results := make([]*outcome.Result, len(s.children))
 	for i, c := range s.children {
@@ -41,7 +41,7 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	}
 	options := ssa.Options{OnConflict: s.policy(), Memo: &c.mem.memo, Key: s.want.key()}
 	if c.result.Bridged {
-		options.Key = "" // the result does not hold beyond the rollout
+		options.Key = "" // do not memoize a result that is valid only during the rollout
 	}
 	if len(c.plan.Steps) == 0 {
 		return s.execute(ctx, c, options)
@@ -61,7 +61,8 @@ func (s *Set) apply(ctx context.Context, c *child) error {
 	return s.applyTogether(ctx, c, options)
 }
 
-// applyTogether sends the plan of a child unless it has to wait for another one. Followers that are backing off cost no request.
+// applyTogether executes the plan of a child unless the child has to wait for another one. It sends no dry run for a
+// follower whose retry is not due.
 func (s *Set) applyTogether(ctx context.Context, c *child, options ssa.Options) error {
 	v, err := s.check(c)
 	if err == nil {
@@ -88,7 +89,7 @@ func (c *child) skip(why outcome.Action) error {
 	return nil
 }
 
-// execute sends the plan of a child. The caller has paid the budget for the first request.
+// execute sends the requests in the plan of a child. The caller has already charged the first request to the write budget.
 func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error {
 	before, paid := c.live, true
 	options.BeforeWrite = func(context.Context) error {
@@ -110,24 +111,27 @@ func (s *Set) execute(ctx context.Context, c *child, options ssa.Options) error 
 	}
 	s.observe(c, result.Object)
 	c.result.Conflicts = result.Conflicts
-	if c.live == nil && apierrors.IsConflict(err) { // the object exists, and the caches are behind
+	if c.live == nil && apierrors.IsConflict(err) { // the object exists, but the caches are stale
 		c.mem.exists, c.mem.confirmed = true, 0
 	}
 	return err
 }
 
-// keepDiagnosis keeps reporting conflicts that only the API server can find, while the budget does not allow asking it again.
+// keepDiagnosis keeps reporting the conflicts that only a rejected request can reveal, while the write budget does not
+// allow repeating that request.
 func (s *Set) keepDiagnosis(c *child, err error) error {
 	var throttled *pace.ThrottledError
 	last, _ := s.Applier.Recall(&c.mem.memo, s.want.key(), c.live)
-	if !errors.As(err, &throttled) || last.Action == "" || !slices.ContainsFunc(last.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
+	if !errors.As(err, &throttled) || last.Action == "" ||
+		!slices.ContainsFunc(last.Conflicts, func(c ownership.Conflict) bool { return c.Refused }) {
 		return err
 	}
 	c.recheckAt = s.Clock.Now().Add(throttled.Wait)
 	return s.conclude(c, last)
 }
 
-// explainFailure gives a failed plan the same conflicts and advice whether its request was sent now, or is waiting for its retry.
+// explainFailure adds conflicts and advice to a failed result, so that the status is the same whether the request was
+// just sent or is waiting for its retry.
 func (s *Set) explainFailure(c *child) {
 	if c.plan == nil {
 		return
@@ -136,7 +140,7 @@ func (s *Set) explainFailure(c *child) {
 		c.result.Conflicts = last.Conflicts
 	}
 	if _, denied := outcome.Denial(c.result.Err); denied && c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1 {
-		// The first of several steps changes only ownership.
+		// The first of several steps changes only ownership, so a denial of that step concerns the live object.
 		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, correct that first, in an edit of the spec that changes nothing else"
 	}
 }
@@ -156,7 +160,7 @@ func (s *Set) finish(ctx context.Context, c *child) {
 		c.mem.retry.Postpone(c.recheckAt)
 	}
 	if c.exact && c.result.Difference.Extra.Empty() {
-		c.result.Intent = nil // the status need not compare it again
+		c.result.Intent = nil // the status need not compare the intent with the live object again
 	}
 	s.log(ctx, c)
 }

@@ -36,7 +36,8 @@ func (s *Set) interim(service *child, target *ownership.Intent) (*ownership.Inte
 	return reach.Bridge(s.Applier.Types, target, service.result.Live, deployment, s.mem.serving)
 }
 
-// followRollout lets the Service follow the pods while the current spec cannot be applied to it. The old pods end in any case.
+// followRollout updates the targets of the Service to match the pods while the current spec cannot be applied to the
+// Service. The rollout removes the old pods regardless, so the Service would otherwise lose its endpoints.
 func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if c.result.InSync() {
 		c.mem.final = c.final
@@ -54,7 +55,7 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	if err != nil || len(plan.Steps) == 0 {
 		return err
 	}
-	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // the back-off belongs to the rejected apply
+	if err := s.mem.Budget.Spend(pace.Required, s.Clock.Now()); err != nil { // skip admit: the back-off belongs to the rejected apply
 		return err
 	}
 	result, err := s.Applier.Execute(ctx, plan, ssa.Options{OnConflict: ssa.Yield})
@@ -64,8 +65,9 @@ func (s *Set) followRollout(ctx context.Context, c *child) error {
 	return err
 }
 
-// fallback returns the Service to follow instead of the wanted one, or nil: the live one with new targets if the Deployment has gone ahead,
-// and otherwise that of an earlier spec which is still bridged.
+// fallback returns the intent to apply to the Service when its desired state cannot be applied, or nil. If the
+// Deployment has already been updated, that is the live Service with the new targets. Otherwise it is the final state
+// of an earlier spec whose rollout is still in progress.
 func (s *Set) fallback(c *child) (*ownership.Intent, error) {
 	if c.ID != desired.ServiceID || c.result.Live == nil || s.app.Spec.Paused {
 		return nil, nil

@@ -30,7 +30,7 @@ func (d Digest) short() string { return hex.EncodeToString(d[:4]) }
 type Intents struct {
 	// Types has the schemas of the children.
 	Types apimanagedfields.TypeConverter
-	// ServiceAccount is the operator's own, which no spec may use.
+	// ServiceAccount is the operator's own ServiceAccount, which no spec may use.
 	ServiceAccount types.NamespacedName
 }
 
@@ -44,7 +44,7 @@ func (i *Intents) build(app *v1alpha1.Application) (map[desired.ID]*ownership.In
 
 // Desired is the desired state of the children of one Application.
 type Desired struct {
-	// spec is the digest of the spec without spec.paused, and unscaled the one without spec.replicas as well.
+	// spec is the digest of the spec without spec.paused. unscaled also leaves out spec.replicas.
 	spec, unscaled Digest
 	large          bool
 	// intents builds the intents at its first call. Most reconciles need none, because the memos show that the children still match.

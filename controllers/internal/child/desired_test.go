@@ -42,7 +42,8 @@ func TestDigestsOfSpec(t *testing.T) {
 		},
 	} {
 		after := desiredOf(t, c.change)
-		if newSpec, newUnscaled := after.spec != before.spec, after.unscaled != before.unscaled; newSpec != c.newSpec || newUnscaled != c.newUnscaled {
+		if newSpec, newUnscaled := after.spec != before.spec, after.unscaled != before.unscaled; newSpec != c.newSpec ||
+			newUnscaled != c.newUnscaled {
 			t.Errorf("%s: spec changed: %t, unscaled changed: %t", name, newSpec, newUnscaled)
 		}
 		if after.IsLarge() != c.large {

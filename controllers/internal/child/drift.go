@@ -32,7 +32,8 @@ func (s *Set) detectDrift(c *child) {
 	}
 }
 
-// baselineOf returns the yielded and mutated fields of a child that is in its final state, and nil for any other.
+// baselineOf returns the yielded and mutated fields of a child that is in sync and has no interim state. For any other
+// child it returns nil.
 func baselineOf(result *outcome.Result) []string {
 	if !result.InSync() || result.Bridged {
 		return nil
@@ -47,8 +48,9 @@ func baselineOf(result *outcome.Result) []string {
 	return fields
 }
 
-// keepsBeingReordered reports whether a child differs only in the order of lists, and the operator has restored that too often. Nobody owns an
-// order, so no conflict stops two writers from alternating, and each turn replaces the pods.
+// keepsBeingReordered reports whether a child differs only in the order of lists, and the operator has already restored
+// that order too often. No manager owns an order, so no conflict stops two writers from alternating, and each change
+// replaces the pods.
 func (s *Set) keepsBeingReordered(c *child) bool {
 	return c.plan.Difference.OfOrderAlone() && (c.mem.reorders >= outcome.MaxRestored || reportedSync(s.app).Reason == v1alpha1.ReasonOrderContested)
 }

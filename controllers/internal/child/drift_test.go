@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// reconcileWith runs the detection on a result of the Deployment.
+// reconcileWith runs detectDrift on a result for the Deployment.
 func reconcileWith(s *Syncer, mem *Memory, want *Desired, result *outcome.Result) {
 	set := s.newSet(context.Background(), fixture.App(), want, mem)
 	c := set.byID(desired.DeploymentID)
@@ -72,14 +72,15 @@ func TestDetectDrift(t *testing.T) {
 	}
 }
 
-// A child that comes back with an earlier spec was deleted by the operator.
+// The operator itself deleted the child for the second spec, so recreating it for the first spec is not drift.
 func TestReturnToEarlierSpecIsNotDrift(t *testing.T) {
 	s, mem := &Syncer{Metrics: metrics.New()}, &Memory{}
 	for _, step := range []struct {
 		spec   byte
 		action outcome.Action
 	}{{1, outcome.Created}, {2, outcome.Deleted}, {1, outcome.Created}} {
-		reconcileWith(s, mem, &Desired{spec: Digest{step.spec}}, &outcome.Result{Kind: "Deployment", Outcome: step.action, Difference: ownership.UpToDate()})
+		reconcileWith(s, mem, &Desired{spec: Digest{step.spec}},
+			&outcome.Result{Kind: "Deployment", Outcome: step.action, Difference: ownership.UpToDate()})
 	}
 	if counted, _ := fixture.Gather(t, s.Metrics.DriftRepaired); counted["application_operator_drift_repaired_total Deployment"] != 0 {
 		t.Error("counted as drift")

@@ -38,8 +38,8 @@ func (s *Set) log(ctx context.Context, c *child) {
 	}
 }
 
-// logFailure logs a failure once, not at each event until its retry. Of a response it logs only the class, because the message may quote
-// values of the spec.
+// logFailure logs a failure once per request, not at each event before the retry. For an error from the API server it
+// logs only the class, because the message may quote values of the spec.
 func (s *Set) logFailure(logger logr.Logger, c *child) {
 	err, retry := c.result.Err, &c.mem.retry
 	if outcome.IsLocal(err) || c.backedOff {
@@ -51,7 +51,8 @@ func (s *Set) logFailure(logger logr.Logger, c *child) {
 	if outcome.StatusOf(err).Code == 0 {
 		logger = logger.WithValues("error", err.Error())
 	}
-	logger.Info("Failed", outcome.KeyReason, outcome.Classify(err).Reason(), outcome.KeyRetry, retry.At().Sub(s.Clock.Now()).Round(100*time.Millisecond).String())
+	logger.Info("Failed", outcome.KeyReason, outcome.Classify(err).Reason(),
+		outcome.KeyRetry, retry.At().Sub(s.Clock.Now()).Round(100*time.Millisecond).String())
 }
 
 // maxLoggedFields bounds how many fields a log line names in one key.
@@ -69,7 +70,7 @@ func withDifference(values []any, difference ownership.Difference) []any {
 	return values
 }
 
-// fieldPaths returns the first leaves of a set, in its order.
+// fieldPaths returns the paths of the first maxLoggedFields leaves of a set.
 func fieldPaths(fields *fieldpath.Set) []string {
 	if fields.Empty() {
 		return nil

@@ -14,10 +14,12 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Caches hold the objects of a kind: Own those with the operator's label, and Foreign the metadata of the others.
+// Caches are the two caches of one kind. Own has the objects with the operator's label, and Foreign has the metadata of
+// all others.
 type Caches struct{ Own, Foreign client.Reader }
 
-// OptionalKinds provides the caches of the kinds that the cluster may lack, or that the operator may have no right to.
+// OptionalKinds provides the caches of the kinds that the cluster may not serve, or that the operator may have no
+// permission to watch.
 type OptionalKinds interface {
 	// Running returns the caches of a kind, or nil if they have not been started.
 	Running(kind *desired.Kind) *Caches
@@ -25,7 +27,7 @@ type OptionalKinds interface {
 	Start(ctx context.Context, kind *desired.Kind) (*Caches, error)
 }
 
-// newSet returns the children that an Application has or asks for. An optional kind that it does not use costs no memory.
+// newSet returns the children that an Application has or that its spec asks for. An unused optional kind takes no memory.
 func (s *Syncer) newSet(ctx context.Context, app *v1alpha1.Application, want *Desired, mem *Memory) *Set {
 	mem.setSpec(want)
 	set := &Set{Syncer: s, app: app, want: want, mem: mem}
@@ -44,7 +46,8 @@ func (s *Syncer) newSet(ctx context.Context, app *v1alpha1.Application, want *De
 			mem.children[slot] = nil
 		}
 	}
-	// A child with a former name is pruned last. If there are several, its deletion triggers the next reconcile.
+	// A child with a former name is pruned last. If there are several, each deletion triggers the reconcile that prunes
+	// the next.
 	for _, row := range desired.Table {
 		if name := s.formerName(ctx, app, row); name != "" {
 			add(row.Former(name), len(desired.Table)).result.Former = true
@@ -62,7 +65,8 @@ func (s *Syncer) formerName(ctx context.Context, app *v1alpha1.Application, row 
 	return s.FormerName(ctx, app, row)
 }
 
-// isCached reports whether the caches of an optional kind have a child of an Application. The status lacks it after a crash or a restore.
+// isCached reports whether the caches of an optional kind have a child of the Application. status.optionalChildren may
+// omit such a child after a crash or a restore.
 func (s *Syncer) isCached(ctx context.Context, app *v1alpha1.Application, row *desired.Child) bool {
 	if s.Optional == nil {
 		return false

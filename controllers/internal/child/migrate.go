@@ -19,9 +19,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Migrate moves claims that nobody will release into the operator's Apply entry: the Update entries of an older operator, and the claims of
-// one-time managers on values that the spec has, too. Such a claim keeps a removed field alive, and conflicts with its next change. Each
-// patch changes only managedFields, under an optimistic lock.
+// Migrate moves claims that no manager will release into the operator's Apply entry: the Update entries of an older
+// operator, and the claims of one-time managers on values that equal the spec. Such a claim would keep a field after it
+// leaves the spec, and would conflict with its next change. Each patch changes only managedFields, under an optimistic
+// lock.
 func (s *Set) Migrate(ctx context.Context) {
 	for _, c := range s.children {
 		for _, migrate := range []func(context.Context, *child) error{s.foldLegacy, s.dropOneTimeClaims, s.dropScalerClaim} {
@@ -70,7 +71,8 @@ func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
 		return err
 	}
 	c.result.Intent = intents[c.ID]
-	// The operator must not get a field that it would yield along with a conflicting one: releasing it would remove the value.
+	// Plan under Yield, so that the operator takes no field that it would yield along with a conflicting one. Releasing
+	// such a field would remove its value.
 	plan, err := s.Applier.Plan(c.result.Intent, c.live, ssa.Yield)
 	if err != nil {
 		return err
@@ -87,7 +89,7 @@ func (s *Set) dropOneTimeClaims(ctx context.Context, c *child) error {
 	if err != nil {
 		return err
 	}
-	// With a stale Application, the claim on a hotfix that a later spec does not have would be lost.
+	// With a stale Application, the operator could drop the claim on a manual fix that the current spec does not contain.
 	if err := s.checkCurrent(ctx, s.APIReader); err != nil {
 		return err
 	}

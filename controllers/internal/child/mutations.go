@@ -31,7 +31,7 @@ import (
 // recheckInterval is the time after which a mutation is checked again. Removing a webhook causes no event.
 const recheckInterval = time.Hour
 
-// absent ends a mutation that removed the field.
+// absent is the suffix of a recorded mutation that removed the field.
 const absent = " <nil>"
 
 var templatePath = fieldpath.MakePathOrDie("spec", "template")
@@ -109,8 +109,8 @@ func (s *Set) recoverMutations(c *child, difference ownership.Difference, curren
 	}
 }
 
-// applyIfUnmutated handles a child that differs only by known mutations. It applies the spec if a dry run shows that admission would now
-// accept at least one field, and would give no field a third value.
+// applyIfUnmutated handles a child that differs only by known mutations. It applies the spec only if a dry run shows
+// that admission now leaves at least one of those fields unchanged, and mutates no field to a new value.
 func (s *Set) applyIfUnmutated(ctx context.Context, c *child, options ssa.Options) error {
 	if s.app.Spec.Paused {
 		return s.conclude(c, ssa.Result{Action: ssa.Unchanged, Object: c.live, Conflicts: c.plan.Conflicts, Remaining: c.plan.Difference})
@@ -152,8 +152,8 @@ func isMutated(difference *ownership.Difference) bool {
 	return difference != nil && (!difference.Changed.Empty() || !difference.Reordered.Empty())
 }
 
-// scheduleRecheck plans the next check of a mutated child. After an update it is due at once: the API server drops some fields when the
-// type of a Service changes, and rejects them only in the next apply.
+// scheduleRecheck schedules the next check of a mutated child. After an update the check is due at once, because the
+// API server drops some fields when the type of a Service changes, and rejects them only in the next apply.
 func (s *Set) scheduleRecheck(c *child) {
 	if !isMutated(c.result.Mutated) || s.app.Spec.Paused || !c.recheckAt.IsZero() {
 		return
@@ -185,7 +185,8 @@ func (s *Set) MutationDigest() string {
 	}
 }
 
-// inPodTemplate returns the mutations that set a value in the pod template. A missing field there may as well have been removed by another client.
+// inPodTemplate returns the mutations that set a value in the pod template. It omits removed fields, because another
+// client could also have removed them.
 func inPodTemplate(mutations map[string]string) map[string]string {
 	podMutations := maps.Clone(mutations)
 	maps.DeleteFunc(podMutations, func(field, values string) bool {
@@ -198,9 +199,10 @@ func digestOfMutations(mutations map[string]string) string {
 	return Digest(sha256.Sum256([]byte(fmt.Sprint(mutations)))).short() // Sprint sorts the keys
 }
 
-// reportedSync returns the condition Synced if it is about the current generation.
+// reportedSync returns the stored condition Synced if it refers to the current generation, and the zero value otherwise.
 func reportedSync(app *v1alpha1.Application) metav1.Condition {
-	if synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced); synced != nil && synced.ObservedGeneration == app.Generation {
+	if synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced); synced != nil &&
+		synced.ObservedGeneration == app.Generation {
 		return *synced
 	}
 	return metav1.Condition{}

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// TestRecoverMutationsOfService: what the status holds of the pods says nothing of the Service.
+// status.mutationDigest covers only the pod template, so it does not affect the mutations of the Service.
 func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 	app := &v1alpha1.Application{Status: v1alpha1.ApplicationStatus{
 		MutationDigest: "1234-5678",
@@ -30,7 +30,7 @@ func TestMutationDigestDoesNotApplyToService(t *testing.T) {
 	}
 }
 
-// TestRecoverMutationsAfterEdit: if the spec was edited while the operator was down, only what the digest covers is put down to admission.
+// If the spec was edited while the operator was down, only the differences that the digest covers count as mutations.
 func TestRecoverMutationsAfterEdit(t *testing.T) {
 	podMutations := map[string]string{".spec.template.spec.hostname": "a b"}
 	mutations := map[string]string{".spec.replicas": "1 2", ".spec.template.spec.subdomain": "a" + absent}

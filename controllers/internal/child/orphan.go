@@ -14,8 +14,9 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Orphan releases the children of an Application that is being deleted. It returns the names of the children that were deleted first, and
-// the first failure. A failure does not stop the other children, which the garbage collector may be about to delete.
+// Orphan detaches the children from an Application that is being deleted. It returns the names of the children that
+// were deleted before that, and the first failure. It continues after a failure, because the garbage collector may be
+// about to delete the other children.
 func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Memory) (lost []string, failed *outcome.Result) {
 	set := s.newSet(ctx, app, &Desired{}, mem)
 	for _, c := range set.children {
@@ -33,15 +34,17 @@ func (s *Syncer) Orphan(ctx context.Context, app *v1alpha1.Application, mem *Mem
 
 // orphan removes the owner reference, the operator's entries in managedFields and its default labels from a child, in one patch.
 func (s *Set) orphan(ctx context.Context, c *child) (lost bool, err error) {
-	// The cache may be behind, and a child that is missed is deleted with the Application.
+	// Bypass the cache: a child that a stale cache misses would be deleted with the Application.
 	live := c.Kind.New()
 	if err := s.APIReader.Get(ctx, s.key(c), live); meta.IsNoMatchError(err) {
 		return false, nil
 	} else if apierrors.IsNotFound(err) {
-		// A load balancer may also respond with 404. Only the API server returns an empty list.
+		// Confirm the 404 with a list. A load balancer may also respond with 404, but only the API server returns an
+		// empty list.
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(c.Kind.GroupVersionKind)
-		if err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace), client.MatchingFields{"metadata.name": c.result.Name}); apierrors.IsNotFound(err) && c.IsOptional() {
+		if err := s.APIReader.List(ctx, list, client.InNamespace(s.app.Namespace),
+			client.MatchingFields{"metadata.name": c.result.Name}); apierrors.IsNotFound(err) && c.IsOptional() {
 			return false, nil // its CustomResourceDefinition was deleted
 		} else if err != nil {
 			return false, err

@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Plan decides for each child which requests it needs. It sends none.
+// Plan computes the requests that each child needs, without sending any.
 func (s *Set) Plan() {
 	for _, c := range s.children {
 		if !c.decided() {
@@ -42,7 +42,8 @@ func (s *Set) plan(c *child) error {
 		}
 		return nil
 	case c.ID == desired.DeploymentID && c.live == nil:
-		// A missing Deployment waits only for a restore. The status reports that like the restored child itself, even during a pause.
+		// A missing Deployment waits only while a restore is in progress. It gets the same outcome as the restored
+		// child, NameTaken, even while the Application is paused.
 		if v, err := s.check(c); err != nil || c.waits(v) {
 			c.result.Outcome = outcome.NameTaken
 			return err

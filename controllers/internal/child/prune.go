@@ -19,7 +19,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		return c.skip(outcome.Unwanted)
 	case s.app.Spec.Paused:
 		return c.skip(outcome.Paused)
-	case c.Scaler != nil: // it is pinned even if its deletion has to wait
+	case c.Scaler != nil: // pin the autoscaler even if its deletion has to wait
 		if wait, err := s.retire(ctx, c); wait {
 			return err
 		}
@@ -30,7 +30,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 	if err := s.admit(pace.Required, c); err != nil {
 		return err
 	}
-	// A Service would lose its address, so the API server is always asked for the current spec.
+	// Always confirm the spec with the API server, because a Service that is deleted by mistake loses its address.
 	if err := s.checkCurrent(ctx, s.APIReader); err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (s *Set) prune(ctx context.Context, c *child) error {
 		options = append(options, client.DisableReadYourWritesConsistency) // the cache does not have the object, and never sees its deletion
 	}
 	if err := s.Client.Delete(ctx, c.live, options...); err != nil {
-		return err // even a 404: the cache confirms the deletion
+		return err // retry even after a 404, until the cache confirms the deletion
 	}
 	c.result.Outcome, c.result.Live = outcome.Deleted, nil
 	s.Metrics.Deprecated.Deletions.WithLabelValues(c.Kind.Kind).Inc()

@@ -39,7 +39,7 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 			continue
 		}
 		if live != nil && (c.result.Former || c.IsOptional()) && !c.Wanted(app) && !record.MayBeApplied(live) {
-			live = nil // a user has tied it to the Application for garbage collection
+			live = nil // not a child: a user added the owner reference for garbage collection
 		}
 		set.observe(c, live)
 	}
@@ -49,8 +49,9 @@ func (s *Syncer) Read(ctx context.Context, app *v1alpha1.Application, want *Desi
 // read returns the object with the child's name, or nil. If the Application cannot touch it, the result may be metadata only. It shares
 // memory with the cache and must not be modified.
 //
-// The two caches together hold every object, except for a moment after its creation or a change of the label that they select by. The API
-// server is asked if the object existed before, and during a pause, when no rejected creation would reveal it.
+// The two caches together hold every object, except briefly after its creation or after a change of the label that they
+// select by. So if both miss, read queries the API server in two cases: the object existed before, or the Application
+// is paused, so that no rejected creation would reveal the object.
 func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 	key, live, foreign, wanted := s.key(c), c.Kind.New(), c.Kind.Metadata(), c.Wanted(s.app)
 	caches, err := s.cachesOf(ctx, c.Child)
@@ -80,7 +81,8 @@ func (s *Set) read(ctx context.Context, c *child) (client.Object, error) {
 		}
 		return s.readUncached(ctx, c)
 	case err == nil:
-		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) && c.mem.retry.Repeats(s.stateOf(live, failure)) {
+		if failure := c.mem.retry.Err(); apierrors.IsConflict(failure) && outcome.IsLostRace(failure) &&
+			c.mem.retry.Repeats(s.stateOf(live, failure)) {
 			return s.readUncached(ctx, c) // a write has shown that this version is stale
 		}
 		live.GetObjectKind().SetGroupVersionKind(c.Kind.GroupVersionKind)

@@ -46,7 +46,7 @@ func TestLastKnownReplicaCount(t *testing.T) {
 	}
 }
 
-// A child that existed is read from the API server when the caches lack it. That must end once it is gone.
+// A child that existed is read from the API server when the caches miss it. Those reads must stop once the child is gone.
 func TestChildExistsUntilGone(t *testing.T) {
 	set := new(Syncer).newSet(t.Context(), fixture.App(), &Desired{}, &Memory{})
 	c := set.byID(desired.DeploymentID)

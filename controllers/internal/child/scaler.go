@@ -12,18 +12,18 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// All autoscalers write under one field manager, so a claim on the replicas is known to be that of the Application's own autoscaler only
-// while this exists. A switch from spec.autoscaling to spec.replicas therefore has these steps, each of which can be repeated: drop the
-// claim, apply the count, pin the autoscaler to it, and delete the autoscaler last.
+// All autoscalers write under one field manager, so a claim on the replicas can be attributed to the Application's own
+// autoscaler only while that autoscaler exists. A switch from spec.autoscaling to spec.replicas therefore has these
+// idempotent steps: drop the claim, apply the count, pin the autoscaler to that count, and delete the autoscaler last.
 
-// lateScale is how long the autoscaler's controller may still write a count that it computed before the pin.
+// lateScale is how long the autoscaler's controller may still write a count that it computed before the autoscaler was pinned.
 const lateScale = 2 * time.Second
 
 func (s *Set) isRetiredScaler(c *child) bool {
 	return c.Scaler != nil && c.result.Live != nil && !c.Wanted(s.app)
 }
 
-// dropScalerClaim removes the claim of a retired autoscaler from the Deployment.
+// dropScalerClaim removes from the Deployment the claim of an autoscaler that the spec no longer asks for.
 func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
 	if c.ID != desired.DeploymentID || c.result.Live == nil || !slices.ContainsFunc(s.children, s.isRetiredScaler) {
 		return nil
@@ -47,7 +47,8 @@ func (s *Set) dropScalerClaim(ctx context.Context, c *child) error {
 	return err
 }
 
-// retire pins an autoscaler that is about to be pruned, and reports whether its deletion has to wait for the pin.
+// retire pins an autoscaler that is about to be pruned to the replica count of the spec. It reports whether the
+// deletion has to wait for the pin to take effect.
 func (s *Set) retire(ctx context.Context, c *child) (wait bool, err error) {
 	intents, err := s.want.intents()
 	if err != nil {

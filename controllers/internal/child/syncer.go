@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Syncer has the dependencies of the stages.
+// Syncer holds the clients and settings that the stages of a reconcile share.
 type Syncer struct {
 	// Client reads from the cache and writes to the API server.
 	Client client.Client
@@ -27,7 +27,7 @@ type Syncer struct {
 	Foreign client.Reader
 	// Optional has the caches of the optional kinds, which Client only writes.
 	Optional OptionalKinds
-	// FormerName returns the name of a child that the Application has besides the one that the spec names, or nothing.
+	// FormerName returns the name of a child that the Application still has under a name other than the one in the spec, or "".
 	FormerName func(context.Context, *v1alpha1.Application, *desired.Child) string
 	// APIReader reads from the API server.
 	APIReader client.Reader
@@ -58,26 +58,26 @@ type child struct {
 	*desired.Child
 
 	mem *childMemory
-	// live is the object with the child's name, whoever controls it, or nil.
+	// live is the object with the child's name, even if the Application does not control it. It is nil if none exists.
 	live client.Object
-	// plan is nil if the child is not wanted.
+	// plan is nil if the spec does not ask for the child.
 	plan   *ssa.Plan
 	result *outcome.Result
 	// sent is set once a write was admitted, and backedOff if a write was skipped because its retry is not due.
 	sent, backedOff bool
-	// final is the desired state of a bridged Service after the rollout.
+	// final is the desired state after the rollout, for a Service that has an interim state.
 	final *ownership.Intent
 	// passed is set once a dry run of the plan has succeeded.
 	passed bool
-	// exact is set if the object matches the intent, and has nothing besides that the status would name.
+	// exact is set if the object matches the intent, and has no additional field that the status would report.
 	exact bool
-	// recheckAt is when to look at a child again that has not failed, or zero.
+	// recheckAt is the time of the next check of a child that has not failed, or zero.
 	recheckAt time.Time
 }
 
 func (c *child) decided() bool { return c.result.Outcome != "" }
 
-// byID returns a child of the table.
+// byID returns the child for a row of desired.Table, or nil if the set does not have it.
 func (s *Set) byID(id desired.ID) *child {
 	for _, c := range s.children {
 		if c.ID == id {
@@ -98,9 +98,9 @@ type Memory struct {
 
 	// spec and unscaled are the digests of the last reconciled spec.
 	spec, unscaled Digest
-	// replicas is the count of the last known Deployment, with which a re-created one starts.
+	// replicas is the count of the last known Deployment. A re-created Deployment starts with it.
 	replicas *int32
-	// serving are the newest pods that were seen available, which the Service must keep reaching during a rollout.
+	// serving describes the newest pods that were observed as available. The Service must keep reaching them during a rollout.
 	serving *reach.Pods
 	// children has an element for each row of desired.Table, and one for a child with a former name. It is nil for an unused one.
 	children []*childMemory
@@ -120,7 +120,7 @@ type childMemory struct {
 	mutatedSpec string
 	// baseline is nil unless the child was in sync with the current spec. Then it lists the yielded and mutated fields.
 	baseline []string
-	// final is that of the last reconcile in which the child was in sync.
+	// final is child.final from the last reconcile in which the child was in sync.
 	final *ownership.Intent
 	// pinned is when a retired autoscaler was pinned, and pinnedTo its count.
 	pinned   time.Time

@@ -37,7 +37,7 @@ func (s *Set) check(c *child) (verdict, error) {
 	return v, err
 }
 
-// snapshot returns a child as it is now: with its result so far and, unless it is in sync, with its plan.
+// snapshot returns the input to together.Check for a child: its result so far and, unless it is in sync, its plan.
 func (s *Set) snapshot(c *child) together.Child {
 	r := c.result
 	snapshot := together.Child{
@@ -58,7 +58,8 @@ func (s *Set) snapshot(c *child) together.Child {
 	return snapshot
 }
 
-// tryFollowers tests each follower of a child, and returns the verdict after that. A failed test decides the outcome of its follower.
+// tryFollowers calls passes for each follower of a child, and returns the updated verdict. When passes fails, it has
+// set the outcome of that follower.
 func (s *Set) tryFollowers(c *child, v verdict, passes func(*child) bool) (_ verdict, err error) {
 	for _, follower := range v.followers {
 		if slices.Contains(v.followers, follower) && !passes(follower) { // a new verdict may have fewer followers
@@ -70,14 +71,14 @@ func (s *Set) tryFollowers(c *child, v verdict, passes func(*child) bool) (_ ver
 	return v, err
 }
 
-// isDue reports whether a request for a child may be sent now. If not, its last error is its outcome.
+// isDue reports whether a request for a child may be sent now. If not, it sets the child's outcome from its last error.
 func (s *Set) isDue(c *child) bool {
 	_, err := s.backOff(c)
 	c.result.Fail(err)
 	return err == nil
 }
 
-// waits reports whether a verdict holds the child back, and if so decides its outcome.
+// waits reports whether a verdict makes the child wait, and if so sets the outcome Waiting.
 func (c *child) waits(v verdict) bool {
 	if v.wait != "" {
 		c.result.Outcome, c.result.Message, c.sent = outcome.Waiting, c.result.Describe()+" "+v.wait, false
