@@ -16,20 +16,21 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// collectTimeout bounds the wait for a cache that is not filled yet.
+// collectTimeout bounds the wait for a cache that has not synced yet.
 const collectTimeout = time.Second
 
-// Applications counts Applications and their contested fields by what their status says. It reads the cache whenever it is
-// collected: there is nothing to keep up to date, to lose by a restart, or to leave behind.
+// Applications is a collector that counts Applications by phase and condition, and counts their conflicting fields. It
+// reads their status from the cache at each scrape, so it has no state that could become stale or be lost in a restart.
 type Applications struct {
 	reader client.Reader
-	// elected is closed once this replica leads. Each replica has the cache, and the sum over all would count twice.
+	// elected is closed once this replica is the leader. Only the leader reports, because a sum over all replicas would
+	// count each Application several times.
 	elected <-chan struct{}
 
 	phases, conditions, conflicts *prometheus.Desc
 }
 
-// NewApplications returns a collector of what the cached Applications say. Elected is closed once this replica leads.
+// NewApplications returns a collector for the Applications in a cache. It reports nothing until elected is closed.
 func NewApplications(reader client.Reader, elected <-chan struct{}) *Applications {
 	return &Applications{
 		reader:     reader,
@@ -59,7 +60,7 @@ func (c *Applications) Collect(collected chan<- prometheus.Metric) {
 	applications := &v1alpha1.ApplicationList{}
 	switch err := c.reader.List(ctx, applications, client.UnsafeDisableDeepCopy); {
 	case apierrors.IsTimeout(err), ctx.Err() != nil:
-		return // the cache is not filled yet; an error would keep all other metrics back
+		return // the cache has not synced yet; an error would fail the whole scrape
 	case err != nil:
 		collected <- prometheus.NewInvalidMetric(c.phases, err)
 		return
@@ -70,7 +71,7 @@ func (c *Applications) Collect(collected chan<- prometheus.Metric) {
 	collect(collected, c.conflicts, countConflicts(applications))
 }
 
-// series are the values of the labels of one series.
+// series holds the label values of one time series.
 type series [3]string
 
 func collect(collected chan<- prometheus.Metric, description *prometheus.Desc, counts map[series]float64) {
@@ -88,7 +89,7 @@ func countPhases(applications *v1alpha1.ApplicationList) map[series]float64 {
 	for i := range applications.Items {
 		phase := series{string(applications.Items[i].Status.Phase)}
 		if _, known := counts[phase]; !known {
-			phase = series{string(v1alpha1.PhasePending)} // nothing was reported yet
+			phase = series{string(v1alpha1.PhasePending)} // the Application has no status yet
 		}
 		counts[phase]++
 	}
@@ -126,7 +127,7 @@ func countConflicts(applications *v1alpha1.ApplicationList) map[series]float64 {
 	return counts
 }
 
-// knownKinds are those that the operator writes. A status may name others: whoever may write it may write anything there.
+// knownKinds are the kinds that the operator writes. A status may name others, because any client with access can write it.
 var knownKinds = func() []string {
 	kinds := []string{v1alpha1.Kind}
 	for _, child := range desired.Table {
@@ -135,8 +136,8 @@ var knownKinds = func() []string {
 	return kinds
 }()
 
-// knownManagers get a label value of their own. A manager's name is free text that anyone may choose, so all others
-// share one.
+// knownManagers are the field managers that get their own label value. A manager's name is free text, so all others
+// share one value.
 var knownManagers = []string{
 	v1alpha1.FieldManager,
 	v1alpha1.FieldManagerHandover,

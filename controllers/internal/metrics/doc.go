@@ -1,2 +1,3 @@
-// Package metrics counts what the operator does, and what its Applications say.
+// Package metrics defines the operator's Prometheus metrics: counters of its writes, latencies, and gauges of the
+// status of Applications.
 package metrics

@@ -8,14 +8,15 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Progress is how far an Application has come with a generation. The zero value knows nothing of it.
+// Progress records whether the current generation of an Application has been Synced and Ready. The zero value means
+// that the Application has not been observed.
 type Progress struct {
 	generation    int64
 	synced, ready bool
 }
 
-// Observe takes the status that was reported of app, and notes how long after a change of its spec it was Synced, and Ready,
-// for the first time. A generation that had a status before this process saw it is left out: nothing tells whether it was
+// Observe records the time from a change of the spec until the reported status is first Synced, and first Ready. It
+// skips a generation that already had a status when this process first saw it, because that generation may have been
 // Synced or Ready before.
 func (m *Instruments) Observe(progress *Progress, app *v1alpha1.Application, status *v1alpha1.ApplicationStatus, now time.Time) {
 	if progress.generation != app.Generation {
@@ -33,7 +34,7 @@ func (m *Instruments) Observe(progress *Progress, app *v1alpha1.Application, sta
 	}
 }
 
-// specWritten returns when somebody last wrote more of app than its status.
+// specWritten returns the time of the last write to app, ignoring writes of the status and of the operator's finalizer.
 func specWritten(app *v1alpha1.Application) time.Time {
 	written := app.CreationTimestamp.Time
 	for i := range app.ManagedFields {

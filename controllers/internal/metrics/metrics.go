@@ -7,13 +7,13 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Metric describes a metric of the operator's own.
+// Metric describes one of the operator's own metrics.
 type Metric struct {
 	Name string
 	// Type is counter, gauge or histogram.
 	Type   string
 	Labels []string
-	// Help is what the metric tells, in full sentences.
+	// Help describes the metric in full sentences.
 	Help string
 }
 
@@ -34,7 +34,8 @@ var (
 		"Fields that another field manager owns with a value that differs from the Application's spec, as in status.conflicts. A field counts once for each manager that is widely known, and once for all others together, as other. Only the leader reports them."}
 	applicationsMetric = Metric{"application_operator_applications", gauge, []string{"phase"},
 		"Applications by phase. Only the leader reports them."}
-	conditionsMetric = Metric{"application_operator_application_conditions", gauge, []string{outcome.KeyCondition, outcome.KeyStatus, outcome.KeyReason},
+	conditionsMetric = Metric{"application_operator_application_conditions", gauge,
+		[]string{outcome.KeyCondition, outcome.KeyStatus, outcome.KeyReason},
 		"Applications by condition, status and reason. Reasons that other controllers set count as other. Only the leader reports them."}
 	syncedSecondsMetric = Metric{"application_operator_time_to_synced_seconds", histogram, nil,
 		"Time from a change of an Application's spec until its children first matched it. The start time is accurate to one second. Changes that already had a reported status when this process started are not counted."}
@@ -42,7 +43,7 @@ var (
 		"Time from a change of an Application's spec until it was first Ready. The start time is accurate to one second. Changes that already had a reported status when this process started are not counted."}
 )
 
-// All lists the metrics of the operator's own, beside those of controller-runtime and the work queue.
+// All lists the operator's own metrics. It omits those of controller-runtime and the work queue.
 func All() []Metric {
 	return []Metric{
 		appliesMetric, elidedMetric, driftMetric, conflictsMetric, applicationsMetric, conditionsMetric, syncedSecondsMetric, readySecondsMetric,
@@ -50,11 +51,12 @@ func All() []Metric {
 	}
 }
 
-// secondsBuckets reach from a quick apply to a slow roll-out. The start is known to the second only.
+// secondsBuckets range from a quick apply to a slow rollout. The start time has a resolution of one second, so smaller
+// buckets would be meaningless.
 var secondsBuckets = []float64{1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800}
 
-// Instruments are the metrics that the reconcile loop writes. No label takes a value that users can choose freely, so there
-// are no series for single objects, which would outlive them.
+// Instruments are the metrics that the reconcile loop updates. No label has a value that users can choose, so no series
+// belongs to a single object and outlives it.
 type Instruments struct {
 	Applies       *prometheus.CounterVec
 	Elided        *prometheus.CounterVec
@@ -73,7 +75,7 @@ func New() *Instruments {
 		Ready:         readySecondsMetric.histogram(),
 		Deprecated:    newDeprecatedCounters(),
 	}
-	// A counter that is there from the beginning does not hide its first event from rate().
+	// Create each series at zero, because rate() misses the first increment of a new series.
 	for _, kind := range knownKinds {
 		if kind != v1alpha1.Kind {
 			m.DriftRepaired.WithLabelValues(kind)

@@ -44,8 +44,7 @@ func elected() <-chan struct{} {
 	return closed
 }
 
-// TestMetricsAreDocumented: each metric has the name, type, labels and help that the documentation shows, and the names
-// are as Prometheus wants them.
+// Each metric has the documented name, type, labels and help text, and follows the naming conventions of Prometheus.
 func TestMetricsAreDocumented(t *testing.T) {
 	m := New()
 	app := fixture.App()
@@ -85,12 +84,16 @@ func TestApplicationsAreCounted(t *testing.T) {
 	}
 	reader := &applicationList{items: []v1alpha1.Application{
 		withStatus(""),
-		withStatus(v1alpha1.PhaseRunning, metav1.Condition{Type: "Synced", Status: "True", Reason: "Synced"}, metav1.Condition{Type: "Theirs", Status: "True", Reason: "X"}),
-		withStatus(v1alpha1.PhaseRunning, metav1.Condition{Type: "Synced", Status: "True", Reason: "Synced"}, metav1.Condition{Type: "Available", Status: "False", Reason: "AsYouLikeIt"}),
+		withStatus(v1alpha1.PhaseRunning, metav1.Condition{Type: "Synced", Status: "True", Reason: "Synced"},
+			metav1.Condition{Type: "Theirs", Status: "True", Reason: "X"}),
+		withStatus(v1alpha1.PhaseRunning, metav1.Condition{Type: "Synced", Status: "True", Reason: "Synced"},
+			metav1.Condition{Type: "Available", Status: "False", Reason: "AsYouLikeIt"}),
 	}}
-	reader.items[0].Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "", Manager: "kubectl"}, {Kind: "Deployment", Manager: "kubectl"}, {Kind: "Anything", Manager: "me"}}
-	for _, manager := range []string{"adam", "helm", "zoe"} { // two of which nobody knows hold one field
-		reader.items[1].Status.Conflicts = append(reader.items[1].Status.Conflicts, v1alpha1.FieldConflict{Kind: "Deployment", Field: ".spec.replicas", Manager: manager})
+	reader.items[0].Status.Conflicts = []v1alpha1.FieldConflict{{Kind: "", Manager: "kubectl"},
+		{Kind: "Deployment", Manager: "kubectl"}, {Kind: "Anything", Manager: "me"}}
+	for _, manager := range []string{"adam", "helm", "zoe"} { // the two unknown managers count once
+		reader.items[1].Status.Conflicts = append(reader.items[1].Status.Conflicts,
+			v1alpha1.FieldConflict{Kind: "Deployment", Field: ".spec.replicas", Manager: manager})
 	}
 	got, _ := fixture.Gather(t, NewApplications(reader, elected()))
 	const phase, conditions, conflicts = "application_operator_applications ", "application_operator_application_conditions ", "application_operator_field_conflicts "
@@ -154,7 +157,8 @@ func TestLatencyIsObservedOncePerGeneration(t *testing.T) {
 		}
 		m.Observe(progress, step.app, step.status, fixture.Start)
 		got, families := fixture.Gather(t, m.Synced, m.Ready)
-		want := map[string]float64{"application_operator_time_to_synced_seconds": float64(step.synced), "application_operator_time_to_ready_seconds": float64(step.ready)}
+		want := map[string]float64{"application_operator_time_to_synced_seconds": float64(step.synced),
+			"application_operator_time_to_ready_seconds": float64(step.ready)}
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", step.name, diff)
 		}
@@ -180,7 +184,7 @@ func TestKnownManagers(t *testing.T) {
 	}
 }
 
-// TestDriftBeginsAtZero: rate() would miss the first event of a series that was not there before. Only children drift.
+// rate() would miss the first increment of a new series. Only children can drift, so the kind Application has no series.
 func TestDriftBeginsAtZero(t *testing.T) {
 	got, _ := fixture.Gather(t, New().DriftRepaired)
 	want := map[string]float64{}
@@ -192,7 +196,7 @@ func TestDriftBeginsAtZero(t *testing.T) {
 	}
 }
 
-// TestReleasedSeriesExist: queries select series by label values, so each released value stays, and starts at zero.
+// Users' queries select series by label values, so each released value must exist, and start at zero.
 func TestReleasedSeriesExist(t *testing.T) {
 	got, _ := fixture.Gather(t, New().Collectors()...)
 	children, all := []string{"Deployment", "Service"}, []string{"Application", "Deployment", "Service"}
