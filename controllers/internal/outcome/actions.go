@@ -16,7 +16,7 @@ const (
 	Configured Action = "Configured"
 	Unchanged  Action = "Unchanged"
 	Deleted    Action = "Deleted"
-	Unwanted   Action = "Unwanted" // no child is desired, and there is none
+	Unwanted   Action = "Unwanted" // the spec does not ask for the child, and it does not exist
 
 	// The child does not match the spec, for a reason that the status reports.
 
@@ -24,7 +24,7 @@ const (
 	Conflict    Action = "Conflict"
 	NameTaken   Action = "NameTaken"   // the name is taken by an object that this Application does not control
 	Terminating Action = "Terminating" // the child or its namespace is being deleted
-	Rejected    Action = "Rejected"    // a request failed; Classify says how
+	Rejected    Action = "Rejected"    // a request failed; Classify returns the class of the error
 
 	Waiting   Action = "Waiting"   // the write would cut off a port of the Service, or another child is invalid
 	Throttled Action = "Throttled" // the Application's budget of writes is used up
@@ -41,14 +41,15 @@ const (
 )
 
 var (
-	// AppliedOutcomes are those of an apply that was sent.
+	// AppliedOutcomes are the possible outcomes of an apply that was sent.
 	AppliedOutcomes = []Action{Created, Configured, Unchanged, Conflict, Terminating, Rejected, Deferred}
-	// ElidedOutcomes are those of an apply that was not sent, because it would change nothing, would conflict, or is held back.
+	// ElidedOutcomes are the possible outcomes of an apply that was not sent, because it would change nothing, would
+	// conflict, or has to wait.
 	ElidedOutcomes = []Action{Unchanged, Conflict, Paused, Unordered, Waiting}
 )
 
-// ConditionReasons are the reasons that the conditions of an Application can have. A Deployment's own condition Available
-// can have any other.
+// ConditionReasons are the known reasons of an Application's conditions. The condition Available copies its reason from
+// the Deployment, so it can also have others.
 var ConditionReasons = []string{
 	v1alpha1.ReasonSynced,
 	v1alpha1.ReasonFieldConflict,
@@ -89,7 +90,7 @@ var ConditionReasons = []string{
 // Other replaces every unknown label value, so that the number of series is bounded.
 const Other = "other"
 
-// KnownOr returns value if it is among the known ones.
+// KnownOr returns value if known contains it, and Other otherwise.
 func KnownOr(value string, known []string) string {
 	if slices.Contains(known, value) {
 		return value
@@ -108,8 +109,8 @@ const (
 	KeyManagers  = "managers"
 	KeyChanged   = "changed"  // fields that had another value
 	KeyClaimed   = "claimed"  // fields that the operator did not own yet
-	KeyReleased  = "released" // fields that it released
-	KeyRetry     = "retryIn"  // until the retry
+	KeyReleased  = "released" // fields that the operator released
+	KeyRetry     = "retryIn"  // the time until the retry
 )
 
 // Levels of verbosity.

@@ -13,13 +13,14 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestVocabularyIsComplete: a reason that the API has and the vocabulary lacks would be counted as one of somebody else's.
+// The metrics would count a reason that is missing from ConditionReasons as "other".
 func TestConditionReasonsAreComplete(t *testing.T) {
 	reasons := constants(t, "../../../apis/application/v1alpha1/conditions.go", "Reason")
 	if len(reasons) < 15 {
 		t.Fatalf("only %v", reasons)
 	}
-	ofEvents := []string{v1alpha1.ReasonChildrenLost, v1alpha1.ReasonDefinitionOutdated, v1alpha1.ReasonRestored, v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonClaimDropped}
+	ofEvents := []string{v1alpha1.ReasonChildrenLost, v1alpha1.ReasonDefinitionOutdated,
+		v1alpha1.ReasonRestored, v1alpha1.ReasonFieldsRetained, v1alpha1.ReasonClaimDropped}
 	for _, reason := range reasons {
 		if !slices.Contains(ConditionReasons, reason) && !slices.Contains(ofEvents, reason) {
 			t.Errorf("%s is not in ConditionReasons", reason)
@@ -27,7 +28,7 @@ func TestConditionReasonsAreComplete(t *testing.T) {
 	}
 }
 
-// TestVocabularyInOnePlace: no other file invents an outcome, a reason or a key of the log.
+// Other packages use the constants for outcomes, reasons and log keys, and do not repeat them as string literals.
 func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 	words := map[string]bool{}
 	for _, word := range constants(t, "actions.go", "") {
@@ -37,9 +38,10 @@ func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 		words[strconv.Quote(word)] = true
 	}
 	delete(words, `"status"`)                   // also a subresource and a field
-	delete(words, `"ProgressDeadlineExceeded"`) // also the Deployment's own reason, which ours is read from
+	delete(words, `"ProgressDeadlineExceeded"`) // also the Deployment's own reason, which the operator reads
 	delete(words, `"other"`)
-	for path, file := range fixture.Sources(t, "../..", "../../application", "../../webhook", "../child", "../metrics", "../pace", "../report", "../status") {
+	for path, file := range fixture.Sources(t, "../..", "../../application", "../../webhook",
+		"../child", "../metrics", "../pace", "../report", "../status") {
 		ast.Inspect(file, func(node ast.Node) bool {
 			literal, ok := node.(*ast.BasicLit)
 			if ok && literal.Kind == token.STRING && words[literal.Value] {
@@ -50,7 +52,7 @@ func TestOutcomesAndReasonsAreNotRepeatedAsLiterals(t *testing.T) {
 	}
 }
 
-// constants returns the string constants of a file whose names begin so.
+// constants returns the values of the string constants in a file whose names begin with prefix.
 func constants(t *testing.T, path, prefix string) []string {
 	t.Helper()
 	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)

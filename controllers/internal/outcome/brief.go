@@ -49,5 +49,5 @@ func Brief(err error) error {
 	return &apierrors.StatusError{ErrStatus: status}
 }
 
-// brief returns a copy of the beginning of a text, so that the rest can be freed.
+// brief returns a copy of the beginning of a text, so that the memory of the original can be freed.
 func brief(text string) string { return strings.Clone(printable.Bound(text, maxServerText)) }

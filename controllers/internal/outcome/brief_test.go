@@ -26,7 +26,8 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 
 	var rejected field.ErrorList
 	for n := range 500 {
-		rejected = append(rejected, field.Invalid(field.NewPath("metadata", "annotations").Key(strings.Repeat("k", n)), fmt.Sprintf("!%04d%0300d", n, 0), "name part must consist of alphanumeric characters"))
+		rejected = append(rejected, field.Invalid(field.NewPath("metadata", "annotations").Key(strings.Repeat("k", n)),
+			fmt.Sprintf("!%04d%0300d", n, 0), "name part must consist of alphanumeric characters"))
 	}
 	response := func() error {
 		return fmt.Errorf("writing: %w", apierrors.NewInvalid(schema.GroupKind{Group: "apps", Kind: "Deployment"}, "web", rejected))
@@ -44,7 +45,7 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 	if !apierrors.HasStatusCause(first, CauseTruncated) {
 		t.Error("the error is not marked as truncated")
 	}
-	// What a webhook answers need not fit together.
+	// A webhook may return a short message with large causes.
 	for name, causes := range map[string][]metav1.StatusCause{
 		"many short fields":             slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerText),
 		"one field with a long message": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerText)}},
@@ -75,7 +76,8 @@ func TestBriefAtTheLimit(t *testing.T) {
 		response := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
 		details := &metav1.StatusDetails{}
 		for n, size := range c.causes {
-			details.Causes = append(details.Causes, metav1.StatusCause{Type: metav1.CauseTypeFieldValueInvalid, Field: strconv.Itoa(n), Message: strings.Repeat("c", size-1)})
+			details.Causes = append(details.Causes,
+				metav1.StatusCause{Type: metav1.CauseTypeFieldValueInvalid, Field: strconv.Itoa(n), Message: strings.Repeat("c", size-1)})
 		}
 		response.ErrStatus.Details = details
 		short := Brief(response)

@@ -10,7 +10,8 @@ import (
 // denier matches the beginning of a message that the API server passes on from a webhook or policy.
 var denier = regexp.MustCompile(`^(?:\S+ "[^"]*" is forbidden: )?(admission webhook "[^"]*"|ValidatingAdmissionPolicy '[^']*') `)
 
-// causes match the beginning of the API server's message. Each name continues a sentence such as "Writing the Deployment is forbidden".
+// causes map the beginning of an API server's message to a phrase that continues a sentence such as "Writing the
+// Deployment is forbidden".
 var causes = []struct {
 	message *regexp.Regexp
 	name    string
@@ -35,7 +36,8 @@ func Cause(err error) string {
 	return ""
 }
 
-// Denial returns the message of a webhook or policy without its name, and whether there is one. Otherwise it returns the whole message.
+// Denial returns the message of a denying webhook or policy, without the prefix that names it. For any other error it
+// returns the whole message and false.
 func Denial(err error) (message string, denied bool) {
 	message = ServerMessage(err)
 	prefix := denier.FindString(message)

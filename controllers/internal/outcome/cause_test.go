@@ -32,7 +32,8 @@ func TestHasSameCause(t *testing.T) {
 		return fixture.Answered(403, "", `admission webhook "`+webhook+`" denied the request: `+message)
 	}
 	overQuota := func(quota, requested string) error {
-		return fixture.Answered(403, "Forbidden", `deployments.apps "web" is forbidden: exceeded quota: `+quota+", requested: "+requested+", used: pods=9")
+		return fixture.Answered(403, "Forbidden",
+			`deployments.apps "web" is forbidden: exceeded quota: `+quota+", requested: "+requested+", used: pods=9")
 	}
 	for _, c := range []struct {
 		name string

@@ -1,3 +1,3 @@
-// Package outcome has the result of a reconcile for one object, the names of actions in logs and metrics, and the classes of errors. It is
-// pure.
+// Package outcome defines the result of a reconcile for one object, the names of outcomes in logs and metrics, and the
+// classes of errors. It has no side effects.
 package outcome

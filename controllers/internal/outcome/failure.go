@@ -33,7 +33,7 @@ const (
 	FailureServer Failure = "Server"
 	// FailureInvalid is an object that is rejected as invalid. Usually the spec has to change.
 	FailureInvalid Failure = "Invalid"
-	// FailureForbidden is a missing right, a quota or a policy. Those change without an event.
+	// FailureForbidden is a rejection by RBAC, a quota or a policy. The operator gets no event when these change.
 	FailureForbidden Failure = "Forbidden"
 	// FailureKindMissing is a kind that the cluster does not serve.
 	FailureKindMissing Failure = "KindMissing"
@@ -50,7 +50,7 @@ var (
 	ErrPanicked = errors.New("the operator has a bug")
 )
 
-// Reason returns the reason of the conditions.
+// Reason returns the condition reason for this class of errors.
 func (f Failure) Reason() string {
 	switch f {
 	case FailureInvalid:
@@ -66,8 +66,8 @@ func (f Failure) Reason() string {
 	}
 }
 
-// Classify returns the class of an error. A field conflict is transient: package ssa returns a real one as a result, so an error means that
-// the cache was behind.
+// Classify returns the class of an error. A field conflict counts as transient: package ssa returns a known conflict as
+// a result, so a conflict error means that the cache was stale.
 //
 // The API server quotes the values of an invalid object, so only the beginning of its message may decide the class.
 func Classify(err error) Failure {
@@ -85,7 +85,7 @@ func Classify(err error) Failure {
 	case status.Code == http.StatusForbidden, denial.MatchString(status.Message):
 		return FailureForbidden
 	case status.Code == http.StatusUnprocessableEntity, status.Code == http.StatusBadRequest, IsTooLarge(err),
-		strings.HasPrefix(status.Message, "failed to create typed patch object"): // a 500, although the object is at fault
+		strings.HasPrefix(status.Message, "failed to create typed patch object"): // a 500: https://github.com/kubernetes/kubernetes/issues/139253
 		return FailureInvalid
 	case status.Code == http.StatusInternalServerError:
 		return FailureServer
@@ -94,7 +94,8 @@ func Classify(err error) Failure {
 	}
 }
 
-// denial matches the denial by an admission policy or webhook. It can have any code, but unlike an invalid object it may be allowed later.
+// denial matches the denial by an admission policy or webhook. A denial can have any status code and, unlike an invalid
+// object, may be lifted later.
 var denial = regexp.MustCompile(`^(?:\S+ "[^"]*" is forbidden: |admission webhook "[^"]*" denied the request)`)
 
 // tooLarge matches the errors of etcd and of its client, which the API server returns as 500.
@@ -123,9 +124,11 @@ func NeedsNewSpec(err error) bool {
 
 var allocation = regexp.MustCompile(`provided (?:port|IP) is already allocated$`)
 
-// IsLostRace reports whether a request failed because its object changed or was deleted after it was read. The event is on its way.
+// IsLostRace reports whether a request failed because its object was changed or deleted after it was read. A watch
+// event for that change will follow.
 func IsLostRace(err error) bool {
-	return errors.Is(err, ErrStale) || (apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isUIDMismatch(err)) && Classify(err) == FailureTransient
+	return errors.Is(err, ErrStale) ||
+		(apierrors.IsNotFound(err) || apierrors.IsConflict(err) || isUIDMismatch(err)) && Classify(err) == FailureTransient
 }
 
 // IsNetwork reports whether the connection to the API server failed.
@@ -140,7 +143,7 @@ func isUIDMismatch(err error) bool {
 	return len(causes) == 1 && causes[0].Field == "metadata.uid"
 }
 
-// OfApply returns the outcome of one apply request for the metrics. Action is its effect if it succeeded.
+// OfApply returns the outcome of one apply request, for the metrics. If the request succeeded, the outcome is action.
 func OfApply(action string, err error) Action {
 	switch {
 	case err == nil:
@@ -152,7 +155,7 @@ func OfApply(action string, err error) Action {
 	}
 }
 
-// StatusOf returns the API server's response in an error. It is empty if the error has none.
+// StatusOf returns the API server's Status from an error, or the zero value if the error has none.
 func StatusOf(err error) metav1.Status {
 	var status apierrors.APIStatus
 	if errors.As(err, &status) {

@@ -26,7 +26,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// failureCases has what the API server and the way to it can answer to the apply of a child.
+// failureCases lists the errors that the API server or the network can return for the apply of a child.
 var failureCases = []struct {
 	name string
 	err  error
@@ -152,7 +152,7 @@ func TestSchedule(t *testing.T) {
 	}
 }
 
-// TestEventsToCome: what an event ends needs no try before it.
+// A lost race is followed by a watch event. An error that the operator finds in the spec ends only with an edit.
 func TestIsLostRaceAndIsLocal(t *testing.T) {
 	for _, c := range []struct {
 		name                string
@@ -190,7 +190,7 @@ func TestFailureReason(t *testing.T) {
 	}
 }
 
-// TestServerWords: what was wrapped around them on the way says nothing to users.
+// The context that the operator wraps around an error is of no use to users.
 func TestServerMessageOmitsWrapping(t *testing.T) {
 	if got, want := ServerMessage(fmt.Errorf("applying: %w", fixture.OverQuota())), fixture.OverQuota().Error(); got != want {
 		t.Errorf("got %q, want %q", got, want)

@@ -25,11 +25,12 @@ type Result struct {
 	Former bool
 	// ReadFailed is set if it is unknown whether the object exists.
 	ReadFailed bool
-	// Intent is the desired state. It is nil if the spec is invalid, the object is not wanted, or it matches exactly.
+	// Intent is the desired state. It is nil if the spec is invalid, does not ask for the object, or matches it exactly.
 	Intent *ownership.Intent
 	// Conflicts are the conflicting fields. If the outcome is in sync, they were yielded.
 	Conflicts []ownership.Conflict
-	// Difference is the difference from the desired state before the apply, and Mutated the one that admission restores at each apply.
+	// Difference is how the live object differed from the desired state before the apply. Mutated is the difference
+	// that remains after each apply, because admission changes those fields.
 	Difference ownership.Difference
 	Mutated    *ownership.Difference
 	// Restored lists the fields that another client had changed or removed, and that the apply restored.
@@ -38,15 +39,16 @@ type Result struct {
 	Dropped managedfields.Entries
 	// Bridged is set if a Service has an interim target or selector, to keep reaching the old pods during a rollout.
 	Bridged bool
-	// OldPods describes the earlier pods of a Deployment while only they are available, if they are known.
+	// OldPods is the previous pod template of a Deployment while only pods of that template are available. It is nil if
+	// that template is unknown.
 	OldPods *corev1.PodTemplateSpec
 	// Message explains the outcomes NameTaken, Terminating and Waiting. With Rejected, it is a remedy.
 	Message string
-	// Err is why the object could not be read or written.
+	// Err is the error from reading or writing the object.
 	Err error
 }
 
-// Deferred reports whether too little is known about the object to report a status.
+// Deferred reports whether a transient error has left the state of the object unknown, so that no status can be reported yet.
 func (r *Result) Deferred() bool { return r.Outcome == Deferred }
 
 // InSync reports whether the object matches the spec, except for yielded fields.
@@ -62,7 +64,7 @@ func (r *Result) InSync() bool {
 // Yielded reports whether the object is in sync and has yielded fields.
 func (r *Result) Yielded() bool { return r.InSync() && len(r.Conflicts) > 0 }
 
-// HasConflict reports whether a field conflicts.
+// HasConflict reports whether the field at path conflicts.
 func (r *Result) HasConflict(path fieldpath.Path) bool {
 	return slices.ContainsFunc(r.Conflicts, func(c ownership.Conflict) bool { return c.Path.Equals(path) })
 }
@@ -70,10 +72,10 @@ func (r *Result) HasConflict(path fieldpath.Path) bool {
 // Describe names the object in messages.
 func (r *Result) Describe() string { return r.Kind + " " + r.Name }
 
-// MaxRestored is how often the order of a child's lists is restored for one spec.
+// MaxRestored is the maximum number of times that the operator restores the order of a child's lists for one spec.
 const MaxRestored = 3
 
-// Fail sets the outcome that follows from an error, unless that is nil, and returns the result.
+// Fail records an error and sets the outcome for its class. It does nothing if err is nil. It returns r.
 func (r *Result) Fail(err error) *Result {
 	if err == nil {
 		return r
@@ -101,11 +103,12 @@ func (r *Result) Schedule(pacer *pace.Pacer, retry *pace.Retry, state [sha256.Si
 		*retry = pace.Retry{}
 	case errors.As(r.Err, &throttled):
 		retry.Postpone(now.Add(throttled.Wait))
-		if retry.Persistent() { // failed requests have used the budget up, and the status already reports them
+		if retry.Persistent() { // failed requests have exhausted the budget, and the status already reports them
 			r.Outcome = Deferred
 		}
 	default:
-		// A webhook may word each denial differently. A new message would be a status write, and that the event for the next retry.
+		// A webhook may word each denial differently. Keep the first error: a new message would cause a status write,
+		// whose event would trigger another reconcile.
 		if HasSameCause(retry.Err(), r.Err) {
 			r.Err = retry.Err()
 		}
