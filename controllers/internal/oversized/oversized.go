@@ -21,14 +21,14 @@ const marker = "cached as a stub"
 // Is reports whether an object is oversized, or is the stub of one.
 func Is(object client.Object) bool { return IsStub(object) || exceeds(reflect.ValueOf(object)) }
 
-// IsStub reports whether an object from the cache stands for an oversized one.
+// IsStub reports whether an object from the cache is the placeholder for an oversized one.
 func IsStub(object client.Object) bool {
 	_, marked := object.GetAnnotations()[marker]
 	return marked
 }
 
-// Stub returns an object of the same type that only identifies the given one. That of an Application also has the name of its
-// Service for the index, and the status for the metrics.
+// Stub returns a small object of the same type that only identifies the given one. The stub of an Application also
+// keeps the Service name, for the index, and a summary of the status, for the metrics.
 func Stub(object client.Object) client.Object {
 	stub, _ := reflect.TypeAssert[client.Object](reflect.New(reflect.TypeOf(object).Elem()))
 	stub.SetNamespace(object.GetNamespace())
@@ -63,7 +63,7 @@ func exceeds(value reflect.Value) bool {
 	return remaining < 0
 }
 
-// subtract takes the memory that a value refers to from room, and stops once that is negative.
+// subtract reduces remaining by the memory that a value refers to, and stops once remaining is negative.
 func subtract(value reflect.Value, remaining *int) {
 	if *remaining < 0 {
 		return
