@@ -10,7 +10,7 @@ import (
 
 // WriteBudget bounds the writes for one Application between two changes of its spec.
 type WriteBudget struct {
-	// Burst is how many are sent without delay.
+	// Burst is the number of writes that are sent without delay.
 	Burst int
 	// Interval is the time between further writes.
 	Interval time.Duration
@@ -21,11 +21,11 @@ type WriteBudget struct {
 type Budget struct {
 	limiter *rate.Limiter
 	spec    [sha256.Size]byte
-	// cause explains why the budget is exhausted. It is in the status, so it stays the same until the budget has recovered.
+	// cause explains why the budget is exhausted. The status shows it, so it is kept unchanged until the budget has recovered.
 	cause string
 }
 
-// Priority is the share of the budget that a write must leave to more important ones.
+// Priority is the fraction of the budget that a write must leave unspent for more important writes.
 type Priority float64
 
 const (
@@ -35,7 +35,7 @@ const (
 	Deferrable Priority = 0.5
 )
 
-// recovered is the share of the budget at which throttling counts as over.
+// recovered is the fraction of the budget that must be available again for throttling to end.
 const recovered = 0.5
 
 // ThrottledError means that a write has to wait for the budget.
@@ -81,7 +81,7 @@ func (b *Budget) Cause(now time.Time) (cause string, wait time.Duration) {
 	return b.cause, wait
 }
 
-// until returns the time until the budget has a number of tokens.
+// until returns the time until the budget holds the given number of tokens.
 func (b *Budget) until(tokens float64, now time.Time) time.Duration {
 	missing := min(tokens, float64(b.limiter.Burst())) - b.limiter.TokensAt(now)
 	const rounding = 1e-6

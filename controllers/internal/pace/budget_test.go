@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// spendAll returns how many writes of a priority can be sent at once.
+// spendAll spends the budget until a write of the given priority is throttled, and returns the number of writes.
 func spendAll(b *Budget, priority Priority, now time.Time) int {
 	for n := 0; ; n++ {
 		if b.Spend(priority, now) != nil || n > 1000 {
@@ -22,7 +22,7 @@ func TestBudget(t *testing.T) {
 	options := WriteBudget{Burst: fixture.WriteBurst, Interval: fixture.WriteInterval}
 	b := &Budget{}
 	b.Fill(options, [sha256.Size]byte{1})
-	// Numbers leave a half to what matters more.
+	// Deferrable writes leave half of the budget to required ones.
 	for _, c := range []struct {
 		priority Priority
 		want     int

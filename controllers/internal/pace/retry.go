@@ -20,7 +20,8 @@ type Pacer struct {
 	Min, Max time.Duration
 }
 
-// Fail records a failure and schedules the retry. A failure before the retry is due does not count: it follows from an event.
+// Fail records a failure and schedules the retry. A failure before the retry is due was triggered by an event, so it
+// does not increase the back-off.
 func (p *Pacer) Fail(r *Retry, state [sha256.Size]byte, err error, now time.Time) {
 	r.err, r.state = err, state
 	if r.failures > 0 && now.Before(r.at) {
@@ -54,10 +55,11 @@ func (r *Retry) Err() error { return r.err }
 // Repeats reports whether the last failure occurred in the same state.
 func (r *Retry) Repeats(state [sha256.Size]byte) bool { return r.err != nil && r.state == state }
 
-// ForgetError allows a different request at once. The count stays, so the back-off continues if that request fails, too.
+// ForgetError lets a different request be sent at once. The count of failures is kept, so the back-off continues if
+// that request fails too.
 func (r *Retry) ForgetError() { r.err = nil }
 
-// persistentFailures is the number of consecutive transient failures at which users are informed.
+// persistentFailures is the number of consecutive transient failures after which the error is reported.
 const persistentFailures = 3
 
 // Persistent reports whether a transient error keeps recurring.

@@ -11,9 +11,9 @@ import (
 const (
 	// slow is the duration after which a reconcile is assumed to wait for something, such as a hanging webhook.
 	slow = 2 * time.Second
-	// slowFor is how long its namespace counts as slow afterwards.
+	// slowFor is how long a namespace counts as slow after one of its reconciles was slow.
 	slowFor = 30 * time.Second
-	// largeWait is the time after which an Application with large objects asks again.
+	// largeWait is the delay before an Application with large objects tries again to get its turn.
 	largeWait = time.Second
 )
 
@@ -25,7 +25,7 @@ type Turns struct {
 
 	mu      sync.Mutex
 	running map[client.ObjectKey]*turn
-	// slowUntil has the slow namespaces.
+	// slowUntil maps each slow namespace to the time at which it stops counting as slow.
 	slowUntil map[string]time.Time
 }
 
@@ -41,8 +41,8 @@ func NewTurns(slots int) *Turns {
 	return &Turns{slots: make(chan struct{}, slots), running: map[client.ObjectKey]*turn{}, slowUntil: map[string]time.Time{}}
 }
 
-// Take waits for a slot. If the namespace may not have one, it returns the time after which to ask again. Otherwise the caller must End
-// the turn.
+// Take waits for a slot. If the Application's namespace is slow and the slow namespaces have used their share, it
+// returns the delay before the next attempt. Otherwise the caller must call End.
 func (t *Turns) Take(app client.ObjectKey) (wait time.Duration, ok bool) {
 	t.slots <- struct{}{}
 	t.mu.Lock()
@@ -69,8 +69,8 @@ func (t *Turns) Take(app client.ObjectKey) (wait time.Duration, ok bool) {
 	return 0, true
 }
 
-// TakeLarge extends a turn to large objects, which need much memory. Only one turn at a time may have them; the others get a
-// *ThrottledError.
+// TakeLarge allows a running reconcile to process large objects, which need much memory. Only one reconcile at a time
+// may do so; the others get a *ThrottledError.
 func (t *Turns) TakeLarge(app client.ObjectKey) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -83,7 +83,7 @@ func (t *Turns) TakeLarge(app client.ObjectKey) error {
 	return nil
 }
 
-// End ends the turn of an Application.
+// End marks the reconcile of an Application as finished, and frees its slot.
 func (t *Turns) End(app client.ObjectKey) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -31,7 +31,7 @@ func TestSlowNamespacesDoNotBlockOthers(t *testing.T) {
 			}
 		}
 
-		// All at once, before anybody knows that this namespace is slow.
+		// The namespace gets all slots, because it is not yet known to be slow.
 		for _, name := range []string{"a", "b", "c", "d"} {
 			take("hangs", name, true, 0)
 		}
@@ -40,7 +40,7 @@ func TestSlowNamespacesDoNotBlockOthers(t *testing.T) {
 		turns.slowUntil["hangs too"] = time.Now().Add(slowFor)
 		take("hangs too", "a", false, 0)
 
-		// No more than four at a time, as long as they are fast.
+		// At most four fast reconciles run at a time.
 		for _, name := range []string{"b", "c", "d"} {
 			take("works", name, true, 0)
 		}
@@ -65,7 +65,7 @@ func TestSlowNamespacesDoNotBlockOthers(t *testing.T) {
 	})
 }
 
-// TestSlowNamespaces: one slow reconcile at a time is always allowed, and who was slow is remembered.
+// A slow namespace is remembered, and may always run one reconcile at a time.
 func TestSlowNamespaceGetsOneTurn(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		first, second := client.ObjectKey{Namespace: "hangs", Name: "a"}, client.ObjectKey{Namespace: "hangs", Name: "b"}
