@@ -20,19 +20,21 @@ import (
 )
 
 const (
-	// grace is how long a Deployment may go without progress until its pods are listed. The interval then doubles up to maxInterval.
+	// grace is how long a Deployment may make no progress before its pods are listed. The interval between lists then
+	// doubles, up to maxInterval.
 	grace       = 15 * time.Second
 	maxInterval = 5 * time.Minute
 	// pageSize and maxPages bound one inspection.
 	pageSize = 50
 	maxPages = 4
-	// listTimeout leaves the reconcile time to report.
+	// listTimeout is short enough to leave the reconcile time to write the status.
 	listTimeout = 5 * time.Second
 )
 
 // Memory is the state of the inspections for one Application. The zero value is empty.
 type Memory struct {
-	// seen is set once this process has observed the Application, and last is the state of its Deployment then.
+	// seen is set once this process has observed the Application. last is the most recently observed progress of its
+	// Deployment.
 	seen bool
 	last progress
 	// next is the time of the next inspection, or zero. interval is the time since the previous one.
@@ -86,7 +88,7 @@ func (m *Memory) Cause(ctx context.Context, api client.Reader, deployment *appsv
 	return m.cause
 }
 
-// inspect lists pods until one of them fails.
+// inspect lists the pods of a Deployment page by page, until it finds a failing one, and returns the most specific finding.
 func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployment, now time.Time) (found podhealth.Finding, err error) {
 	selector, err := selectorOf(deployment)
 	if err != nil {
@@ -95,7 +97,7 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	options := &client.ListOptions{Namespace: deployment.Namespace, LabelSelector: selector, Limit: pageSize}
-	if oversized.Is(deployment) { // and so is each of its pods
+	if oversized.Is(deployment) { // its pods are oversized too
 		options.Limit = 1
 	}
 	for range maxPages {
@@ -113,8 +115,8 @@ func inspect(ctx context.Context, api client.Reader, deployment *appsv1.Deployme
 // newReplicaSet matches the template hash in the name of a ReplicaSet, as the Deployment controller quotes it in the condition Progressing.
 var newReplicaSet = regexp.MustCompile(`[Rr]eplica ?[Ss]et "[a-z0-9.-]+-([a-z0-9]{1,10})"`)
 
-// selectorOf selects the pods of the current template if the Deployment names it, and otherwise all its pods. Old pods would fill the
-// pages, and their failures may be those that the rollout corrects.
+// selectorOf selects the pods of the current template if the Deployment's conditions name its ReplicaSet, and otherwise
+// all its pods. Old pods would fill the pages, and may have failures that the rollout is about to fix.
 func selectorOf(deployment *appsv1.Deployment) (labels.Selector, error) {
 	selector := deployment.Spec.Selector.DeepCopy()
 	for _, c := range deployment.Status.Conditions {

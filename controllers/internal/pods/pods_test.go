@@ -34,7 +34,7 @@ const (
 	pulling = "state: {waiting: {reason: ImagePullBackOff}}"
 )
 
-// TestDiagnose: all statuses of one row have the same message.
+// All pod statuses of one row must give the same message.
 func TestDiagnose(t *testing.T) {
 	for want, statuses := range map[string][]string{
 		"container app cannot pull its image (ImagePullBackOff)": {container(pulling), container("state: {waiting: {reason: ErrImagePull, message: at 12:00}}")},
@@ -66,7 +66,8 @@ func TestDiagnose(t *testing.T) {
 	} {
 		first := diagnose([]corev1.Pod{podWith(t, statuses[0])}, start).Summary
 		for _, status := range statuses {
-			if got := diagnose([]corev1.Pod{podWith(t, status)}, start).Summary; got != first || !strings.Contains(got, want) || (got == "") != (want == "") {
+			if got := diagnose([]corev1.Pod{podWith(t, status)}, start).Summary; got != first ||
+				!strings.Contains(got, want) || (got == "") != (want == "") {
 				t.Errorf("%s: got %q, want %q", status, got, want)
 			}
 		}
@@ -74,7 +75,8 @@ func TestDiagnose(t *testing.T) {
 }
 
 func TestDiagnoseIgnoresTheOrder(t *testing.T) {
-	pods := []corev1.Pod{podWith(t, container("state: {running: {}}")), podWith(t, container(pulling)), podWith(t, "containerStatuses: [{name: proxy, "+pulling+"}]")}
+	pods := []corev1.Pod{podWith(t, container("state: {running: {}}")), podWith(t, container(pulling)),
+		podWith(t, "containerStatuses: [{name: proxy, "+pulling+"}]")}
 	want := diagnose(pods, start).Summary
 	slices.Reverse(pods)
 	if got := diagnose(pods, start).Summary; got != want || !strings.Contains(got, "cannot pull") {
@@ -82,7 +84,7 @@ func TestDiagnoseIgnoresTheOrder(t *testing.T) {
 	}
 }
 
-// lister answers every list with the same pods or error.
+// lister returns the same pods or error for every list request, and records the selectors.
 type lister struct {
 	client.Reader
 
