@@ -18,18 +18,18 @@ type announcement struct {
 	rolledOut int64
 }
 
-// conditionSummary is the part of a condition whose change causes an Event.
+// conditionSummary holds the parts of a condition whose change causes an Event.
 type conditionSummary struct {
 	status metav1.ConditionStatus
 	reason string
 	// generation is the observed generation.
 	generation int64
-	// failure is the message of a condition that is not True. A conflict has none: its fields are compared.
+	// failure is the message of a condition that is not True. It is empty for a conflict, whose fields are compared instead.
 	failure string
 }
 
-// needsEvent reports whether a conclusion needs an Event after another one. A new message counts only with a new generation, because the API
-// server may vary its wording.
+// needsEvent reports whether the condition has changed enough since was to need an Event. A new message counts only
+// together with a new generation, because the API server may vary its wording.
 func (c conditionSummary) needsEvent(was conditionSummary) bool {
 	return c.status != was.status || c.reason != was.reason || c.generation != was.generation && c.failure != was.failure
 }
@@ -56,14 +56,15 @@ func (a *announcement) hasNewSync(was *announcement) bool {
 	return a.synced.needsEvent(was.synced) || !slices.Equal(was.conflicts, a.conflicts)
 }
 
-// announce records the new announcement and returns the previous one. After a restart, that comes from the live status.
+// announce records the new announcement, and returns the previous and the new one. After a restart, the previous one is
+// taken from the live status.
 func (m *Memory) announce(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) (was, is *announcement) {
 	was, is = m.announced, newAnnouncement(reported)
 	if was == nil {
 		was = newAnnouncement(&app.Status)
 	}
 	if is.ready == v1alpha1.ReasonProgressing {
-		is.rolledOut = was.rolledOut // an autoscaler adds pods, or one restarts: that is no new roll-out
+		is.rolledOut = was.rolledOut // a scale-up or a pod restart is not a new rollout
 	}
 	m.announced = is
 	return was, is

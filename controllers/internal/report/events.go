@@ -29,13 +29,15 @@ const actionReconcile = "Reconcile"
 
 // announceTransitions writes and logs an Event for each transition since the last announcement. It does not compare with the live status,
 // because another manager may own parts of that. The log omits the message, which may quote values of the spec.
-func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Application, mem *Memory, reported *v1alpha1.ApplicationStatus, children ...*outcome.Result) {
+func (r *Reporter) announceTransitions(
+	ctx context.Context, app *v1alpha1.Application, mem *Memory, reported *v1alpha1.ApplicationStatus, children ...*outcome.Result,
+) {
 	was, is := mem.announce(app, reported)
 	synced := meta.FindStatusCondition(reported.Conditions, v1alpha1.ConditionSynced)
 	if is.hasNewSync(was) {
 		switch {
 		case synced.Reason == v1alpha1.ReasonTerminating:
-			// A namespace that is being deleted takes no Events, and nobody reads them.
+			// The API server rejects Events in a namespace that is being deleted.
 		case was.synced == conditionSummary{} && synced.Reason == v1alpha1.ReasonSynced:
 			// The first Event of a new Application reports its rollout.
 			logReported(ctx, reported, synced)
@@ -61,12 +63,16 @@ func (r *Reporter) announceTransitions(ctx context.Context, app *v1alpha1.Applic
 	}
 }
 
-func (r *Reporter) announce(ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition) {
-	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile, "%s", printable.Line(status.ForEvent(condition.Message), maxNote))
+func (r *Reporter) announce(
+	ctx context.Context, app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus, eventType string, condition *metav1.Condition,
+) {
+	r.Recorder.Eventf(app, conflictReference(app, reported), eventType, condition.Reason, actionReconcile,
+		"%s", printable.Line(status.ForEvent(condition.Message), maxNote))
 	logReported(ctx, reported, condition)
 }
 
-// announceOnChildren repeats a conflict on the child, where the user who changed it looks first.
+// announceOnChildren repeats the Event on each child that has a conflict or keeps being reverted, because the user who
+// changed the child looks there first.
 func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.Condition, children []*outcome.Result) {
 	for _, child := range children {
 		undone := child.Outcome == outcome.Throttled || child.Outcome == outcome.Unordered
@@ -77,14 +83,16 @@ func (r *Reporter) announceOnChildren(app *v1alpha1.Application, synced *metav1.
 }
 
 func logReported(ctx context.Context, reported *v1alpha1.ApplicationStatus, condition *metav1.Condition) {
-	logger := log.FromContext(ctx).WithValues(outcome.KeyCondition, condition.Type, outcome.KeyStatus, condition.Status, outcome.KeyReason, condition.Reason)
+	logger := log.FromContext(ctx).WithValues(outcome.KeyCondition, condition.Type, outcome.KeyStatus, condition.Status,
+		outcome.KeyReason, condition.Reason)
 	if len(reported.Conflicts) > 0 {
 		logger = logger.WithValues(outcome.KeyConflicts, conflictingFields(reported))
 	}
 	logger.Info("Reported")
 }
 
-// conflictingFields names contested fields and their managers for the log, which bounds lists of texts only.
+// conflictingFields formats the conflicting fields and their managers as strings, because the logger limits the size of
+// string lists only.
 func conflictingFields(reported *v1alpha1.ApplicationStatus) []string {
 	fields := make([]string, 0, len(reported.Conflicts))
 	for i := range reported.Conflicts {
@@ -95,8 +103,8 @@ func conflictingFields(reported *v1alpha1.ApplicationStatus) []string {
 	return fields
 }
 
-// conflictReference returns a reference to the conflicting fields of the first object that has some, or nil. Events with different references
-// form separate series, so a new conflict is not folded into an old one.
+// conflictReference returns a reference to the conflicting fields of the first object that has some, or nil. Events
+// with different references form separate series, so a new conflict is not merged into an old Event.
 func conflictReference(app *v1alpha1.Application, reported *v1alpha1.ApplicationStatus) runtime.Object {
 	if len(reported.Conflicts) == 0 {
 		return nil
@@ -111,7 +119,7 @@ func conflictReference(app *v1alpha1.Application, reported *v1alpha1.Application
 	return fieldsOf(app, first.Kind, fields)
 }
 
-// fieldsOf returns a reference to fields of an Application, or of its child of that kind.
+// fieldsOf returns a reference to fields of the Application, or of its child of the given kind.
 func fieldsOf(app *v1alpha1.Application, kind string, fields []string) *corev1.ObjectReference {
 	reference := &corev1.ObjectReference{
 		APIVersion: v1alpha1.SchemeGroupVersion.String(),
@@ -134,7 +142,8 @@ func (r *Reporter) AnnounceApplies(app *v1alpha1.Application, children []*outcom
 		}
 		r.announceRetained(app, child)
 		if fields, note := status.Dropped(child); len(fields) > 0 {
-			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal, v1alpha1.ReasonClaimDropped, actionReconcile, "%s", printable.Line(note, maxNote))
+			r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeNormal,
+				v1alpha1.ReasonClaimDropped, actionReconcile, "%s", printable.Line(note, maxNote))
 		}
 	}
 }
@@ -144,8 +153,10 @@ func (r *Reporter) announceRestored(app *v1alpha1.Application, child *outcome.Re
 	note := fmt.Sprintf("Somebody changed or removed fields of %s that the spec sets, and the operator restored them. To change them, or to roll back, change Application %s. Restored: %s",
 		child.Describe(), app.Name, strings.Join(child.Restored, ", "))
 	note = printable.Line(note, maxNote)
-	r.Recorder.Eventf(unversioned(app), fieldsOf(app, child.Kind, child.Restored), corev1.EventTypeWarning, v1alpha1.ReasonRestored, actionReconcile, "%s", note)
-	r.Recorder.Eventf(unversioned(child.Live), fieldsOf(app, v1alpha1.Kind, child.Restored), corev1.EventTypeWarning, v1alpha1.ReasonRestored, actionReconcile, "%s", note)
+	r.Recorder.Eventf(unversioned(app), fieldsOf(app, child.Kind, child.Restored), corev1.EventTypeWarning,
+		v1alpha1.ReasonRestored, actionReconcile, "%s", note)
+	r.Recorder.Eventf(unversioned(child.Live), fieldsOf(app, v1alpha1.Kind, child.Restored),
+		corev1.EventTypeWarning, v1alpha1.ReasonRestored, actionReconcile, "%s", note)
 }
 
 // unversioned returns a copy without the resourceVersion, so that repeated Events form a series.
@@ -158,7 +169,8 @@ func unversioned(object client.Object) client.Object {
 // announceRetained reports the fields that an apply has released and that other managers keep.
 func (r *Reporter) announceRetained(app *v1alpha1.Application, child *outcome.Result) {
 	if fields, note := status.Retained(child); len(fields) > 0 {
-		r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning, v1alpha1.ReasonFieldsRetained, actionReconcile, "%s", printable.Line(note, maxNote))
+		r.Recorder.Eventf(app, fieldsOf(app, child.Kind, fields), corev1.EventTypeWarning,
+			v1alpha1.ReasonFieldsRetained, actionReconcile, "%s", printable.Line(note, maxNote))
 	}
 }
 

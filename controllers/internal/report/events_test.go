@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// scenario goes on from status to status, as reconcile after reconcile does.
+// scenario derives a sequence of statuses, as consecutive reconciles do.
 type scenario struct {
 	t                   *testing.T
 	app                 *v1alpha1.Application
@@ -35,13 +35,13 @@ func newScenario(t *testing.T) *scenario {
 	return s
 }
 
-// step derives the next status, twice, and expects these Events of the first time and none of the second.
+// step derives the next status twice. It expects the given Events the first time, and none the second time.
 func (s *scenario) step(name string, want ...string) {
 	s.t.Helper()
 	for _, want := range [][]string{want, nil} {
 		recorder := &fixture.Recorder{T: s.t}
 		derived := status.Derive(s.app, "", fixture.Start, s.deployment, s.service)
-		// A process that has just started knows only what the live status says.
+		// Use an empty Memory: a process that has just started knows only the live status.
 		(&Reporter{Recorder: recorder}).announceTransitions(s.t.Context(), s.app, &Memory{}, &derived)
 		s.app.Status = fixture.AsStored(s.t, derived)
 		if diff := cmp.Diff(want, recorder.Events); diff != "" {
@@ -53,7 +53,8 @@ func (s *scenario) step(name string, want ...string) {
 func (s *scenario) conflicts(managers ...string) {
 	s.deployment.Outcome, s.deployment.Conflicts = outcome.Conflict, nil
 	for _, manager := range managers {
-		s.deployment.Conflicts = append(s.deployment.Conflicts, ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate})
+		s.deployment.Conflicts = append(s.deployment.Conflicts,
+			ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate})
 	}
 	if len(managers) == 0 {
 		s.deployment.Outcome = outcome.Configured
@@ -117,11 +118,14 @@ func TestAnnounceReady(t *testing.T) {
 	s.step("first sync", "Normal RolledOut")
 	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1))
 	s.step("a rollout in progress causes no Event")
-	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1), fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
+	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 1, 1),
+		fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
 	s.step("the rollout is stuck", "Warning ProgressDeadlineExceeded")
-	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 2, 2), fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
+	s.deployment.Live = fixture.Deployment(fixture.Counts(4, 2, 2),
+		fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded"))
 	s.step("the rollout is still stuck, with other counts")
-	s.deployment.Live = fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate"))
+	s.deployment.Live = fixture.Deployment(fixture.Counts(1, 1, 1),
+		fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate"))
 	s.step("pods are rejected", "Warning ReplicaFailure")
 	s.deployment.Live = fixture.Deployment()
 	s.step("rolled out", "Normal RolledOut")
@@ -131,7 +135,7 @@ func TestAnnounceReady(t *testing.T) {
 	s.step("a deleted Deployment causes no Event")
 }
 
-// TestU6EventOnTheChild: describe shows on a child that it is contested.
+// kubectl describe on a child must show its conflict.
 func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
@@ -150,11 +154,12 @@ func TestConflictEventIsRepeatedOnChild(t *testing.T) {
 	}
 }
 
-// TestEventOnUndoneChild: somebody can undo the operator's writes without owning a field.
+// Another client can revert the operator's writes without owning a field.
 func TestEventIsRepeatedOnRevertedChild(t *testing.T) {
 	for action, want := range map[outcome.Action]int{outcome.Throttled: 1, outcome.Unordered: 1, outcome.Rejected: 0} {
 		recorder, children := &fixture.Recorder{T: t}, []*outcome.Result{{Outcome: action, Live: fixture.Deployment()}}
-		(&Reporter{Recorder: recorder}).announceOnChildren(fixture.App(), &metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
+		(&Reporter{Recorder: recorder}).announceOnChildren(fixture.App(),
+			&metav1.Condition{Reason: v1alpha1.ReasonThrottled, Message: "undone"}, children)
 		if len(recorder.Events) != want {
 			t.Errorf("%s: Events %v, want %d", action, recorder.Events, want)
 		}
@@ -174,23 +179,25 @@ func TestLogNamesConflicts(t *testing.T) {
 	}
 }
 
-// TestAnnounceNote: the API server refuses Events whose note is longer than 1024 bytes.
+// The API server rejects an Event whose note is longer than 1024 bytes.
 func TestEventNoteIsTruncated(t *testing.T) {
 	for _, message := range []string{strings.Repeat("ä", 1000), "odd" + strings.Repeat("ä", 1000), strings.Repeat("100%s ", 400)} {
 		recorder := &fixture.Recorder{T: t}
-		(&Reporter{Recorder: recorder}).announce(t.Context(), fixture.App(), &v1alpha1.ApplicationStatus{}, "Warning", &metav1.Condition{Reason: "Invalid", Message: message})
+		(&Reporter{Recorder: recorder}).announce(t.Context(), fixture.App(), &v1alpha1.ApplicationStatus{},
+			"Warning", &metav1.Condition{Reason: "Invalid", Message: message})
 		if note := recorder.Notes[0]; len(note) > 1024 || len(note) < 1020 || !utf8.ValidString(note) {
 			t.Errorf("a note of %d bytes: %.40q…", len(note), note)
 		}
 	}
 	recorder := &fixture.Recorder{T: t}
-	(&Reporter{Recorder: recorder}).announce(t.Context(), fixture.App(), &v1alpha1.ApplicationStatus{}, "Warning", &metav1.Condition{Reason: "Invalid", Message: "at 100%s"})
+	(&Reporter{Recorder: recorder}).announce(t.Context(), fixture.App(), &v1alpha1.ApplicationStatus{},
+		"Warning", &metav1.Condition{Reason: "Invalid", Message: "at 100%s"})
 	if recorder.Notes[0] != "at 100%s" {
 		t.Errorf("note %q", recorder.Notes[0])
 	}
 }
 
-// TestAnnounceOnce: where another manager holds a part of the status, the live status never becomes the derived one.
+// If another manager owns a part of the status, the live status never equals the derived one. That must not repeat the Event.
 func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 	recorder := &fixture.Recorder{T: t}
 	r, mem := &Reporter{Recorder: recorder}, &Memory{}
@@ -205,7 +212,7 @@ func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 	}
 }
 
-// TestAnnounceNextFailure: a mistake in the spec may follow another, but the API server may answer in other words at each try.
+// A different failure causes an Event only with a new generation, because the API server may vary its wording at each retry.
 func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
 	s := newScenario(t)
 	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.Answered(422, "", "mistake A")
@@ -222,7 +229,7 @@ func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
 	s.step("another cause for the same spec")
 }
 
-// TestAnnounceRollOutOnce: pods come and go, and only a new spec, or the end of a failure, makes a roll-out of that.
+// Pods come and go all the time. Only a new spec, or the end of a failure, counts as a rollout.
 func TestRolloutIsAnnouncedOnce(t *testing.T) {
 	recorder, mem, s := &fixture.Recorder{T: t}, &Memory{}, newScenario(t)
 	s.app.Generation = 1
@@ -256,7 +263,7 @@ func TestRolloutIsAnnouncedOnce(t *testing.T) {
 	}
 }
 
-// TestAnnounceConflictSet: Events that differ in nothing but their note are folded into one by the API machinery.
+// The Event recorder merges Events that differ only in their note, so each set of conflicting fields needs its own reference.
 func TestConflictSetsHaveDistinctReferences(t *testing.T) {
 	conflict := func(kind, field string) v1alpha1.FieldConflict {
 		return v1alpha1.FieldConflict{Kind: kind, Name: "web", Field: field, Manager: "kubectl"}
@@ -268,7 +275,8 @@ func TestConflictSetsHaveDistinctReferences(t *testing.T) {
 		t.Errorf("without conflicts: %v", got)
 	}
 	one := reference(conflict("Deployment", ".spec.replicas"))
-	want := &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Namespace: fixture.WebKey.Namespace, Name: "web", FieldPath: ".spec.replicas"}
+	want := &corev1.ObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Namespace: fixture.WebKey.Namespace,
+		Name: "web", FieldPath: ".spec.replicas"}
 	if diff := cmp.Diff(any(want), one); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}

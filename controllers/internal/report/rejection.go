@@ -25,9 +25,11 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 		cause, reason = "it is too large", v1alpha1.ReasonInvalid
 		note = fmt.Sprintf("Application %s is so large that there is no room for its status, which is not updated: make the spec smaller", app.Name)
 	case isOldDefinition(err):
-		cause, reason, note = "the CustomResourceDefinition has to be updated: it is older than the operator", v1alpha1.ReasonDefinitionOutdated, oldDefinitionMessage(app, outcome.ServerMessage(err))
+		cause, reason, note = "the CustomResourceDefinition has to be updated: it is older than the operator", v1alpha1.ReasonDefinitionOutdated,
+			oldDefinitionMessage(app, outcome.ServerMessage(err))
 	case isDroppedVersion(err):
-		cause, reason, note = "the CustomResourceDefinition has to be updated: a version that managedFields name was dropped", v1alpha1.ReasonVersionDropped, droppedVersionMessage(app, outcome.ServerMessage(err))
+		cause, reason, note = "the CustomResourceDefinition has to be updated: a version that managedFields name was dropped", v1alpha1.ReasonVersionDropped,
+			droppedVersionMessage(app, outcome.ServerMessage(err))
 	default:
 		return err
 	}
@@ -38,17 +40,18 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 // IsCausedByDefinition reports whether the CustomResourceDefinition causes every apply to an Application to be rejected.
 func IsCausedByDefinition(err error) bool { return isOldDefinition(err) || isDroppedVersion(err) }
 
-// isDroppedVersion recognizes the rejection of every apply while managedFields name a version that the CRD has dropped
-// (kubernetes/kubernetes#111937).
+// isDroppedVersion recognizes the error with which the API server rejects every apply while managedFields name a
+// version that the CRD has dropped. See https://github.com/kubernetes/kubernetes/issues/111937.
 func isDroppedVersion(err error) bool {
 	serverMessage := internalErrorMessage(err)
 	return strings.Contains(serverMessage, "request to convert CR ") && strings.Contains(serverMessage, " an invalid group/version: ")
 }
 
-// isOldDefinition recognizes the rejection of a status field that the CRD lacks.
+// isOldDefinition recognizes the rejection of a status field that the CRD lacks. The API server reports it as a 500:
+// see https://github.com/kubernetes/kubernetes/issues/139253.
 func isOldDefinition(err error) bool { return undeclared.MatchString(internalErrorMessage(err)) }
 
-// internalErrorMessage returns the message of a 500 without a reason, which is the form of these rejections.
+// internalErrorMessage returns the message of a response with the code 500, and "" for any other error.
 func internalErrorMessage(err error) string {
 	if status := outcome.StatusOf(err); status.Code == http.StatusInternalServerError {
 		return status.Message
@@ -73,9 +76,9 @@ func oldDefinitionMessage(app *v1alpha1.Application, serverMessage string) strin
 // maxEntries bounds the list of entries, in bytes, so that the command after it is not truncated.
 const maxEntries = 256
 
-// droppedVersionMessage names the entries to correct, and a command that corrects them in one write. While one remains, the API server
-// ignores changes to the others, and before Kubernetes 1.37 it clears managedFields. words is the API server's message, which names the
-// version.
+// droppedVersionMessage names the managedFields entries whose version occurs in serverMessage, and a command that
+// corrects all of them in one write. While one such entry remains, the API server ignores changes to the others, and
+// before Kubernetes 1.37 it clears managedFields.
 func droppedVersionMessage(app *v1alpha1.Application, serverMessage string) string {
 	var entries []string
 	for i := range app.ManagedFields {

@@ -33,7 +33,7 @@ func TestIsDroppedVersion(t *testing.T) {
 	}
 }
 
-// TestDroppedVersionMessage: whatever the names are, the command that helps fits into an Event.
+// The remedy must fit into an Event, even with the longest names.
 func TestDroppedVersionMessageFitsIntoEvent(t *testing.T) {
 	app := fixture.App()
 	app.Name, app.Namespace = strings.Repeat("n", 63), strings.Repeat("s", 63)

@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/pace"
 )
 
-// Reporter reports on Applications.
+// Reporter applies the status of Applications, and records their Events.
 type Reporter struct {
 	// Client writes to the API server, and APIReader reads from it.
 	Client    client.Client
@@ -44,7 +44,9 @@ type Memory struct {
 }
 
 // Report applies a derived status, and writes Events for its transitions.
-func (r *Reporter) Report(ctx context.Context, app *v1alpha1.Application, mem *Memory, derived *v1alpha1.ApplicationStatus, children ...*outcome.Result) error {
+func (r *Reporter) Report(
+	ctx context.Context, app *v1alpha1.Application, mem *Memory, derived *v1alpha1.ApplicationStatus, children ...*outcome.Result,
+) error {
 	reported, err := r.applyStatus(ctx, app, mem, derived)
 	if err != nil {
 		return err
@@ -54,7 +56,7 @@ func (r *Reporter) Report(ctx context.Context, app *v1alpha1.Application, mem *M
 	return nil
 }
 
-// CountApply counts an apply to an Application. It is an ssa.Options.AfterWrite.
+// CountApply counts an apply to an Application in the metrics. It has the signature of ssa.Options.AfterWrite.
 func (r *Reporter) CountApply(_ *ownership.Intent, action ssa.Action, err error) {
 	r.Metrics.Applies.WithLabelValues(v1alpha1.Kind, string(outcome.OfApply(string(action), err))).Inc()
 }

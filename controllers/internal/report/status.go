@@ -31,8 +31,11 @@ func (r *Reporter) applier() *ssa.Applier {
 	return &ssa.Applier{Client: r.Client, Types: r.Types, FieldManager: record.Status.Name, Subresource: record.Status.Subresource}
 }
 
-// applyStatus applies a status unless that is a no-op. It yields the fields of other managers, and returns the status that reports them.
-func (r *Reporter) applyStatus(ctx context.Context, app *v1alpha1.Application, mem *Memory, derived *v1alpha1.ApplicationStatus) (*v1alpha1.ApplicationStatus, error) {
+// applyStatus applies a status unless that is a no-op. It yields the fields that other managers own, and returns the
+// status with those conflicts added.
+func (r *Reporter) applyStatus(
+	ctx context.Context, app *v1alpha1.Application, mem *Memory, derived *v1alpha1.ApplicationStatus,
+) (*v1alpha1.ApplicationStatus, error) {
 	if record.IsWiped(app) {
 		if err := r.reclaimStatus(ctx, app, mem); err != nil {
 			return nil, err
@@ -78,7 +81,7 @@ func (r *Reporter) plan(app *v1alpha1.Application, derived *v1alpha1.Application
 	}
 	isAlone, live := record.HasStatusAlone(app), record.WithoutSpec(app)
 	if isAlone && (app.Status.ObservedGeneration != derived.ObservedGeneration || app.Status.Message != derived.Message) {
-		// The status differs in a field that is always applied, and nobody can conflict.
+		// The status differs in a field that is always applied, and has no other manager, so no comparison is needed.
 		return derived, &ssa.Plan{Steps: []*ownership.Intent{intent}}, nil
 	}
 	if !isAlone {
@@ -98,8 +101,9 @@ func (r *Reporter) plan(app *v1alpha1.Application, derived *v1alpha1.Application
 // send applies the status to the version of the Application that it was derived from. The status subresource ignores the UID, so only the
 // resourceVersion protects a later Application with the same name.
 //
-// An Application that is edited all the time would never get a status that way. After the second lost race in a row, the API server is asked
-// whether only the spec has moved on, and the status is then applied to any version.
+// With that precondition, an Application that is edited continuously would never get a status. So after the second lost
+// race in a row, send reads the Application from the API server and, if only its spec has changed, applies the status
+// without a resourceVersion.
 func (r *Reporter) send(ctx context.Context, app *v1alpha1.Application, mem *Memory, steps []*ownership.Intent) error {
 	applyTo := func(version string) error {
 		live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{UID: app.UID, ResourceVersion: version}}
@@ -124,11 +128,12 @@ func (r *Reporter) logElided(ctx context.Context) {
 	r.Metrics.Elided.WithLabelValues(v1alpha1.Kind, string(outcome.Unchanged)).Inc()
 }
 
-// priorityOf returns Deferrable if a status differs from the live one only in counts and messages. The generation of the condition
-// Available advances with the first counts.
+// priorityOf returns Deferrable if a status differs from the live one only in counts and messages. A new
+// observedGeneration of the condition Available is deferrable too, and is written with the first counts.
 func priorityOf(live, derived *v1alpha1.ApplicationStatus) pace.Priority {
 	if live.ObservedGeneration != derived.ObservedGeneration || live.Phase != derived.Phase ||
-		live.ConflictCount != derived.ConflictCount || !slices.Equal(live.Conflicts, derived.Conflicts) || len(live.Conditions) < len(derived.Conditions) {
+		live.ConflictCount != derived.ConflictCount || !slices.Equal(live.Conflicts, derived.Conflicts) ||
+		len(live.Conditions) < len(derived.Conditions) {
 		return pace.Required
 	}
 	for i := range derived.Conditions {
@@ -147,8 +152,9 @@ func priorityOf(live, derived *v1alpha1.ApplicationStatus) pace.Priority {
 	return pace.Deferrable
 }
 
-// statusConflicts returns the fields of the operator's status that other managers own: with a different value, or where the operator sets
-// none. The latter does not conflict with the apply, but users must not trust it.
+// statusConflicts returns the fields of the operator's status that other managers own, either with a different value or
+// where the operator sets none. The second kind does not block the apply, but is reported because its value is not the
+// operator's.
 func statusConflicts(app *v1alpha1.Application, intent *ownership.Intent) ([]ownership.Conflict, error) {
 	conflicts, err := intent.Conflicts(app)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestContestedStatusIsOthersOwn: a condition of another controller, and what it needs to have one, is no contest.
+// A condition type that the operator does not use is not a conflict. The operator's own fields and condition types are.
 func TestStatusConflictsIgnoreForeignConditions(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
@@ -44,7 +44,7 @@ func TestStatusConflictsIgnoreForeignConditions(t *testing.T) {
 	}
 }
 
-// TestPurpose: that the Deployment controller has seen a change is no write of its own, but told with the first counts.
+// A newly observed generation of one condition needs no write of its own: it is written with the first counts.
 func TestPriorityOfStatusChange(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -57,7 +57,8 @@ func TestPriorityOfStatusChange(t *testing.T) {
 		{"a condition has another status", func(s *v1alpha1.ApplicationStatus) { s.Conditions[0].Status = metav1.ConditionTrue }, pace.Required},
 		{"a condition is removed", func(s *v1alpha1.ApplicationStatus) { s.Conditions = nil }, pace.Required},
 	} {
-		live := &v1alpha1.ApplicationStatus{ObservedGeneration: 2, Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, ObservedGeneration: 1}}}
+		live := &v1alpha1.ApplicationStatus{ObservedGeneration: 2,
+			Conditions: []metav1.Condition{{Type: v1alpha1.ConditionAvailable, ObservedGeneration: 1}}}
 		derived := live.DeepCopy()
 		c.change(derived)
 		if got := priorityOf(live, derived); got != c.want {
