@@ -16,7 +16,8 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// sourceOf returns the spec field behind a conflicting field, or behind the field that it excludes.
+// sourceOf returns the spec field that a conflicting field comes from. If the conflicting field excludes a desired
+// field, it returns the source of the desired one.
 func sourceOf(sources *desired.Sources, c *outcome.Result, conflict ownership.Conflict) (desired.Source, bool) {
 	if c.Intent == nil {
 		return desired.Source{}, false
@@ -114,7 +115,7 @@ func wayToRemove(source desired.Source, conflict ownership.Conflict) string {
 	}
 	way := "remove it from " + cmp.Or(source.Partial, "the spec")
 	if !conflict.IsRepeated() && slices.ContainsFunc(source.Path[:len(source.Path)-1], func(e fieldpath.PathElement) bool { return e.Key != nil }) {
-		way += " but keep its list entry" // the API server would remove the live one
+		way += " but keep its list entry" // without the entry, the API server would remove the live one
 	}
 	return way
 }
@@ -124,7 +125,7 @@ func advice(sources *desired.Sources, result *outcome.Result) string {
 	var ways []string
 	fields := map[string][]string{}
 	valueAt := liveValues(result)
-	for i, field := range firstOf(ownership.GroupByField(result.Conflicts), maxConflicts) { // the other fields are not listed
+	for i, field := range firstOf(ownership.GroupByField(result.Conflicts), maxConflicts) { // the status does not list further fields
 		way := remedies(sources, result, valueAt, field)
 		switch {
 		case !slices.Contains(ways, way):

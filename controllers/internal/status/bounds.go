@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// The API server rejects a status that is too large, and the outdated one stays. Every part that others can extend therefore has a bound.
-// The spec may use most of the size limit of the object.
+// If the API server rejects a status as too large, the outdated status remains, and the spec may already use most of
+// the object's size limit. So every part of the status that other clients can make longer has a bound.
 const (
 	// maxConflicts bounds the items of status.conflicts, and maxConflictBytes the total length of their paths.
 	maxConflicts     = 250

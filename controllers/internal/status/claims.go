@@ -16,11 +16,11 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// sharedWarning begins the warning about shared fields, which is the last part of a message.
+// sharedWarning is the beginning of the warning about shared fields. That warning is always the last part of a message.
 const sharedWarning = "The next change of these shared fields of"
 
-// ForEvent returns a condition's message without the warning about shared fields. The plugin's keep shares a field for a moment, and the
-// Event would outlive that.
+// ForEvent returns a condition's message without the warning about shared fields. The plugin's keep command shares a
+// field only briefly, so the warning would soon be outdated in an Event.
 func ForEvent(message string) string {
 	message, _, _ = strings.Cut(message, ". "+sharedWarning)
 	return message
@@ -42,8 +42,9 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 		owners := map[string][]string{}
 		for _, c := range sources.Shared(result.Kind, result.Live) {
 			if c.Owner().IsAutoscaler() {
-				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec", result.Describe(), effect)
-				if c.Owner() != managedfields.Autoscaler { // it is only presumed to be one
+				autoscaler = fmt.Sprintf("An autoscaler also sets the replicas of %s, and its next change %s: remove replicas from the spec",
+					result.Describe(), effect)
+				if c.Owner() != managedfields.Autoscaler { // the manager is only presumed to be an autoscaler
 					autoscaler += fmt.Sprintf(" or, if %q no longer scales it, run kubectl application take %s --shared --namespace=%s "+
 						"with that name in --manager", c.Manager, app.Name, app.Namespace)
 				}
@@ -59,7 +60,7 @@ func sharedMessage(app *v1alpha1.Application, sources *desired.Sources, results 
 	return sentences(append(warnings, sharedRemedy(app, managers), autoscaler)...)
 }
 
-// sharedRemedy returns the advice for fields that are shared with some managers.
+// sharedRemedy returns advice on how to stop sharing fields with the given managers.
 func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) string {
 	command := fmt.Sprintf("run kubectl application take %s --shared --namespace=%s", app.Name, app.Namespace)
 	switch {
@@ -76,7 +77,8 @@ func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) s
 	}
 }
 
-// yieldedImage says that the pods do not get spec.image, although the Deployment is in sync.
+// yieldedImage returns a warning if the Deployment is in sync but its image was yielded, so that the pods do not run
+// spec.image.
 func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 	for _, result := range results {
 		if result.Kind != desired.DeploymentKind.Kind || !result.Yielded() {
@@ -84,13 +86,14 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 		}
 		owners := slices.DeleteFunc(slices.Clone(result.Conflicts), func(c ownership.Conflict) bool { return !c.Path.Equals(desired.ImagePath(app)) })
 		if len(owners) > 0 {
-			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To release spec.image, %s", ownedBy(owners), takeField)
+			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To release spec.image, %s",
+				ownedBy(owners), takeField)
 		}
 	}
 	return ""
 }
 
-// Dropped names the fields that the operator has taken from one-time managers.
+// Dropped returns the fields that the operator has taken from one-time managers, and a message that names them.
 func Dropped(result *outcome.Result) (fields []string, message string) {
 	if len(result.Dropped) == 0 {
 		return nil, ""

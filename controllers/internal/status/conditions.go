@@ -42,10 +42,11 @@ func falseOf(status metav1.ConditionStatus) metav1.ConditionStatus {
 	return falseStatus
 }
 
-// conditionOf returns a condition of the operator. The transition time changes only with the status.
+// conditionOf builds a condition from a state. The transition time changes only when the condition's status does.
 func conditionOf(app *v1alpha1.Application, conditionType string, s state, now time.Time) metav1.Condition {
 	transition := metav1.NewTime(now).Rfc3339Copy()
-	if previous := meta.FindStatusCondition(app.Status.Conditions, conditionType); previous != nil && previous.Status == s.status && !previous.LastTransitionTime.IsZero() {
+	if previous := meta.FindStatusCondition(app.Status.Conditions, conditionType); previous != nil &&
+		previous.Status == s.status && !previous.LastTransitionTime.IsZero() {
 		transition = previous.LastTransitionTime
 	}
 	return metav1.Condition{
@@ -58,8 +59,8 @@ func conditionOf(app *v1alpha1.Application, conditionType string, s state, now t
 	}
 }
 
-// availableCondition has the generation that the Deployment's own condition refers to, so that kubectl wait does not accept it for a newer
-// one.
+// availableCondition returns the condition Available. It keeps its previous observedGeneration until the Deployment
+// controller has observed the change, so that kubectl wait does not accept an outdated value.
 func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) metav1.Condition {
 	available := conditionOf(app, v1alpha1.ConditionAvailable, work.available, now)
 	if previous := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionAvailable); previous != nil && work.outdated {
@@ -68,7 +69,8 @@ func availableCondition(app *v1alpha1.Application, work rollout, now time.Time) 
 	return available
 }
 
-// conditionsWithoutSync returns the conditions of an Application whose children are not reconciled. Available and Reachable keep their last values.
+// conditionsWithoutSync returns the conditions of an Application whose children are not reconciled, because it is being
+// deleted or an earlier step failed. Available and Reachable keep their last values.
 func conditionsWithoutSync(app *v1alpha1.Application, s state, now time.Time) []metav1.Condition {
 	conditions := []metav1.Condition{conditionOf(app, v1alpha1.ConditionReady, s, now), conditionOf(app, v1alpha1.ConditionSynced, s, now)}
 	for _, conditionType := range []string{v1alpha1.ConditionAvailable, v1alpha1.ConditionReachable} {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// jsonList returns the JSON of a list of so many items, each made from its number.
+// jsonList returns a JSON list of size items. Each item is format with "#" replaced by the item's index.
 func jsonList(size int, format string) string {
 	items := make([]string, size)
 	for n := range items {
@@ -21,7 +21,7 @@ func jsonList(size int, format string) string {
 	return "[" + strings.Join(items, ",") + "]"
 }
 
-// TestC4: what is told of a child takes memory in proportion to the spec, whatever stands in that.
+// The memory that Derive allocates grows at most linearly with the size of the spec.
 func TestDeriveAllocatesLinearly(t *testing.T) {
 	inContainers := func(app *v1alpha1.Application, containers string) {
 		app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":` + containers + `}}}}`)
@@ -44,7 +44,8 @@ func TestDeriveAllocatesLinearly(t *testing.T) {
 			annotations := map[string]string{}
 			for n := range size {
 				annotations[fmt.Sprintf("a%d", n)] = "v"
-				conflicts = append(conflicts, ownership.Conflict{Field: fmt.Sprintf(".metadata.annotations.a%d", n), Manager: "other", Operation: byApply})
+				conflicts = append(conflicts,
+					ownership.Conflict{Field: fmt.Sprintf(".metadata.annotations.a%d", n), Manager: "other", Operation: byApply})
 			}
 			encoded, _ := json.Marshal(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 			app.Spec.Deployment = fixture.RawJSON(string(encoded))

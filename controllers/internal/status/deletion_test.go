@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestR14: an Application that is being deleted is not ready, and names what it waits for.
+// An Application that is being deleted is not Ready, and its message names the finalizers and children that it waits for.
 func TestDeletionStatusNamesPendingFinalizers(t *testing.T) {
 	service := fixture.Service()
 	service.SetGroupVersionKind(desired.ServiceKind.GroupVersionKind)
@@ -45,7 +45,8 @@ func TestDeletionStatusNamesPendingFinalizers(t *testing.T) {
 				t.Errorf("status %+v", app.Status)
 			}
 			want := "Application web is being deleted, and waits " + c.message
-			if ready := fixture.Condition(t, app.Status, v1alpha1.ConditionReady); ready.Status != metav1.ConditionFalse || ready.Reason != v1alpha1.ReasonTerminating || ready.Message != want {
+			if ready := fixture.Condition(t, app.Status, v1alpha1.ConditionReady); ready.Status != metav1.ConditionFalse ||
+				ready.Reason != v1alpha1.ReasonTerminating || ready.Message != want {
 				t.Errorf("Ready: %+v, want %q", ready, want)
 			}
 		})

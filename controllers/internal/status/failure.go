@@ -24,7 +24,7 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 		return v1alpha1.ApplicationStatus{}, false
 	}
 	status := *app.Status.DeepCopy()
-	// The conflicts of the children keep their last value. Those of the Application are computed at each apply.
+	// The conflicts of the children keep their last value. The conflicts on the Application itself are computed again.
 	reported := countFields(status.Conflicts)
 	status.Conflicts = slices.DeleteFunc(status.Conflicts, isOnApplication)
 	left := countFields(status.Conflicts)
@@ -38,7 +38,7 @@ func OfFailure(app *v1alpha1.Application, failed *outcome.Result, now time.Time)
 	return status, true
 }
 
-// countFields returns how many fields the status lists, each of which may have several managers.
+// countFields returns the number of distinct fields in a sorted list of conflicts. A field has one item for each manager.
 func countFields(sorted []v1alpha1.FieldConflict) (count int32) {
 	for i := range sorted {
 		if i == 0 || sorted[i].Kind != sorted[i-1].Kind || sorted[i].Field != sorted[i-1].Field {
@@ -48,7 +48,7 @@ func countFields(sorted []v1alpha1.FieldConflict) (count int32) {
 	return count
 }
 
-// consequenceOf describes the consequence of a failure.
+// consequenceOf returns a sentence that describes how a failure affects the Application.
 func consequenceOf(app *v1alpha1.Application, failed *outcome.Result) string {
 	if app.DeletionTimestamp.IsZero() {
 		return "The Application cannot be reconciled. "

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// maxHints bounds how many hints there are.
+// maxHints is the maximum number of hints for one Application.
 const maxHints = 4
 
 // hints is a bounded list of warnings.
@@ -60,7 +60,7 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 			found.onAnnotations(sources, result.Kind, podAnnotations, pods.Annotations)
 			found.onAnnotations(sources, result.Kind, objectAnnotations, child.Annotations)
 		case *corev1.Service:
-			// The ports of other pods are not known.
+			// Check the ports only if the Service selects the Application's pods: the ports of other pods are unknown.
 			if pods != nil && labels.SelectorFromSet(child.Spec.Selector).Matches(labels.Set(pods.Labels)) {
 				found.onPorts(app, sources, child, &pods.Spec)
 			}
@@ -71,7 +71,8 @@ func hintsOn(app *v1alpha1.Application, sources *desired.Sources, results ...*ou
 	return found
 }
 
-// predictedChild returns a child with the whole spec applied beside the other managers' fields, or nil if that is unknown.
+// predictedChild returns the child as it will be once the spec is applied, including the fields of other managers. It
+// returns nil if that cannot be predicted.
 func predictedChild(result *outcome.Result) ownership.Object {
 	if result.InSync() {
 		return result.Live
@@ -140,7 +141,8 @@ func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container) (found hin
 	return found
 }
 
-// isCopyOf reports whether a container runs the spec's image in the same way. A different environment suggests that this is intended.
+// isCopyOf reports whether a container runs the spec's image with the same command and arguments. If the spec sets an
+// environment, the second container is assumed to be intentional.
 func isCopyOf(spec *v1alpha1.ApplicationSpec, c *corev1.Container) bool {
 	return c.Image == spec.Image && slices.Equal(c.Command, spec.Command) && slices.Equal(c.Args, spec.Args) && len(spec.Env)+len(spec.EnvFrom) == 0
 }
@@ -164,7 +166,7 @@ type namedPort struct {
 	protocol corev1.Protocol
 }
 
-// portNumbers returns the numbers of the named container ports. Of duplicates, the first counts.
+// portNumbers maps the named container ports to their numbers. If a name occurs twice, the first port wins.
 func portNumbers(pods *corev1.PodSpec) map[namedPort]int32 {
 	byName := map[namedPort]int32{}
 	for _, container := range slices.Concat(pods.Containers, pods.InitContainers) {
@@ -206,10 +208,11 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 		switch main := app.Spec.Port; {
 		case isNamed && number == 0 && (isMain || isFromPartial(sources, port)):
 			remedy := "give a port of a container that name, or correct targetPort"
-			if !isFromPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed it
+			if !isFromPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed the container's port
 				remedy = "set spec.portName to the name that the port has"
 			}
-			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s", port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
+			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s",
+				port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
 		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isFromPartial(sources, port)):
 			// A headless Service resolves to the pods, so nothing translates the port.
 			remedy := "correct it in spec.service"
@@ -217,7 +220,8 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 				remedy = fmt.Sprintf("set spec.servicePort to %d", number)
 			}
 			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", service.Name, number, port.Port, remedy)
-		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP && app.Spec.ServicePort == nil && isFromPartial(sources, port):
+		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP &&
+			app.Spec.ServicePort == nil && isFromPartial(sources, port):
 			h.add("Ports %d and %d of Service %s both lead to spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
 				port.Port, *main, service.Name)
 		}

@@ -113,7 +113,7 @@ func TestHints(t *testing.T) {
 			if diff := cmp.Diff(c.want, Hints(app, planned...)); diff != "" {
 				t.Errorf("hints before the apply (-want +got):\n%s", diff)
 			}
-			// A child that is as wanted need not have an intent.
+			// The result of a child that is in sync may have no intent.
 			for i, live := range []outcome.Result{{Live: &appsv1.Deployment{}}, {Live: &corev1.Service{}}} {
 				live.Kind, live.Name, live.Outcome = planned[i].Kind, "web", outcome.Unchanged
 				if planned[i].Intent == nil {
@@ -136,7 +136,7 @@ func TestHints(t *testing.T) {
 	}
 }
 
-// TestHintsHeedOthers: what another manager adds is there, and what it gets wrong is its own.
+// Hints take the fields of other managers into account, and do not warn about mistakes in those fields.
 func TestHintsConsiderFieldsOfOtherManagers(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Deployment = fixture.RawJSON(`{"spec":{"template":{"spec":{"containers":[{"name":"side","tty":true}]}}}}`)
@@ -157,7 +157,7 @@ func TestHintsConsiderFieldsOfOtherManagers(t *testing.T) {
 	}
 }
 
-// TestHintsHeedPortsOfOthers: the spec could not have them, since their owner has them already.
+// A Service port causes a hint only if it comes from the spec, not if another manager has added it.
 func TestHintsIgnorePortsOfOtherManagers(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
@@ -174,16 +174,18 @@ func TestHintsIgnorePortsOfOtherManagers(t *testing.T) {
 	}
 }
 
-// TestHintsOnYieldedPortName: somebody has renamed the container's port, so the Service reaches no pod.
+// Another manager has renamed the container's port, so the Service reaches no pod.
 func TestHintWhenPortNameIsYielded(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Port, app.Spec.Expose = new(int32(8080)), v1alpha1.ExposeClusterIP
 	deployment, service := unchangedResults()
 	deployment.Live = fixture.Deployment(func(d *appsv1.Deployment) {
-		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: "a", Ports: []corev1.ContainerPort{{Name: "theirs", ContainerPort: 8080}}}}
+		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "app", Image: "a",
+			Ports: []corev1.ContainerPort{{Name: "theirs", ContainerPort: 8080}}}}
 	})
 	service.Live = &corev1.Service{Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 8080, TargetPort: intstr.FromString("app")}}}}
-	if got := Hints(app, deployment, service); len(got) != 1 || !strings.HasSuffix(got[0], "TCP port app, which no container has: set spec.portName to the name that the port has") {
+	if got := Hints(app, deployment, service); len(got) != 1 ||
+		!strings.HasSuffix(got[0], "TCP port app, which no container has: set spec.portName to the name that the port has") {
 		t.Errorf("got %q", got)
 	}
 }

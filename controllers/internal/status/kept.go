@@ -21,7 +21,7 @@ import (
 // absent.
 func keptMessage(result *outcome.Result) string {
 	service, ok := result.Live.(*corev1.Service)
-	if !ok || managedfields.CheckSize(service) != nil { // one that is to be deleted has not been checked
+	if !ok || managedfields.CheckSize(service) != nil { // the size is not checked earlier for a Service that is to be deleted
 		return ""
 	}
 	isUnowned := unownedIn(result)
@@ -45,7 +45,7 @@ func keptMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s keeps values that the spec does not set, %s: %s", result.Describe(), unownedOrigins, strings.Join(kept, "; "))
 }
 
-// immutableFieldMessage explains how to change an immutable field.
+// immutableFieldMessage explains how to change an immutable field. It is empty if the rejection has another cause.
 func immutableFieldMessage(result *outcome.Result) string {
 	if !slices.ContainsFunc(outcome.RejectedFields(result.Err), func(c metav1.StatusCause) bool {
 		return strings.Contains(c.Message, "may not change once set") || strings.Contains(c.Message, "field is immutable")

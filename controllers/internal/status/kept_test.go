@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestFixedMessage: what cannot be changed in a child takes another one.
+// An immutable field can be changed only by recreating the child.
 func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
 	for _, c := range []struct{ kind, field, serverMessage, want string }{
 		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which gives up its address: the operator then recreates it"},
@@ -24,15 +24,18 @@ func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
 		{"Deployment", "spec.selector", "Invalid value: {}: field is immutable", "To apply this change, delete Deployment web, which stops its pods: the operator then recreates it"},
 		{"Deployment", "spec.strategy", "Required value", ""},
 	} {
-		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.serverMessage}}}}}
+		err := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422,
+			Details: &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: c.field, Message: c.serverMessage}}}}}
 		result := (&outcome.Result{Kind: c.kind, Name: "web"}).Fail(err)
-		if got := stateOf(desired.SourcesOf(fixture.App()), result).message; !strings.HasSuffix(got, c.want) || strings.Contains(got, "delete") != (c.want != "") {
+		if got := stateOf(desired.SourcesOf(fixture.App()), result).message; !strings.HasSuffix(got, c.want) ||
+			strings.Contains(got, "delete") != (c.want != "") {
 			t.Errorf("%s: %s: got %q", c.kind, c.serverMessage, got)
 		}
 	}
 }
 
-// TestR10: what a Service keeps though it left the spec is told, and what somebody owns, or the API server chose, is not.
+// The message names the values that a Service keeps after they left the spec. It omits values that another manager
+// owns, and the defaults of the API server.
 func TestKeptMessageNamesUnownedServiceValues(t *testing.T) {
 	const (
 		headless = ".spec.clusterIP None, which cannot be changed: delete the Service to recreate it"
@@ -71,7 +74,7 @@ func TestKeptMessageNamesUnownedServiceValues(t *testing.T) {
 	}
 }
 
-// TestKeptNodePorts: the ports of the nodes stay open after they have been asked for no more, unless somebody wants one of them.
+// Node ports stay allocated after allocateLoadBalancerNodePorts becomes false. They are reported unless a manager owns them.
 func TestKeptMessageNamesLeftoverNodePorts(t *testing.T) {
 	const owned = `{"f:spec":{"f:ports":{"k:{\"port\":80,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`
 	for _, c := range []struct {
@@ -115,7 +118,7 @@ func TestKeptMessageAllocatesLinearly(t *testing.T) {
 	})
 }
 
-// TestKeptWithMadeUpOwners: a Service whose deletion is held up gets here without a check of its size.
+// A Service that waits for its deletion reaches keptMessage without an earlier check of the size of its managedFields.
 func TestKeptMessageSkipsOversizedManagedFields(t *testing.T) {
 	live := fixture.Service()
 	live.Spec.ClusterIP = corev1.ClusterIPNone

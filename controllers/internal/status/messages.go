@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// maxNamedConflicts bounds how many contested fields a message names. status.conflicts names more.
+	// maxNamedConflicts bounds how many conflicting fields a message names. status.conflicts lists more.
 	maxNamedConflicts = 3
 	// maxListedFields bounds how many other fields a message names.
 	maxListedFields = 8
@@ -25,7 +25,7 @@ func conflictMessage(sources *desired.Sources, result *outcome.Result) string {
 		result.Describe(), listConflicts(result.Conflicts), advice(sources, result))
 }
 
-// maxShown bounds how much of a field's path a message shows, in bytes.
+// maxShown bounds the length of a field's path in a message, in bytes.
 const maxShown = 256
 
 // displayPath returns a printable, bounded form of a path. A map key can contain any text.
@@ -53,7 +53,8 @@ func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
 	return sentences(parts...)
 }
 
-// abandoned returns the contested fields that no manager will ever release: those scaled to zero, and those whose owners are unknown.
+// abandoned returns the conflicting fields that no manager will ever release: a replica count that was scaled to zero,
+// and fields whose owners are unknown.
 func abandoned(result *outcome.Result) []ownership.FieldConflict {
 	return slices.DeleteFunc(ownership.GroupByField(result.Conflicts), func(field ownership.FieldConflict) bool {
 		return slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool {
@@ -64,17 +65,18 @@ func abandoned(result *outcome.Result) []ownership.FieldConflict {
 
 // ownershipLost reports whether all conflicts are with "before-first-apply", which owns every field after managedFields were cleared.
 func ownershipLost(result *outcome.Result) bool {
-	return len(result.Conflicts) > 0 && !slices.ContainsFunc(result.Conflicts, func(c ownership.Conflict) bool { return c.Manager != managedfields.BeforeFirstApply })
+	return len(result.Conflicts) > 0 && !slices.ContainsFunc(result.Conflicts,
+		func(c ownership.Conflict) bool { return c.Manager != managedfields.BeforeFirstApply })
 }
 
-// ownershipLostMessage explains cleared managedFields, and a remedy without force.
+// ownershipLostMessage explains that managedFields were cleared, and how to recover without a forced apply.
 func ownershipLostMessage(result *outcome.Result) string {
 	return fmt.Sprintf("A client cleared metadata.managedFields of %s, so the owners of these fields are unknown and they were not updated: %s. "+
 		"For each field, "+takeField+", or write the desired value to the live object yourself, for instance with kubectl edit",
 		result.Describe(), listConflicts(result.Conflicts))
 }
 
-// listConflicts renders contested fields, each with all its managers, in a stable order.
+// listConflicts formats conflicting fields, each with all its managers, in a stable order.
 func listConflicts(conflicts []ownership.Conflict) string {
 	fields := ownership.GroupByField(conflicts)
 	parts := make([]string, 0, len(fields))

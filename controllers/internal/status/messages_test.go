@@ -79,13 +79,14 @@ func TestListConflicts(t *testing.T) {
 	}
 }
 
-// TestListConflictsIsBounded: a message names three fields, and says how many more there are.
+// A message names three fields, and counts the rest.
 func TestListConflictsIsBounded(t *testing.T) {
 	conflicts := func(n int) (list []ownership.Conflict) {
 		for i := range n {
-			// Two managers for each: fields are limited, not managers.
+			// Each field has two managers: the limit applies to fields, not to managers.
 			field := fmt.Sprintf(".spec.%c", 'a'+i)
-			list = append(list, ownership.Conflict{Field: field, Manager: "m", Operation: byApply}, ownership.Conflict{Field: field, Manager: "n", Operation: byApply})
+			list = append(list, ownership.Conflict{Field: field, Manager: "m", Operation: byApply},
+				ownership.Conflict{Field: field, Manager: "n", Operation: byApply})
 		}
 		return list
 	}
@@ -106,9 +107,9 @@ func TestConflictMessage(t *testing.T) {
 	child.Live = fixture.Deployment()
 	message := conflictMessage(desired.SourcesOf(fixture.App()), child)
 	for _, part := range []string{
-		"Deployment web was not updated",                                              // what it holds up
-		`.spec.replicas is owned by "kubectl" (Update, subresource scale)`,            // what is contested
-		"set the spec to the live value", "take the field (kubectl application take)", // the ways out
+		"Deployment web was not updated",                                              // the effect
+		`.spec.replicas is owned by "kubectl" (Update, subresource scale)`,            // the conflicting field
+		"set the spec to the live value", "take the field (kubectl application take)", // the remedies
 	} {
 		if !strings.Contains(message, part) {
 			t.Errorf("the message lacks %q: %s", part, message)
@@ -116,7 +117,8 @@ func TestConflictMessage(t *testing.T) {
 	}
 }
 
-// conflictingObjects are children that have each field that TestAdvice contests.
+// conflictingObjects returns live children that have every field on which TestAdviceListsOnlyPossibleRemedies sets up a
+// conflict.
 func conflictingObjects(t *testing.T) map[string]ownership.Object {
 	t.Helper()
 	deployment, service := &appsv1.Deployment{}, &corev1.Service{}
@@ -135,7 +137,6 @@ func conflictingObjects(t *testing.T) map[string]ownership.Object {
 	return map[string]ownership.Object{"Deployment": deployment, "Service": service}
 }
 
-// TestAdvice: a message offers just the ways out that there are.
 func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 	const (
 		container   = `.spec.template.spec.containers[name="app"].`
@@ -240,7 +241,7 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 	}
 }
 
-// TestAdviceOnType: the spec can have some of the types of a Service.
+// spec.expose accepts only some Service types, so the advice to keep the live type depends on that type.
 func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	app := fixture.PartialApp()
 	for live, settable := range map[corev1.ServiceType]bool{corev1.ServiceTypeNodePort: true, corev1.ServiceTypeExternalName: false} {
@@ -252,17 +253,18 @@ func TestAdviceKeepsOnlySupportedServiceTypes(t *testing.T) {
 	}
 }
 
-// TestAdviceOnScaling: whatever count the spec has, the autoscaler's next one would be another.
+// The advice does not suggest copying an autoscaler's count into the spec, because the autoscaler would soon change it.
 func TestAdviceForReplicaConflicts(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Replicas = new(int32(3))
 	for manager, want := range map[string]string{
 		managedfields.Autoscaler.Name: "For each field, remove it from the spec or, if no HorizontalPodAutoscaler scales it any more, take the field (kubectl application take)",
-		// Whoever scaled to zero.
+		// The placeholder for the unrecorded manager that scaled to zero.
 		managedfields.ScaledToZero.Name: "For each field, set the spec to the live value, or remove it from the spec, or scale the object to the count in the spec, " +
 			"or take the field (kubectl application take)",
 	} {
-		child := resultWithConflicts(t, app, "Deployment", ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
+		child := resultWithConflicts(t, app, "Deployment",
+			ownership.Conflict{Field: ".spec.replicas", Manager: manager, Operation: byUpdate, Subresource: "scale"})
 		child.Live = &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Replicas: new(int32(0))}}
 		if got := advice(desired.SourcesOf(app), child); got != want {
 			t.Errorf("%q: got %q, want %q", manager, got, want)
@@ -276,7 +278,7 @@ func TestSentences(t *testing.T) {
 	}
 }
 
-// TestSentencesBeginWithCapitals: messages about several children are joined.
+// The messages of several children are joined, so each must begin like a sentence.
 func TestRejectionMessagesBeginWithCapital(t *testing.T) {
 	for _, code := range []int32{403, 422, 500} {
 		message := messageFor(&apierrors.StatusError{ErrStatus: metav1.Status{Code: code, Message: "words"}})
@@ -291,7 +293,8 @@ func TestFieldConflicts(t *testing.T) {
 		{Field: ".spec.replicas", Manager: "hpa", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 		{Field: ".spec.replicas", Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 	}}
-	service := &outcome.Result{Kind: "Service", Name: "web", Conflicts: []ownership.Conflict{{Field: ".metadata.labels.app", Manager: "gitops", Operation: byApply}}}
+	service := &outcome.Result{Kind: "Service", Name: "web",
+		Conflicts: []ownership.Conflict{{Field: ".metadata.labels.app", Manager: "gitops", Operation: byApply}}}
 	want := []v1alpha1.FieldConflict{
 		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "hpa", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
 		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: byUpdate, Subresource: "scale", APIVersion: "apps/v1"},
@@ -307,20 +310,23 @@ func TestFieldConflicts(t *testing.T) {
 	}
 }
 
-// TestC12: a status that is too large for the API server never arrives.
+// The API server would reject a status that is too large.
 func TestStatusSizeIsBounded(t *testing.T) {
 	const conflicts = maxConflicts + 50
 	deployment, service := unchangedResults()
 	long := strings.Repeat("x", 1<<16)
 	for n := range conflicts {
-		deployment.Conflicts = append(deployment.Conflicts, ownership.Conflict{Field: fmt.Sprintf(".metadata.annotations.%s%d", long, n), Manager: "other", Operation: byApply})
+		deployment.Conflicts = append(deployment.Conflicts,
+			ownership.Conflict{Field: fmt.Sprintf(".metadata.annotations.%s%d", long, n), Manager: "other", Operation: byApply})
 	}
 	deployment.Outcome = outcome.Conflict
 	live, exposed := deployment.Live.(*appsv1.Deployment), service.Live.(*corev1.Service)
 	for n := range 500 {
-		live.Status.Conditions = append(live.Status.Conditions, appsv1.DeploymentCondition{Type: appsv1.DeploymentConditionType(fmt.Sprint(n)), Reason: long, Message: long})
+		live.Status.Conditions = append(live.Status.Conditions,
+			appsv1.DeploymentCondition{Type: appsv1.DeploymentConditionType(fmt.Sprint(n)), Reason: long, Message: long})
 		exposed.Status.Conditions = append(exposed.Status.Conditions, metav1.Condition{Type: fmt.Sprint(n), Message: long})
-		exposed.Status.LoadBalancer.Ingress = append(exposed.Status.LoadBalancer.Ingress, corev1.LoadBalancerIngress{Hostname: long, Ports: make([]corev1.PortStatus, 500)})
+		exposed.Status.LoadBalancer.Ingress = append(exposed.Status.LoadBalancer.Ingress,
+			corev1.LoadBalancerIngress{Hostname: long, Ports: make([]corev1.PortStatus, 500)})
 	}
 	status := Derive(fixture.App(), "", fixture.Start, deployment, service)
 	encoded, err := json.Marshal(&status)
@@ -330,7 +336,8 @@ func TestStatusSizeIsBounded(t *testing.T) {
 	if len(encoded) > 128<<10 {
 		t.Errorf("the status has %d bytes", len(encoded))
 	}
-	if status.ConflictCount != conflicts || len(status.Conflicts) != maxConflictBytes/1024 || !strings.Contains(fixture.Condition(t, status, "Synced").Message, fmt.Sprintf("and %d more", conflicts-maxNamedConflicts)) {
+	if status.ConflictCount != conflicts || len(status.Conflicts) != maxConflictBytes/1024 ||
+		!strings.Contains(fixture.Condition(t, status, "Synced").Message, fmt.Sprintf("and %d more", conflicts-maxNamedConflicts)) {
 		t.Errorf("%d of %d conflicts: %.300s", len(status.Conflicts), status.ConflictCount, fixture.Condition(t, status, "Synced").Message)
 	}
 	if len(live.Status.Conditions) != 502 {

@@ -11,10 +11,10 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// observed is the state of the optional children.
+// observed summarizes the state of the optional children for the status.
 type observed struct {
 	warnings string
-	// address replaces that of the Service, and unreachable the condition Reachable, unless they are empty.
+	// address, if set, replaces the address of the Service. unreachable, if set, replaces the condition Reachable.
 	address     string
 	unreachable state
 }
@@ -46,7 +46,8 @@ func observeOptional(app *v1alpha1.Application, results []*outcome.Result) (all 
 	return all
 }
 
-// unavailableKind explains a failure for an optional child whose kind or right is missing. It is empty for other failures.
+// unavailableKind explains the failure of an optional child whose kind is not served, or that the operator has no
+// permission to read. It returns "" for other failures.
 func unavailableKind(result *outcome.Result) string {
 	switch row := desired.RowOf(result.Kind); {
 	case outcome.IsKindMissing(result.Err):

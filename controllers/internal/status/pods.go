@@ -19,7 +19,8 @@ func AddPodFailure(status *v1alpha1.ApplicationStatus, cause string) {
 		message = sentences(ready.Message, "Pods are unavailable: "+cause)
 	}
 	message = printable.Line(message, maxMessage)
-	if stalled := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionStalled); stalled != nil && stalled.Reason == v1alpha1.ReasonProgressDeadlineExceeded {
+	if stalled := meta.FindStatusCondition(status.Conditions, v1alpha1.ConditionStalled); stalled != nil &&
+		stalled.Reason == v1alpha1.ReasonProgressDeadlineExceeded {
 		stalled.Message = message
 	}
 	ready.Message, status.Message = message, message

@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestC1: the API server lists what it holds against an object in the order of a Go map.
+// The API server lists the causes of a rejection in the random order of a Go map.
 func TestRejectionMessageIgnoresOrderOfCauses(t *testing.T) {
 	path := field.NewPath("metadata", "annotations")
 	var list field.ErrorList
@@ -38,7 +38,8 @@ func TestRejectionMessageIgnoresOrderOfCauses(t *testing.T) {
 			t.Fatalf("the same causes gave two messages:\n%s\n%s", first, got)
 		}
 	}
-	if !strings.HasPrefix(first, `The API server rejects Deployment web: metadata.annotations: Invalid value: "bad key a"`) || !strings.HasSuffix(first, "; and 5 more") {
+	if !strings.HasPrefix(first, `The API server rejects Deployment web: metadata.annotations: Invalid value: "bad key a"`) ||
+		!strings.HasSuffix(first, "; and 5 more") {
 		t.Error(first)
 	}
 	for i := range 100 {
@@ -55,7 +56,7 @@ func messageFor(err error) string {
 	return rejectionMessage(nil, (&outcome.Result{Kind: "Deployment", Name: "web"}).Fail(err))
 }
 
-// TestQuoteIsBounded: what comes from outside is as long as somebody made it.
+// Text from the API server or a webhook can have any length.
 func TestQuoteIsBounded(t *testing.T) {
 	long := strings.Repeat("x", 1<<14)
 	causes := slices.Repeat([]metav1.StatusCause{{Field: long, Message: long}}, 100)
@@ -63,7 +64,8 @@ func TestQuoteIsBounded(t *testing.T) {
 		causes[i].Message += fmt.Sprint(i)
 	}
 	rejected := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
-	for _, err := range []error{rejected, fixture.Answered(500, "", long), errors.New(long), fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
+	for _, err := range []error{rejected, fixture.Answered(500, "", long), errors.New(long),
+		fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
 		if got := len(cause(err) + quote(err, strings.Clone)); got > 2*maxCauses*(maxQuoted+10) {
 			t.Errorf("%d bytes", got)
 		}
@@ -74,7 +76,8 @@ func TestQuoteIsBounded(t *testing.T) {
 func FuzzRejectionMessage(f *testing.F) {
 	f.Add(int32(422), "Invalid", "spec.template.spec.containers[0].image", "Required value")
 	f.Add(int32(422), "Invalid", strings.Repeat("f", 600), "ValidatingAdmissionPolicy '"+strings.Repeat("p", 600)+"' denied")
-	for _, err := range []error{fixture.OverQuota(), fixture.DeniedByRBAC(), fixture.WebhookFailed(1), fixture.DeniedByAdmissionPolicy(), fixture.Untyped()} {
+	for _, err := range []error{fixture.OverQuota(), fixture.DeniedByRBAC(), fixture.WebhookFailed(1),
+		fixture.DeniedByAdmissionPolicy(), fixture.Untyped()} {
 		apiStatus := apierrors.APIStatus(nil)
 		errors.As(err, &apiStatus)
 		f.Add(apiStatus.Status().Code, string(apiStatus.Status().Reason), "", apiStatus.Status().Message)

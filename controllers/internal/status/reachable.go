@@ -31,28 +31,31 @@ func reachableState(pods, ports *outcome.Result) state {
 	}
 	if reason, message := missedBy(service, &deployment.Spec.Template); reason != "" {
 		if pods.OldPods == nil && ports.Bridged {
-			return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown, message: ports.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
+			return state{status: unknown, reason: v1alpha1.ReasonReachabilityUnknown,
+				message: ports.Describe() + " does not reach the new pods yet, and the old ones are unknown"}
 		}
 		if ofOld, _ := missedBy(service, cmp.Or(pods.OldPods, &deployment.Spec.Template)); ofOld != "" {
 			return is(reason, message)
 		}
 	}
 	if addressOf(service) == "" {
-		return is(v1alpha1.ReasonLoadBalancerPending, "has no address yet, because its load balancer is pending: the Events of the Service show the progress")
+		return is(v1alpha1.ReasonLoadBalancerPending,
+			"has no address yet, because its load balancer is pending: the Events of the Service show the progress")
 	}
 	return state{status: trueStatus, reason: v1alpha1.ReasonReachable, message: ports.Describe() + " leads to the pods on each of its ports"}
 }
 
 const isMissing = "does not exist, or does not belong to this Application: the condition Synced says why"
 
-// missedBy returns why a Service misses the pods of a template, or nothing.
+// missedBy returns the reason and message if a Service does not reach the pods of a template, and empty strings otherwise.
 func missedBy(service *corev1.Service, pods *corev1.PodTemplateSpec) (reason, message string) {
 	if !reach.Selects(&service.Spec, pods) {
 		return v1alpha1.ReasonSelectorMismatch, "selects none of this Application's pods: restore its selector, in spec.service or with kubectl application take"
 	}
 	if ports := reach.WithoutTarget(&service.Spec, pods); len(ports) > 0 {
-		return v1alpha1.ReasonPortWithoutTarget, fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s: correct its targetPort, or name the container's port",
-			ports[0].Port, displayPath(ports[0].TargetPort.StrVal))
+		return v1alpha1.ReasonPortWithoutTarget,
+			fmt.Sprintf("reaches no pod on port %d, because no container has a port named %s: correct its targetPort, or name the container's port",
+				ports[0].Port, displayPath(ports[0].TargetPort.StrVal))
 	}
 	return "", ""
 }

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestR15: the message says why there are no pods, without what is another at each try.
+// The message explains why pods cannot be created, and omits the parts that change at each attempt.
 func TestRejectedPodsMessageIsStable(t *testing.T) {
 	const quota = `exceeded quota: few, requested: pods=1, limited: pods=0`
 	rejected := func(conditionType appsv1.DeploymentConditionType, status corev1.ConditionStatus, reason, message string) func(*appsv1.Deployment) {

@@ -50,7 +50,8 @@ const (
 	maxQuoted = 512
 )
 
-// quote returns the API server's explanation: for each rejected field under its name in the spec, or else as a whole.
+// quote returns the API server's explanation of an error. If the error has rejected fields, it lists them under their
+// names in the spec; otherwise it returns the whole message.
 func quote(err error, named func(field string) string) string {
 	bound := func(text string) string { return printable.Line(strings.TrimSuffix(text, "."), maxQuoted) }
 	causes := outcome.RejectedFields(err)
@@ -71,12 +72,12 @@ func quote(err error, named func(field string) string) string {
 	return strings.Join(parts, "; ")
 }
 
-// cause returns outcome.Cause with a leading space, or nothing.
+// cause returns outcome.Cause with a leading space, or "" if there is no cause.
 func cause(err error) string {
 	return strings.TrimRight(" "+printable.Line(outcome.Cause(err), maxQuoted), " ")
 }
 
-// pathSegment matches the parts of a path as the API server writes it after a dot.
+// pathSegment matches one segment of a field path in the API server's notation, such as ".name" or "[0]".
 var pathSegment = regexp.MustCompile(`\.[^.[]*|\[[^\]]*\]`)
 
 // fieldNames returns a function that maps a rejected field to its path in the spec. A field that is not from the spec keeps its path in the
@@ -120,7 +121,7 @@ func olderCluster(err error) string {
 // maxNote bounds a quoted error, in bytes.
 const maxNote = 1024
 
-// describeRequest names the request that failed.
+// describeRequest names the request that failed, such as "Reading Deployment web".
 func describeRequest(result *outcome.Result) string {
 	if result.ReadFailed {
 		return "Reading " + result.Describe()
@@ -128,7 +129,7 @@ func describeRequest(result *outcome.Result) string {
 	return "Writing " + result.Describe()
 }
 
-// transientCause describes a transient error without its text, in which ports and times change at each retry.
+// transientCause describes a transient error without quoting it, because the ports and times in its text change at each retry.
 func transientCause(err error) string {
 	switch code := int(outcome.StatusOf(err).Code); {
 	case errors.Is(err, context.DeadlineExceeded):
@@ -149,5 +150,6 @@ func InvalidSpec(err error) string {
 
 // TooLarge returns the message for a child whose managedFields are too large to decode.
 func TooLarge(result *outcome.Result, err error) string {
-	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), maxNote) + ". Remove that entry from metadata.managedFields with kubectl patch"
+	return result.Describe() + " cannot be updated: " + printable.Line(err.Error(), maxNote) +
+		". Remove that entry from metadata.managedFields with kubectl patch"
 }

@@ -72,7 +72,7 @@ func TestTransientErrorMessage(t *testing.T) {
 	}
 }
 
-// TestRefusedFieldsOfSpec: what the API server refuses of a child is named by where it is in the spec.
+// A rejected field of a child is named by its path in the spec.
 func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	app := fixture.App()
 	app.Spec = v1alpha1.ApplicationSpec{}
@@ -82,7 +82,8 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 		t.Fatal(err)
 	}
 	theirs := fixture.Deployment(func(d *appsv1.Deployment) {
-		d.ManagedFields = []metav1.ManagedFieldsEntry{entryOf("other", byApply, `"f:containers":{"k:{\"name\":\"theirs\"}":{".":{},"f:name":{},"f:image":{}}}`)}
+		d.ManagedFields = []metav1.ManagedFieldsEntry{entryOf("other", byApply,
+			`"f:containers":{"k:{\"name\":\"theirs\"}":{".":{},"f:name":{},"f:image":{}}}`)}
 		d.Spec.Template.Spec.Containers = []corev1.Container{{Name: "theirs", Image: "c"}}
 	})
 	const pod = "spec.template.spec."
@@ -113,12 +114,13 @@ func TestRejectedFieldsAreNamedBySpecPath(t *testing.T) {
 	}
 }
 
-// TestNoAdviceToSetWhatIsNotInTheSpec: the field is in the way of one that the spec has given up, so no value in the spec would help.
+// The conflicting field excludes a field that has left the spec, so no value in the spec would resolve the conflict.
 func TestNoAdviceToSetFieldThatLeftTheSpec(t *testing.T) {
 	app, against := fixture.App(), fieldpath.MakePathOrDie("spec", "strategy")
 	conflict := ownership.Conflict{Path: fieldpath.MakePathOrDie("spec", "strategy", "type"), Against: against.String(), AgainstPath: against}
 	live := func(fieldpath.Path) (any, bool) { return "Recreate", true }
-	got := remedies(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live, ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
+	got := remedies(desired.SourcesOf(app), resultWithConflicts(t, app, "Deployment"), live,
+		ownership.FieldConflict{Conflicts: []ownership.Conflict{conflict}})
 	if got != takeOrYield {
 		t.Errorf("got %q", got)
 	}

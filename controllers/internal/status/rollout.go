@@ -33,7 +33,8 @@ type rollout struct {
 
 // unknownRollout returns the rollout of a Deployment that could not be read.
 func unknownRollout() rollout {
-	s := state{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown, message: "The Deployment of this Application cannot be read: the condition Synced says why"}
+	s := state{status: unknown, reason: v1alpha1.ReasonDeploymentUnknown,
+		message: "The Deployment of this Application cannot be read: the condition Synced says why"}
 	return rollout{progress: s, available: s, unknown: true}
 }
 
@@ -45,7 +46,8 @@ func observeRollout(live ownership.Object) rollout {
 		return rollout{progress: missing, available: missing}
 	}
 	s := progress(deployment)
-	return rollout{progress: s, available: availability(deployment), outdated: isOutdated(deployment), failed: s.reason == v1alpha1.ReasonProgressDeadlineExceeded}
+	return rollout{progress: s, available: availability(deployment), outdated: isOutdated(deployment),
+		failed: s.reason == v1alpha1.ReasonProgressDeadlineExceeded}
 }
 
 func isOutdated(deployment *appsv1.Deployment) bool {
@@ -55,7 +57,8 @@ func isOutdated(deployment *appsv1.Deployment) bool {
 func availability(deployment *appsv1.Deployment) state {
 	reported := deploymentCondition(deployment, appsv1.DeploymentAvailable)
 	if reported == nil {
-		return state{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown, message: fmt.Sprintf("Deployment %s has not reported yet", deployment.Name)}
+		return state{status: unknown, reason: v1alpha1.ReasonAvailabilityUnknown,
+			message: fmt.Sprintf("Deployment %s has not reported yet", deployment.Name)}
 	}
 	s := state{status: metav1.ConditionStatus(reported.Status), reason: reported.Reason, message: reported.Message}
 	// The API server validates the Application's conditions, but not the Deployment's. One invalid reason would block the whole status.
@@ -89,7 +92,7 @@ func progress(deployment *appsv1.Deployment) state {
 	}
 	replicas := ptr.Deref(deployment.Spec.Replicas, 1)
 	replaced := status.UpdatedReplicas >= replicas && status.Replicas <= status.UpdatedReplicas
-	// The Deployment controller keeps old failures while it is paused, even if their cause has been corrected. So this comes first.
+	// A paused Deployment keeps its old failure conditions even after their cause is corrected, so check for a pause first.
 	if deployment.Spec.Paused && !replaced {
 		return waiting(fmt.Sprintf("is paused%s: its rollout continues once its .spec.paused is no longer true", pausedBy(deployment)))
 	}

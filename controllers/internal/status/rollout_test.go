@@ -14,13 +14,13 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// Failures of a Deployment.
+// These functions add a failure condition to a Deployment.
 var (
 	deadline = fixture.WithCondition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "ProgressDeadlineExceeded")
 	noPods   = fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate")
 )
 
-// TestPausedRollout: what is paused will not move on, and whoever wonders why is told whose decision it is.
+// A paused rollout does not proceed, so the message names the managers that paused it.
 func TestPausedRolloutNamesOwnerOfPause(t *testing.T) {
 	paused := func(owners ...metav1.ManagedFieldsEntry) func(*appsv1.Deployment) {
 		return func(d *appsv1.Deployment) { d.Spec.Paused, d.ManagedFields = true, owners }
@@ -117,7 +117,7 @@ func TestObserveRollout(t *testing.T) {
 	}
 }
 
-// TestScaledToZero: whoever sees no pods learns that this is no failure.
+// The message shows that having no pods is intended, and not a failure.
 func TestScaledToZeroHasItsOwnMessage(t *testing.T) {
 	none := fixture.Deployment(fixture.Counts(0, 0, 0), func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) })
 	if got := observeRollout(none).progress.message; got != "Deployment web is scaled to zero" {
@@ -128,8 +128,8 @@ func TestScaledToZeroHasItsOwnMessage(t *testing.T) {
 	}
 }
 
-// kubectlRolloutStatus is how kubectl's `rollout status` decides: whether it ends, and whether with an error. It is
-// stated here anew, as an independent witness.
+// kubectlRolloutStatus reimplements the decision of `kubectl rollout status`, as an independent reference: whether the
+// command succeeds, and whether it fails.
 func kubectlRolloutStatus(d *appsv1.Deployment) (done, failed bool) {
 	if d.Generation > d.Status.ObservedGeneration {
 		return false, false
@@ -143,8 +143,8 @@ func kubectlRolloutStatus(d *appsv1.Deployment) (done, failed bool) {
 	return enough && d.Status.Replicas <= d.Status.UpdatedReplicas && d.Status.AvailableReplicas >= d.Status.UpdatedReplicas, false
 }
 
-// TestReadyIsKubectlRolloutStatus compares with kubectl for every combination of small numbers and conditions, and sees
-// to it that no message counts: a status that changed with every pod would be written with every pod.
+// The result must agree with kubectl for every combination of small counts and conditions. No message may contain a
+// count, because the status would then be written for every pod.
 func TestRolloutAgreesWithKubectlRolloutStatus(t *testing.T) {
 	conditions := [][]func(*appsv1.Deployment){
 		nil,

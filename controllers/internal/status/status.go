@@ -20,8 +20,8 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Derive returns the status of an Application from the results of its children. Throttling is why their budget of writes is exhausted, or
-// empty.
+// Derive returns the status of an Application from the results of its children. The argument throttling explains why
+// their write budget is exhausted, and is empty if it is not.
 func Derive(app *v1alpha1.Application, throttling string, now time.Time, children ...*outcome.Result) v1alpha1.ApplicationStatus {
 	status := v1alpha1.ApplicationStatus{
 		ObservedGeneration: app.Generation,
@@ -50,7 +50,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 
 	sync, optional := withThrottling(throttling, syncedState(app, children...)), observeOptional(app, children)
 	status.Address = cmp.Or(optional.address, status.Address)
-	if !work.progress.isTrue() { // the hint may be the cause
+	if !work.progress.isTrue() { // the hint may explain why the rollout is stuck
 		work.progress.message = sentences(work.progress.message, sync.hint)
 	}
 	ready := readyState(sync, work)
@@ -84,7 +84,7 @@ func Derive(app *v1alpha1.Application, throttling string, now time.Time, childre
 	return status
 }
 
-// addConflicts adds contested fields of an object to the status, as far as there is room, and counts them all.
+// addConflicts counts all conflicting fields of an object, and lists as many in the status as its bounds allow.
 func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflicts []ownership.Conflict) {
 	status.ConflictCount += int32(min(len(ownership.GroupByField(conflicts)), math.MaxInt16))
 	remaining := maxConflictBytes
@@ -100,10 +100,10 @@ func addConflicts(status *v1alpha1.ApplicationStatus, kind, name string, conflic
 	}
 }
 
-// maxPath bounds the path of a contested field in the status, in bytes.
+// maxPath bounds the path of a conflicting field in the status, in bytes.
 const maxPath = 1024
 
-// statusConflict returns a conflict as the status lists it.
+// statusConflict converts a conflict to an item of status.conflicts.
 func statusConflict(kind, name string, c ownership.Conflict) v1alpha1.FieldConflict {
 	return v1alpha1.FieldConflict{
 		Kind:        kind,
@@ -116,8 +116,8 @@ func statusConflict(kind, name string, c ownership.Conflict) v1alpha1.FieldConfl
 	}
 }
 
-// readyState puts a problem with the children before the rollout. Under Yield, that includes a field that no manager will release, such as
-// replicas scaled to zero.
+// readyState returns the condition Ready. A problem with the children takes precedence over the state of the rollout.
+// Under Yield, a field that no manager will release, such as replicas scaled to zero, counts as such a problem.
 func readyState(sync state, work rollout) state {
 	if !sync.isTrue() || sync.stalled {
 		return state{status: falseOf(sync.status), reason: sync.reason, message: sync.message}
@@ -149,7 +149,7 @@ func phase(sync state, work rollout) v1alpha1.ApplicationPhase {
 	}
 }
 
-// inSyncMessage returns the message for children that are in sync.
+// inSyncMessage returns the message for children that are all in sync.
 func inSyncMessage(results []*outcome.Result) string {
 	var names []string
 	for _, result := range results {
@@ -173,7 +173,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	var scaled, paused string
 	if app.Spec.Replicas == nil && app.Spec.Autoscaling == nil {
 		if count, _ := sources.Of(desired.DeploymentKind.Kind, replicasPath); count.Partial == "" {
-			// The API server's error for scaling such an Application does not explain this.
+			// Explain how to scale, because the API server's error for scaling such an Application does not.
 			scaled = fmt.Sprintf("Without spec.replicas, autoscalers work on %s %s, not on the Application", desired.DeploymentKind.Kind, app.Name)
 		} else {
 			scaled = "Neither autoscalers nor kubectl scale can change the replicas in spec.deployment: set spec.replicas instead, and scale the Application"
@@ -181,7 +181,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	}
 	if app.Spec.Paused {
 		synced.reason = v1alpha1.ReasonPaused
-		if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Paused }) { // its message mentions the pause
+		if !slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Paused }) { // a Paused result already mentions the pause
 			paused = "spec.paused is true, so a later change is not applied"
 		}
 	}
@@ -199,7 +199,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 		}
 	}
 	if synced.status == trueStatus && slices.ContainsFunc(results, func(r *outcome.Result) bool { return r.Outcome == outcome.Waiting }) {
-		// It waits for a field or port of another manager.
+		// A child waits because of a field or port that another manager owns.
 		synced.status, synced.reason, synced.stalled = falseStatus, v1alpha1.ReasonFieldConflict, true
 	}
 	if synced.message = sentences(messages...); synced.message == "" {
@@ -210,7 +210,7 @@ func syncedState(app *v1alpha1.Application, results ...*outcome.Result) state {
 	return synced
 }
 
-// bySeverity lists the reasons for a child, from the least to the most severe.
+// bySeverity lists the reasons that a child can give the condition Synced, from the least to the most severe.
 var bySeverity = []string{
 	v1alpha1.ReasonFieldsMutated,
 	v1alpha1.ReasonFieldsYielded,
@@ -240,7 +240,8 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 	switch result.Outcome {
 	case outcome.Rejected:
 		s.reason = outcome.Classify(result.Err).Reason()
-		s.message = sentences(rejectionMessage(sources, result), conflicts, result.Message, unownedObstacles(result), keptMessage(result), immutableFieldMessage(result))
+		s.message = sentences(rejectionMessage(sources, result), conflicts, result.Message,
+			unownedObstacles(result), keptMessage(result), immutableFieldMessage(result))
 		s.stalled = outcome.NeedsNewSpec(result.Err)
 		return s
 	case outcome.Conflict:

@@ -24,7 +24,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// rollouts are the states in which a Deployment can be seen, and what `kubectl rollout status` says of them.
+// rollouts lists the states of a Deployment, each with the result of `kubectl rollout status`.
 var rollouts = []struct {
 	name         string
 	live         *appsv1.Deployment
@@ -38,7 +38,7 @@ var rollouts = []struct {
 	{"pods rejected", fixture.Deployment(fixture.Counts(1, 1, 1), fixture.WithCondition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue, "FailedCreate")), false, false},
 }
 
-// kstatus is how kstatus, and so Flux, Argo CD and kpt, read a resource without a rule of its own.
+// kstatus returns the result that kstatus, and thus Flux, Argo CD and kpt, computes for a kind without a rule of its own.
 func kstatus(app *v1alpha1.Application) string {
 	is := func(conditionType string) bool {
 		return apimeta.IsStatusConditionTrue(app.Status.Conditions, conditionType)
@@ -55,7 +55,7 @@ func kstatus(app *v1alpha1.Application) string {
 	}
 }
 
-// TestDeriveStatus goes through every outcome of the Deployment in every state of its roll-out.
+// The test combines every outcome of the Deployment with every state of its rollout.
 func TestDeriveStatus(t *testing.T) {
 	for _, outcome := range outcomeCases {
 		for _, rollout := range rollouts {
@@ -105,7 +105,7 @@ func TestDeriveStatus(t *testing.T) {
 	}
 }
 
-// TestNothingReported: new children have reported nothing, which the status does not repeat.
+// New children have an empty status, which the Application's status omits.
 func TestEmptyChildStatusIsOmitted(t *testing.T) {
 	deployment, service := unchangedResults()
 	deployment.Live, service.Live = &appsv1.Deployment{ObjectMeta: fixture.ChildMeta()}, &corev1.Service{ObjectMeta: fixture.ChildMeta()}
@@ -115,7 +115,7 @@ func TestEmptyChildStatusIsOmitted(t *testing.T) {
 	}
 }
 
-// TestReportedBefore: what a child reported is told for as long as it may be there.
+// The last known status of a child is kept while the child cannot be read, and dropped once the child is gone.
 func TestChildStatusIsKeptWhileUnreadable(t *testing.T) {
 	for _, unreadable := range []bool{true, false} {
 		app := fixture.App()
@@ -129,7 +129,7 @@ func TestChildStatusIsKeptWhileUnreadable(t *testing.T) {
 	}
 }
 
-// checkShape checks what holds for each status.
+// checkShape checks the invariants that every status must satisfy.
 func checkShape(t *testing.T, app *v1alpha1.Application) {
 	t.Helper()
 	var types []string
@@ -161,14 +161,15 @@ func checkShape(t *testing.T, app *v1alpha1.Application) {
 	}
 }
 
-// TestDeriveStatusOfLargeSelector: the status must fit beside the spec, which is refused for its selector.
+// The status must fit beside a spec with a huge selector, so it does not repeat a selector that is rejected as too large.
 func TestStatusOmitsOversizedSelector(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Selector = &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "app", Operator: metav1.LabelSelectorOpIn}}}
 	for n := range 10_000 {
 		app.Spec.Selector.MatchExpressions[0].Values = append(app.Spec.Selector.MatchExpressions[0].Values, fmt.Sprint("value-", n))
 	}
-	if _, err := desired.ForApplication(applyconfigurations.NewTypeConverter(scheme.Scheme), app); err == nil || !strings.Contains(err.Error(), "spec.selector: it takes up ") {
+	if _, err := desired.ForApplication(applyconfigurations.NewTypeConverter(scheme.Scheme), app); err == nil ||
+		!strings.Contains(err.Error(), "spec.selector: it takes up ") {
 		t.Errorf("got %v, want an error about the size of the selector", err)
 	}
 	deployment, service := unchangedResults()
@@ -177,7 +178,8 @@ func TestStatusOmitsOversizedSelector(t *testing.T) {
 	}
 }
 
-// TestSelectorOfNoLabels: the library makes an error of each value that no label can have, with the whole key in it.
+// Parsing a selector builds one error for each invalid value, and each error contains the whole key. Derive and Hints
+// must avoid that cost.
 func TestInvalidSelectorAllocatesLittle(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}, MatchExpressions: []metav1.LabelSelectorRequirement{
@@ -205,7 +207,7 @@ func TestDeriveStatusReportsChildren(t *testing.T) {
 	if diff := cmp.Diff(&fixture.Service().Status, status.ServiceStatus); diff != "" {
 		t.Errorf("serviceStatus (-want +got):\n%s", diff)
 	}
-	// What is reported is a copy: the originals belong to the cache.
+	// The status must hold copies, because the originals belong to the cache.
 	status.DeploymentStatus.Conditions[0].Reason = "changed"
 	status.ServiceStatus.LoadBalancer.Ingress[0].IP = "changed"
 	if !reflect.DeepEqual(deployment.Live, fixture.Deployment()) || !reflect.DeepEqual(service.Live, fixture.Service()) {
@@ -218,7 +220,7 @@ func TestDeriveStatusReportsChildren(t *testing.T) {
 	}
 }
 
-// TestDeriveStatusIsStable: the status of an unchanged world is equal to what is stored, so that nothing is written.
+// For an unchanged cluster, the derived status equals the stored one, so nothing is written.
 func TestDeriveStatusIsStable(t *testing.T) {
 	for _, outcome := range outcomeCases {
 		for _, rollout := range rollouts {
@@ -245,7 +247,6 @@ func TestDeriveStatusIsStable(t *testing.T) {
 	}
 }
 
-// TestTransitionTimes: they move with the status of a condition and with nothing else.
 func TestTransitionTimeChangesOnlyWithConditionStatus(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
@@ -261,24 +262,26 @@ func TestTransitionTimeChangesOnlyWithConditionStatus(t *testing.T) {
 		}
 	}
 	first, second, third, fourth, fifth := fixture.Start, fixture.Start.Add(time.Minute), fixture.Start.Add(2*time.Minute), fixture.Start.Add(3*time.Minute), fixture.Start.Add(4*time.Minute)
-	stepTo(first, outcome.Created, fixture.Deployment(fixture.Counts(3, 1, 1)), map[string]time.Time{"Ready": first, "Synced": first, "Available": first})
+	stepTo(first, outcome.Created, fixture.Deployment(fixture.Counts(3, 1, 1)),
+		map[string]time.Time{"Ready": first, "Synced": first, "Available": first})
 	stepTo(second, outcome.Unchanged, fixture.Deployment(), map[string]time.Time{"Ready": second, "Synced": first, "Available": first})
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
 	stepTo(third, outcome.Conflict, fixture.Deployment(), map[string]time.Time{"Ready": third, "Synced": third, "Available": first, "Stalled": third})
-	// Another reason and another message, but the same status.
+	// The reason and the message change, but the status does not.
 	deployment.Conflicts = nil
-	stepTo(fourth, outcome.NameTaken, fixture.Deployment(), map[string]time.Time{"Ready": third, "Synced": third, "Available": first, "Stalled": third})
+	stepTo(fourth, outcome.NameTaken, fixture.Deployment(),
+		map[string]time.Time{"Ready": third, "Synced": third, "Available": first, "Stalled": third})
 	stepTo(fifth, outcome.Unchanged, fixture.Deployment(), map[string]time.Time{"Ready": fifth, "Synced": fifth, "Available": first})
 	if apimeta.FindStatusCondition(app.Status.Conditions, "Stalled") != nil {
 		t.Error("Stalled is still there")
 	}
-	// A time that another writer lost is made up for.
+	// A transition time that another writer has removed is set again.
 	app.Status.Conditions[0].LastTransitionTime = metav1.Time{}
 	stepTo(fifth, outcome.Unchanged, fixture.Deployment(), map[string]time.Time{"Ready": fifth})
 }
 
-// TestAvailableIsOfItsGeneration: until the Deployment controller has seen a change, what it says of the pods is about the
-// generation before, and kubectl wait must not take it for an answer.
+// Until the Deployment controller has observed a change, the condition Available describes the previous generation, and
+// kubectl wait must not accept it for the new one.
 func TestAvailableKeepsGenerationUntilObserved(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
@@ -296,8 +299,8 @@ func TestAvailableKeepsGenerationUntilObserved(t *testing.T) {
 	derive(fixture.Deployment(func(d *appsv1.Deployment) { d.Generation, d.Status.ObservedGeneration = 3, 3 }), 5)
 }
 
-// TestConditionsFitTheirSchema: one condition that the CustomResourceDefinition refuses would keep the whole status from
-// arriving. Nothing validates the conditions of a Deployment.
+// One condition that violates the CRD would make the API server reject the whole status, and the conditions of a
+// Deployment are not validated.
 func TestConditionsFitTheirSchema(t *testing.T) {
 	reasonPattern := regexp.MustCompile(`^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$`)
 	for reason, status := range map[string]string{"MinimumReplicasAvailable": "True", "": "False", "not camel-case": "Unknown", "NoStatus": ""} {
@@ -309,14 +312,16 @@ func TestConditionsFitTheirSchema(t *testing.T) {
 			}
 		})
 		for _, c := range Derive(fixture.App(), "", fixture.Start, deployment, service).Conditions {
-			if !slices.Contains([]metav1.ConditionStatus{"True", "False", "Unknown"}, c.Status) || !reasonPattern.MatchString(c.Reason) || len(c.Message) > 32768 {
-				t.Errorf("the Deployment says %q, %q: condition %s is %q with reason %q and a message of %d bytes", status, reason, c.Type, c.Status, c.Reason, len(c.Message))
+			if !slices.Contains([]metav1.ConditionStatus{"True", "False", "Unknown"}, c.Status) ||
+				!reasonPattern.MatchString(c.Reason) || len(c.Message) > 32768 {
+				t.Errorf("the Deployment says %q, %q: condition %s is %q with reason %q and a message of %d bytes",
+					status, reason, c.Type, c.Status, c.Reason, len(c.Message))
 			}
 		}
 	}
 }
 
-// TestMessageIsBounded: the words of the API server can be longer than an object may be.
+// A message of the API server can exceed the size limit of a condition.
 func TestMessageIsBounded(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
@@ -325,7 +330,7 @@ func TestMessageIsBounded(t *testing.T) {
 	checkShape(t, app)
 }
 
-// TestUnseenDeployment: a Deployment that cannot be read is not a missing one, and what was known of it stays.
+// A Deployment that cannot be read is not reported as missing, and its last known status is kept.
 func TestUnreadableDeploymentKeepsLastStatus(t *testing.T) {
 	app := fixture.App()
 	app.Status.Phase = v1alpha1.PhaseRunning

@@ -12,10 +12,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// ownConflictsWarning begins the last sentence of a message where fields of the status are contested.
+// ownConflictsWarning begins the sentence that is appended to a message if fields of the status itself conflict.
 const ownConflictsWarning = ". Other field managers own fields of this Application's status, which may be wrong: "
 
-// WithOwnConflicts adds the conflicts on the status itself to a status.
+// WithOwnConflicts returns a copy of a derived status that also reports the conflicts on the status itself.
 func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationStatus, conflicts []ownership.Conflict) *v1alpha1.ApplicationStatus {
 	status := derived.DeepCopy()
 	addConflicts(status, v1alpha1.Kind, app.Name, conflicts)
@@ -36,7 +36,7 @@ func WithOwnConflicts(app *v1alpha1.Application, derived *v1alpha1.ApplicationSt
 	return status
 }
 
-// HasOwnConflicts reports whether fields of the status itself are contested.
+// HasOwnConflicts reports whether a status lists conflicts on the Application itself.
 func HasOwnConflicts(status *v1alpha1.ApplicationStatus) bool {
 	return slices.ContainsFunc(status.Conflicts, isOnApplication)
 }

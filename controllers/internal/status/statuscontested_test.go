@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestTransitionOfContestedCondition: the time of a transition stays as long as somebody else holds the status of the
-// condition, since none takes place, and is that of the operator's own transition for all other conditions.
+// While another manager owns the status field of a condition, no transition takes place, so the condition keeps its
+// transition time. All other conditions get the time of the operator's transition.
 func TestConflictingConditionKeepsTransitionTime(t *testing.T) {
 	earlier, now := metav1.NewTime(fixture.Start.Add(-time.Hour)), metav1.NewTime(fixture.Start)
 	app := fixture.App()
@@ -31,7 +31,8 @@ func TestConflictingConditionKeepsTransitionTime(t *testing.T) {
 		{Field: `.status.conditions[type="Synced"].message`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 		{Field: `.status.conditions[type="Stalled"].status`, Manager: "by-hand", Operation: metav1.ManagedFieldsOperationUpdate},
 	})
-	for conditionType, want := range map[string]metav1.Time{v1alpha1.ConditionReady: earlier, v1alpha1.ConditionSynced: now, v1alpha1.ConditionStalled: now} {
+	for conditionType, want := range map[string]metav1.Time{v1alpha1.ConditionReady: earlier,
+		v1alpha1.ConditionSynced: now, v1alpha1.ConditionStalled: now} {
 		if got := fixture.Condition(t, *reported, conditionType).LastTransitionTime; !got.Equal(&want) {
 			t.Errorf("%s: transition at %s, want %s", conditionType, got, want)
 		}
@@ -41,10 +42,10 @@ func TestConflictingConditionKeepsTransitionTime(t *testing.T) {
 	}
 }
 
-// TestCountAfterFailure: what was told of the Application's own fields is worked out anew, whoever held them.
+// After a failure, the conflicts on the Application itself are computed again, and those of its children are kept.
 func TestFailureRecountsConflictsOnApplication(t *testing.T) {
 	app := fixture.App()
-	app.Status.ConflictCount = 302 // 300 of them of the Deployment
+	app.Status.ConflictCount = 302 // 300 of them are on the Deployment
 	app.Status.Conflicts = []v1alpha1.FieldConflict{
 		{Kind: "Application", Field: ".status.message", Manager: "a"}, {Kind: "Application", Field: ".status.message", Manager: "b"},
 		{Kind: "Application", Field: ".status.phase", Manager: "a"},

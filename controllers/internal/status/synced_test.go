@@ -18,13 +18,14 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-var replicasConflict = ownership.Conflict{Field: ".spec.replicas", Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
+var replicasConflict = ownership.Conflict{Field: ".spec.replicas", Manager: "kubectl",
+	Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
 
-// outcomeCase is one thing that can have come of a child, and what the Synced condition has to say of it.
+// outcomeCase is a possible result for a child, with the expected reason of the condition Synced.
 type outcomeCase struct {
 	name    string
 	result  outcome.Result
-	reason  string // empty: the child is as wanted
+	reason  string // empty if the child is in sync
 	stalled bool
 }
 
@@ -46,7 +47,7 @@ var outcomeCases = []outcomeCase{
 	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }
 
-// resultFor returns a copy of the result for a child of that kind.
+// resultFor returns a copy of the case's result for a child of the given kind.
 func (c *outcomeCase) resultFor(kind string) *outcome.Result {
 	result := c.result
 	result.Kind, result.Name = kind, "web"
@@ -77,8 +78,7 @@ func TestSyncedState(t *testing.T) {
 	}
 }
 
-// TestSyncedStateOfTwo: what people have to act upon stands in front, whichever child it is about, and neither child's
-// message is lost.
+// The condition has the most severe reason of the two children, and the messages of both.
 func TestSyncedStateHasMostSevereReason(t *testing.T) {
 	worstFirst := []string{"forbidden", "invalid", "server failed", "conflict", "name taken", "terminating", "paused", "unchanged"}
 	byName := map[string]*outcomeCase{}
@@ -109,13 +109,14 @@ func TestSyncedStateHasMostSevereReason(t *testing.T) {
 	}
 }
 
-// TestFieldsOfNobody: what no manager will release waits for a person, whatever the policy. A field that somebody else owns as well does not.
+// A field that no manager will release needs a user's action under either policy. A field that also has a known owner does not.
 func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	owned := func(field, manager string, operation metav1.ManagedFieldsOperationType, subresource string) ownership.Conflict {
 		return ownership.Conflict{Field: field, Manager: manager, Operation: operation, Subresource: subresource}
 	}
-	lostImage, lostCount := owned(image, managedfields.BeforeFirstApply, byUpdate, ""), owned(".spec.replicas", managedfields.BeforeFirstApply, byUpdate, "")
+	lostImage, lostCount := owned(image, managedfields.BeforeFirstApply, byUpdate, ""),
+		owned(".spec.replicas", managedfields.BeforeFirstApply, byUpdate, "")
 	applied, scaledToZero := owned(image, "gitops", byApply, ""), owned(".spec.replicas", "", byUpdate, "scale")
 	const (
 		lost     = "write the desired value to the live object yourself"
@@ -160,16 +161,19 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 	paused := fixture.App()
 	paused.Spec.Paused = true
 	deployment, service := unchangedResults()
-	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "spec.paused") {
+	if got := syncedState(paused, deployment, service); got.status != trueStatus ||
+		got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "spec.paused") {
 		t.Errorf("paused, all children in sync: %+v", got)
 	}
 	deployment.Conflicts = []ownership.Conflict{replicasConflict}
-	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonFieldsYielded || !strings.HasSuffix(got.message, "spec.paused is true, so a later change is not applied") {
+	if got := syncedState(paused, deployment, service); got.status != trueStatus || got.reason != v1alpha1.ReasonFieldsYielded ||
+		!strings.HasSuffix(got.message, "spec.paused is true, so a later change is not applied") {
 		t.Errorf("paused, a field is yielded: %+v", got)
 	}
 	deployment.Conflicts = nil
 	deployment.Outcome, deployment.Intent = outcome.Paused, &ownership.Intent{}
-	if got := syncedState(paused, deployment, service); got.status != falseStatus || got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "differs from the spec") {
+	if got := syncedState(paused, deployment, service); got.status != falseStatus ||
+		got.reason != v1alpha1.ReasonPaused || !strings.Contains(got.message, "differs from the spec") {
 		t.Errorf("paused, a child differs: %+v", got)
 	}
 	service.Outcome = outcome.Paused
@@ -188,7 +192,8 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 
 func TestReadyStateKeepsUnknown(t *testing.T) {
 	work := observeRollout(fixture.Deployment())
-	if got := readyState(state{status: unknown, reason: "Why", message: "m"}, work); got.status != unknown || got.reason != "Why" || got.message != "m" {
+	if got := readyState(state{status: unknown, reason: "Why", message: "m"}, work); got.status != unknown ||
+		got.reason != "Why" || got.message != "m" {
 		t.Errorf("got %+v, want Unknown", got)
 	}
 	if got := readyState(state{status: falseStatus, reason: "Why", message: "m"}, work); got.status != falseStatus {
@@ -196,7 +201,7 @@ func TestReadyStateKeepsUnknown(t *testing.T) {
 	}
 }
 
-// text are what the case has to say itself.
+// text returns the text that the case's result must contribute to the message.
 func (c *outcomeCase) text() string {
 	if c.result.Err != nil {
 		return c.result.Err.Error()
@@ -204,13 +209,13 @@ func (c *outcomeCase) text() string {
 	return c.result.Message
 }
 
-// unchangedResults are those of two children that match the spec.
+// unchangedResults returns the results of a Deployment and a Service that match the spec.
 func unchangedResults() (deployment, service *outcome.Result) {
 	return &outcome.Result{Kind: "Deployment", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Deployment()},
 		&outcome.Result{Kind: "Service", Name: "web", Outcome: outcome.Unchanged, Live: fixture.Service()}
 }
 
-// resultWithConflicts returns the result of a child of which these fields are contested.
+// resultWithConflicts returns the result for a child of app, with its intent and the given conflicts.
 func resultWithConflicts(t *testing.T, app *v1alpha1.Application, kind string, conflicts ...ownership.Conflict) *outcome.Result {
 	t.Helper()
 	intents, err := desired.Intents(applyconfigurations.NewTypeConverter(scheme.Scheme), app)
@@ -223,7 +228,7 @@ func resultWithConflicts(t *testing.T, app *v1alpha1.Application, kind string, c
 	return &outcome.Result{Kind: kind, Name: app.Name, Intent: intents[kind], Conflicts: conflicts}
 }
 
-// TestSyncedMessage: it names the children that exist, and says how to scale if spec.replicas does not.
+// The message names the children that exist, and explains how to scale if spec.replicas is not set.
 func TestSyncedMessage(t *testing.T) {
 	const one = "Deployment web matches the spec"
 	counted := v1alpha1.ApplicationSpec{Replicas: new(int32(2))}
@@ -250,9 +255,10 @@ func TestSyncedMessage(t *testing.T) {
 	}
 }
 
-// TestWaitingServiceIsNotSynced: a Service that waits counts as a conflict. If the Deployment has a reason of its own, that one is shown.
+// A waiting Service counts as a conflict, unless the Deployment has a reason of its own.
 func TestWaitingServiceIsNotSynced(t *testing.T) {
-	for action, want := range map[outcome.Action]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict, outcome.Terminating: v1alpha1.ReasonTerminating} {
+	for action, want := range map[outcome.Action]string{outcome.Unchanged: v1alpha1.ReasonFieldConflict,
+		outcome.Terminating: v1alpha1.ReasonTerminating} {
 		deployment, service := unchangedResults()
 		deployment.Outcome, service.Outcome = action, outcome.Waiting
 		if got := syncedState(fixture.App(), deployment, service); got.isTrue() || got.reason != want {
@@ -261,7 +267,7 @@ func TestWaitingServiceIsNotSynced(t *testing.T) {
 	}
 }
 
-// TestPhaseOfUnseenDeployment: the phase stays as it was only while the Deployment cannot be read.
+// The previous phase is kept only while the Deployment cannot be read.
 func TestPhaseIsKeptWhileDeploymentIsUnreadable(t *testing.T) {
 	for unreadable, want := range map[bool]v1alpha1.ApplicationPhase{true: v1alpha1.PhaseRunning, false: v1alpha1.PhasePending} {
 		app := fixture.App()

@@ -13,7 +13,8 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// withThrottling returns Throttled until the budget has recovered, so that the condition does not flap.
+// withThrottling replaces the condition Synced by Throttled if there is a cause. The cause lasts until the budget has
+// recovered, so the condition does not flap.
 func withThrottling(throttling string, s state) state {
 	if throttling != "" {
 		s.status, s.reason, s.message, s.stalled = falseStatus, v1alpha1.ReasonThrottled, throttling, false
@@ -43,14 +44,14 @@ func changingFields(difference ownership.Difference) []string {
 	return slices.Compact(fields)
 }
 
-// likelyWriter names the managers that may be reverting the writes.
+// likelyWriter returns a sentence about the client that may be reverting the operator's writes.
 func likelyWriter(live ownership.Object, difference ownership.Difference) string {
 	switch {
 	case !isEmpty(difference.Extra):
-		// Only an apply under the operator's own name gives the operator fields.
+		// The operator owns fields that it did not apply, so another client applies under its name.
 		return fmt.Sprintf("Another client applies as %q: look for a second operator, perhaps of another version", v1alpha1.FieldManager)
 	case !isEmpty(difference.Missing):
-		// An update that removes a field takes it from all managers without a trace.
+		// An update that removes a field also removes it from every entry of managedFields, so the writer is not recorded.
 		return fmt.Sprintf("Another client removes fields, for instance by replacing the object, or applies as %q: "+
 			"the audit log of the API server shows who", v1alpha1.FieldManager)
 	}
@@ -65,7 +66,8 @@ func latestManagers(live ownership.Object) []string {
 	var latest metav1.Time
 	var names []string
 	for _, entry := range live.GetManagedFields() {
-		if entry.Subresource == "status" || entry.Time == nil || entry.Manager == v1alpha1.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply {
+		if entry.Subresource == "status" || entry.Time == nil ||
+			entry.Manager == v1alpha1.FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply {
 			continue
 		}
 		if latest.Before(entry.Time) {
@@ -79,7 +81,7 @@ func latestManagers(live ownership.Object) []string {
 	return slices.Compact(names)
 }
 
-// listSome names the first of the parts, and says how many more there are.
+// listSome joins at most maxListedFields parts, and counts the rest.
 func listSome(parts []string) string {
 	if len(parts) > maxListedFields {
 		parts = append(slices.Clone(parts[:maxListedFields]), fmt.Sprintf("and %d more", len(parts)-maxListedFields))
@@ -90,5 +92,6 @@ func listSome(parts []string) string {
 // unorderedMessage names the reordered lists.
 func unorderedMessage(result *outcome.Result) string {
 	return fmt.Sprintf("%s has all values of the spec, but a client keeps reordering these lists: %s. The operator restored the order %d times and has stopped. "+
-		"Use the client's order in the spec, or stop the client and then change the spec", result.Describe(), listSome(leavesOf(result.Difference.Reordered)), outcome.MaxRestored)
+		"Use the client's order in the spec, or stop the client and then change the spec",
+		result.Describe(), listSome(leavesOf(result.Difference.Reordered)), outcome.MaxRestored)
 }

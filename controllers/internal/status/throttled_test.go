@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestContestOf: of a child that is gone, no field keeps changing.
+// The cause names the fields that keep changing, unless the child keeps being deleted.
 func TestThrottlingCause(t *testing.T) {
 	const undone = "The operator's changes to Deployment web keep being undone, so it writes less often. "
 	changed := ownership.Difference{Changed: leaves(".a", ".b")}
@@ -54,13 +54,14 @@ func TestLikelyWriter(t *testing.T) {
 	}
 }
 
-// TestOverlay: what fails between is not told each time.
+// While the budget is exhausted, Throttled replaces other failures, so that the condition does not flap.
 func TestThrottlingReplacesOtherFailures(t *testing.T) {
 	failed := state{status: falseStatus, reason: v1alpha1.ReasonInvalid, message: "no", stalled: true}
 	if got := withThrottling("", failed); got.reason != failed.reason {
 		t.Errorf("without throttling: %+v", got)
 	}
-	if got := withThrottling("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled || got.message != "undone" || got.stalled {
+	if got := withThrottling("undone", failed); got.status != falseStatus || got.reason != v1alpha1.ReasonThrottled ||
+		got.message != "undone" || got.stalled {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -24,7 +24,7 @@ func unmanagedMessage(result *outcome.Result) string {
 	}
 	foreign, err := result.Intent.Foreign(result.Live, nil)
 	if err != nil {
-		return "" // the live object was compared with the intent before
+		return "" // unreachable after a successful comparison with the intent
 	}
 	unowned, err := result.Intent.Unowned(result.Live, nil)
 	if err != nil {
@@ -52,22 +52,24 @@ func unmanagedMessage(result *outcome.Result) string {
 	})
 	var parts []string
 	if len(owners) > 0 {
-		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them", result.Describe(), listOwned(owners)))
+		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them",
+			result.Describe(), listOwned(owners)))
 	}
 	if len(unownedItems) > 0 {
-		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s", result.Describe(), listOwned(unownedItems), unownedOrigins))
+		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s",
+			result.Describe(), listOwned(unownedItems), unownedOrigins))
 	}
 	return sentences(parts...)
 }
 
-// Retained names the fields that an apply has released and that other managers keep in the child. The replicas are omitted, because
-// releasing them to others is intended.
+// Retained returns the leftovers of an apply, and a message that names them: the fields that the operator has released
+// and that other managers keep in the child. It omits the replica count, whose hand-over is intended.
 func Retained(result *outcome.Result) (fields []string, message string) {
 	if result.Outcome != outcome.Configured || result.Difference.Extra.Empty() {
 		return nil, ""
 	}
 	released := result.Difference.Extra.Difference(result.Intent.Fields()).Leaves().Difference(fieldpath.NewSet(replicasPath))
-	managed, _ := managedfields.Parse(result.Live.GetManagedFields()) // an entry that cannot be read names nobody
+	managed, _ := managedfields.Parse(result.Live.GetManagedFields()) // an entry that cannot be parsed is left out of the message
 	owners := map[string][]string{}
 	for _, entry := range managed {
 		if entry.Manager == record.Operator {
@@ -82,8 +84,8 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 		"They stay until somebody removes them from the %s", result.Describe(), listOwned(owners), result.Kind)
 }
 
-// unownedObstacles names the live fields without an owner that make the spec invalid. The operator does not remove them, because the spec
-// does not ask for that.
+// unownedObstacles names the live fields without an owner that make the apply invalid. The operator does not remove
+// them, because the spec does not mention them.
 func unownedObstacles(result *outcome.Result) string {
 	if result.Live == nil || result.Intent == nil {
 		return ""
@@ -95,16 +97,17 @@ func unownedObstacles(result *outcome.Result) string {
 	if len(fields) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the spec, or remove the field from the %s", result.Describe(), listSome(fields), result.Kind)
+	return fmt.Sprintf("%s has %s, which no manager owns: set a suitable value in the spec, or remove the field from the %s",
+		result.Describe(), listSome(fields), result.Kind)
 }
 
 // unownedOrigins lists the origins of an unowned field. They cannot be distinguished, because admission is not recorded as an owner.
 const unownedOrigins = "left over from an earlier spec, or set by a webhook or policy"
 
-// foreignPart returns the outermost part of the object around a field that the operator has no field in.
+// foreignPart returns the shortest prefix of path under which the operator owns no field, such as a whole list item.
 func foreignPart(path fieldpath.Path, own *fieldpath.Set) fieldpath.Path {
 	for n := 1; n < len(path); n++ {
-		// A list is named by its items.
+		// Do not stop at a list: name its item.
 		if !managedfields.Holds(own, path[:n]) && path[n].Key == nil {
 			return path[:n]
 		}

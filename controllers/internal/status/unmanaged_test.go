@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// entryOf returns an entry of managedFields that holds fields of the pod.
+// entryOf returns a managedFields entry that owns the given fields of the pod spec.
 func entryOf(manager string, operation metav1.ManagedFieldsOperationType, podFields string) metav1.ManagedFieldsEntry {
 	return metav1.ManagedFieldsEntry{
 		Manager: manager, Operation: operation, APIVersion: "apps/v1", FieldsType: "FieldsV1",
@@ -42,9 +42,9 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 		name       string
 		change     func(d *appsv1.Deployment)
 		owners     []metav1.ManagedFieldsEntry
-		notAdopted bool // not adopted
+		notAdopted bool
 		want       string
-		// unowned are the entries of nobody, if these are all.
+		// unowned lists the expected items without an owner. If it is set, want is ignored.
 		unowned string
 	}{
 		{name: "no extra fields", owners: []metav1.ManagedFieldsEntry{ours}},
@@ -57,7 +57,8 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 				spec.RestartPolicy, spec.TerminationGracePeriodSeconds = corev1.RestartPolicyAlways, new(int64(30))
 				spec.Containers[0].Command = []string{"theirs"}
 				spec.Containers[0].TerminationMessagePath = "/dev/termination-log"
-				spec.Containers[0].LivenessProbe = &corev1.Probe{PeriodSeconds: 10, FailureThreshold: 4, ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"a"}}}}
+				spec.Containers[0].LivenessProbe = &corev1.Probe{PeriodSeconds: 10, FailureThreshold: 4,
+					ProbeHandler: corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"a"}}}}
 				spec.Volumes = []corev1.Volume{{Name: "v", VolumeSource: corev1.VolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/"}}}}
 			},
 			owners: []metav1.ManagedFieldsEntry{ours, entryOf("kubectl-create", byUpdate,

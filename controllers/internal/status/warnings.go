@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/controllers/internal/outcome"
 )
 
-// Warnings has a warning for each contested field of a child, for the author of the spec.
+// Warnings returns an admission warning for each conflicting field of a child.
 func Warnings(app *v1alpha1.Application, child *outcome.Result) (warnings []string) {
 	sources, fields := desired.SourcesOf(app), ownership.GroupByField(child.Conflicts)
 	for i, field := range fields {
@@ -31,7 +31,7 @@ func Warnings(app *v1alpha1.Application, child *outcome.Result) (warnings []stri
 	return warnings
 }
 
-// specField names the field of the spec that a contested field comes from.
+// specField names the field of the spec that a conflicting field comes from.
 func specField(sources *desired.Sources, child *outcome.Result, conflict ownership.Conflict) string {
 	source, exists := sourceOf(sources, child, conflict)
 	if !exists || !source.Held {
