@@ -22,7 +22,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// cachedChildren is a cache with one object of each kind.
+// cachedChildren is a fake cache that holds at most one object of each kind.
 type cachedChildren struct {
 	client.Reader
 	byKind map[string]*unstructured.Unstructured
@@ -43,7 +43,7 @@ func TestWarnsWhenOneChildWaitsForAnother(t *testing.T) {
 	const portName = "spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 8080, protocol: TCP, name: theirs}]}]}}}"
 	const image = "spec: {template: {spec: {containers: [{name: app, image: theirs}]}}}"
 	for name, tc := range map[string]struct {
-		// taken are the fields of another manager, by kind.
+		// taken has, for each kind, the fields that another manager owns.
 		taken  map[string]string
 		change func(cached map[string]*unstructured.Unstructured)
 		policy v1alpha1.ConflictPolicy

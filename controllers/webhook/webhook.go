@@ -1,4 +1,4 @@
-// Package webhook warns the author of an Application, at admission, of what will not take effect.
+// Package webhook warns the author of an Application, at admission, about changes that will not take effect.
 package webhook
 
 import (
@@ -41,11 +41,12 @@ func SetupWithAccount(mgr ctrl.Manager, legacyManagers []string, account client.
 		childTypes:     schemas.NewTypeConverter(mgr.GetScheme()),
 		legacyManagers: legacyManagers,
 		account:        account,
-	}).RecoverPanic(false).Complete() // else a panic denies the request; a broken connection is ignored
+	}).RecoverPanic(false).Complete() // a recovered panic would deny the request, but a broken connection is ignored
 }
 
-// warner never denies anything. It looks at the cached children alone, so that the answer costs no request and no wait; what
-// the cache cannot tell, the status of the Application will. It implements admission.Validator.
+// warner is an admission.Validator that returns warnings and never denies a request. It reads only the cached children,
+// so it sends no request and does not delay admission. Problems that the cache does not reveal are reported later, in
+// the status of the Application.
 type warner struct {
 	cache          client.Reader
 	childTypes     apimanagedfields.TypeConverter
@@ -98,11 +99,12 @@ func (w *warner) warnings(ctx context.Context, app *v1alpha1.Application) admiss
 	return slices.Concat(warnings, waitWarnings(app, children), status.Hints(app, results...))
 }
 
-// waitWarnings returns a warning for each child that would wait for another one. It assumes that the API server accepts every apply.
+// waitWarnings returns a warning for each child that would wait for another one. It assumes that the API server accepts
+// every apply.
 func waitWarnings(app *v1alpha1.Application, children []together.Child) (warnings admission.Warnings) {
 	for i := range children {
 		row := children[i].Row
-		if wait, _, _ := together.Check(app, row.ID, children); wait != "" { // after an error, only the status tells
+		if wait, _, _ := together.Check(app, row.ID, children); wait != "" { // the status reports an error later
 			children[i].Stuck = true
 			warnings = append(warnings, row.Kind.Kind+" "+row.Name(app)+" "+wait)
 		}
@@ -110,9 +112,11 @@ func waitWarnings(app *v1alpha1.Application, children []together.Child) (warning
 	return warnings
 }
 
-// plan plans a cached child as the operator would, and fills its result. It returns the warnings about the child alone, and its state for
-// the check across children, which is nil if the cache cannot tell.
-func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result) (admission.Warnings, *together.Child, error) {
+// plan plans a cached child as the operator would, and fills in result. It returns the warnings about that child alone,
+// and the child's input to together.Check, which is nil if the cache has too little information.
+func (w *warner) plan(
+	ctx context.Context, app *v1alpha1.Application, row *desired.Child, result *outcome.Result,
+) (admission.Warnings, *together.Child, error) {
 	if result.Intent == nil || row.IsOptional() { // only the leader caches the optional kinds
 		return nil, nil, nil
 	}
@@ -128,7 +132,8 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 	}
 	switch verdict := adoption.Of(live, app); {
 	case verdict.Decision == adoption.Leave:
-		return admission.Warnings{result.Describe() + " " + verdict.Reason}, &together.Child{Row: row, Child: reach.Child{Stuck: true}, Foreign: live}, nil
+		return admission.Warnings{result.Describe() + " " + verdict.Reason},
+			&together.Child{Row: row, Child: reach.Child{Stuck: true}, Foreign: live}, nil
 	case verdict.Decision == adoption.Wait && metav1.IsControlledBy(live, app):
 		return nil, &together.Child{Row: row, Child: reach.Child{Stuck: true, Live: live}}, nil
 	case verdict.Decision == adoption.Wait:
@@ -142,7 +147,7 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 	if err != nil {
 		return nil, nil, err
 	}
-	// The entries of an older operator are folded before the apply, so their conflicts do not count.
+	// The operator folds the entries of an older operator into its own before it applies, so they cause no conflict.
 	former := record.Former(live, w.legacyManagers)
 	for _, c := range planned.Conflicts {
 		if c.Operation != metav1.ManagedFieldsOperationUpdate || c.Subresource != "" || !former.Has(c.Manager) {
@@ -152,5 +157,6 @@ func (w *warner) plan(ctx context.Context, app *v1alpha1.Application, row *desir
 	if len(result.Conflicts) < len(planned.Conflicts) {
 		return status.Warnings(app, result), nil, nil
 	}
-	return status.Warnings(app, result), &together.Child{Row: row, Child: *reach.Planned(result.Intent, live, planned), Conflicts: planned.Conflicts}, nil
+	return status.Warnings(app, result),
+		&together.Child{Row: row, Child: *reach.Planned(result.Intent, live, planned), Conflicts: planned.Conflicts}, nil
 }

@@ -41,7 +41,7 @@ func (c *cachedDeployment) Get(_ context.Context, key client.ObjectKey, into cli
 	return nil
 }
 
-// TestWarnerNeverDenies: whatever goes wrong, the user's request goes through.
+// The webhook admits every request. A problem causes at most a warning.
 func TestWebhookWarnsButNeverDenies(t *testing.T) {
 	foreign := fixture.Deployment(func(d *appsv1.Deployment) { d.OwnerReferences = nil })
 	terminating := fixture.Deployment(func(d *appsv1.Deployment) { d.DeletionTimestamp = &metav1.Time{Time: fixture.Start} })
