@@ -9,8 +9,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// TestAgrees: each question has a line of its own, also if all answers are there at once.
-func TestAgrees(t *testing.T) {
+// TestConfirmReadsOneLinePerPrompt: each question has a line of its own, also if all answers are there at once.
+func TestConfirmReadsOneLinePerPrompt(t *testing.T) {
 	f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader("y\nn\nYes"), Out: io.Discard, ErrOut: io.Discard})
 	var got []bool
 	for range 4 {

@@ -13,10 +13,10 @@ import (
 
 // A cluster without the operator serves no Applications, and says so in two ways: at once, or to a client that has an old
 // list of what it serves.
-func TestNoCRD(t *testing.T) {
+func TestClientExplainsMissingCRD(t *testing.T) {
 	for name, groups := range map[string]string{
-		"known":     `{"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"apps","versions":[{"groupVersion":"apps/v1","version":"v1"}],"preferredVersion":{"groupVersion":"apps/v1","version":"v1"}}]}`,
-		"forgotten": `{"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"application.mycompany.io","versions":[{"groupVersion":"application.mycompany.io/v1alpha1","version":"v1alpha1"}],"preferredVersion":{"groupVersion":"application.mycompany.io/v1alpha1","version":"v1alpha1"}}]}`,
+		"discovery omits the group": `{"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"apps","versions":[{"groupVersion":"apps/v1","version":"v1"}],"preferredVersion":{"groupVersion":"apps/v1","version":"v1"}}]}`,
+		"discovery is stale":        `{"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"application.mycompany.io","versions":[{"groupVersion":"application.mycompany.io/v1alpha1","version":"v1alpha1"}],"preferredVersion":{"groupVersion":"application.mycompany.io/v1alpha1","version":"v1alpha1"}}]}`,
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -56,7 +56,7 @@ func TestNoCRD(t *testing.T) {
 	}
 }
 
-func TestUnreachable(t *testing.T) {
+func TestClientExplainsUnreachableServer(t *testing.T) {
 	server := httptest.NewServer(http.NotFoundHandler())
 	server.Close()
 	address := strings.TrimPrefix(server.URL, "http://")

@@ -30,7 +30,7 @@ func through(t *testing.T, text string, n int, colour Colour) (out, errOut strin
 	return outBuffer.String(), errBuffer.String()
 }
 
-func TestGuard(t *testing.T) {
+func TestStreamsEscapeControlCharacters(t *testing.T) {
 	for text, want := range map[string]string{
 		"plain\n\ttext äöü 日本語 😀":           "plain\n\ttext äöü 日本語 😀",
 		"\x1b[32mgreen\x1b[0m\n":            "\x1b[32mgreen\x1b[0m\n",
@@ -47,7 +47,7 @@ func TestGuard(t *testing.T) {
 				t.Errorf("%q in pieces of %d: %q", text, n, out)
 			}
 			if errOut != encode.Lines(text) {
-				t.Errorf("%q in pieces of %d as an error: %q", text, n, errOut)
+				t.Errorf("%q in pieces of %d on standard error: %q", text, n, errOut)
 			}
 			if out, _ := through(t, text, n, ColourNever); out != encode.Lines(text) {
 				t.Errorf("%q in pieces of %d without colours: %q", text, n, out)
@@ -58,15 +58,15 @@ func TestGuard(t *testing.T) {
 
 type broken struct{}
 
-func (broken) Write([]byte) (int, error) { return 0, errors.New("nobody reads") }
+func (broken) Write([]byte) (int, error) { return 0, errors.New("broken pipe") }
 
-func TestGuardPassesErrorsOn(t *testing.T) {
+func TestStreamsReturnWriteErrors(t *testing.T) {
 	f := NewFactory(genericiooptions.IOStreams{Out: broken{}, ErrOut: broken{}})
 	if _, err := f.Out.Write([]byte("x")); err == nil {
-		t.Error("no error")
+		t.Error("the write error was not returned")
 	}
 	if Unguarded(f.Out) != (broken{}) || Unguarded(broken{}) != (broken{}) {
-		t.Error("another writer is behind it")
+		t.Error("RawWriter does not return the underlying writer")
 	}
 }
 

@@ -9,8 +9,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// TestTarget: a pasted command is about the same cluster, as the same user, and tells no secret.
-func TestTarget(t *testing.T) {
+// TestTargetRepeatsFlagsWithoutSecrets: a pasted command is about the same cluster, as the same user, and tells no secret.
+func TestTargetRepeatsFlagsWithoutSecrets(t *testing.T) {
 	for want, args := range map[string][]string{
 		"kubectl x --namespace=shop":                                                  {"--color=never", "-n", "other"},
 		"kubectl x --namespace=shop --cluster=staging --user=admin":                   {"--user=admin", "--cluster", "staging"},
@@ -30,8 +30,8 @@ func TestTarget(t *testing.T) {
 	}
 }
 
-// TestHoldContext: what is pasted from a page is about the cluster that the page shows, whatever the current context is by then.
-func TestHoldContext(t *testing.T) {
+// TestPinContextSurvivesAContextSwitch: what is pasted from a page is about the cluster that the page shows, whatever the current context is by then.
+func TestPinContextSurvivesAContextSwitch(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "config")
 	t.Setenv("KUBECONFIG", file)
 	use := func(context string) {
@@ -64,8 +64,8 @@ func TestHoldContext(t *testing.T) {
 	}
 }
 
-// TestDeletionTarget: what is pasted into another terminal deletes nothing in the cluster of that one.
-func TestDeletionTarget(t *testing.T) {
+// TestDeletionTargetNamesTheKubeconfig: what is pasted into another terminal deletes nothing in the cluster of that one.
+func TestDeletionTargetNamesTheKubeconfig(t *testing.T) {
 	t.Setenv("KUBECONFIG", "staging:more")
 	for want, args := range map[string][]string{
 		"KUBECONFIG=staging:more kubectl x --namespace=shop": nil,

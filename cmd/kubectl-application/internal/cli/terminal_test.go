@@ -10,7 +10,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-func TestTerminal(t *testing.T) {
+func TestTerminalFollowsFlagAndEnvironment(t *testing.T) {
 	for _, test := range []struct {
 		name   string
 		env    map[string]string
@@ -18,10 +18,10 @@ func TestTerminal(t *testing.T) {
 		want   Terminal
 	}{
 		{name: "no terminal", want: Terminal{}},
-		{name: "columns", env: map[string]string{"COLUMNS": "90"}, want: Terminal{Width: 90}},
-		{name: "senseless columns", env: map[string]string{"COLUMNS": "-1"}, want: Terminal{}},
-		{name: "always", colour: ColourAlways, env: map[string]string{"NO_COLOR": "1"}, want: Terminal{Colour: true}},
-		{name: "never", colour: ColourNever, want: Terminal{}},
+		{name: "COLUMNS is set", env: map[string]string{"COLUMNS": "90"}, want: Terminal{Width: 90}},
+		{name: "COLUMNS is negative", env: map[string]string{"COLUMNS": "-1"}, want: Terminal{}},
+		{name: "--color=always overrides NO_COLOR", colour: ColourAlways, env: map[string]string{"NO_COLOR": "1"}, want: Terminal{Colour: true}},
+		{name: "--color=never", colour: ColourNever, want: Terminal{}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Setenv("COLUMNS", "")
@@ -40,10 +40,10 @@ func TestTerminal(t *testing.T) {
 }
 
 // On a terminal there are colours, unless the environment forbids them.
-func TestTerminalOfItsOwn(t *testing.T) {
+func TestTerminalHasColoursUnlessTheEnvironmentForbidsThem(t *testing.T) {
 	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
-		t.Skipf("no terminal can be had: %v", err)
+		t.Skipf("cannot open a pseudo-terminal: %v", err)
 	}
 	defer terminal.Close()
 	t.Setenv("COLUMNS", "")
@@ -64,7 +64,7 @@ func TestTerminalOfItsOwn(t *testing.T) {
 	}
 }
 
-func TestHeedsEscapes(t *testing.T) {
+func TestSupportsEscapesDetectsPlainConsoles(t *testing.T) {
 	for _, tc := range []struct {
 		system, session, term string
 		want                  bool
@@ -77,8 +77,8 @@ func TestHeedsEscapes(t *testing.T) {
 	}
 }
 
-// TestFit: of a list that is too long for the terminal the worst can be seen, which comes first, and the next command.
-func TestFit(t *testing.T) {
+// TestFitKeepsTheBeginningAndTheNextCommand: of a list that is too long for the terminal the worst can be seen, which comes first, and the next command.
+func TestFitKeepsTheBeginningAndTheNextCommand(t *testing.T) {
 	const list = "a\nb\nc\nd\ne\nf\n\nNext:\n  do\n"
 	for _, test := range []struct {
 		height, others int
@@ -93,13 +93,13 @@ func TestFit(t *testing.T) {
 		{height: 1, text: list, want: "a\n… 8 more lines\n"},
 	} {
 		if got := (Terminal{Height: test.height}).fit(test.text, test.others); got != test.want {
-			t.Errorf("%d lines, of which others take %d: got %q, want %q", test.height, test.others, got, test.want)
+			t.Errorf("height %d, %d lines reserved: got %q, want %q", test.height, test.others, got, test.want)
 		}
 	}
 }
 
-// TestDialogue: a question has the colours of the terminal that it is put to, and an error there has none.
-func TestDialogue(t *testing.T) {
+// TestPromptsAreColouredButErrorsAreNot: a question has the colours of the terminal that it is put to, and an error there has none.
+func TestPromptsAreColouredButErrorsAreNot(t *testing.T) {
 	streams, _, _, errOut := genericiooptions.NewTestIOStreams()
 	f := NewFactory(streams)
 	f.Colour = ColourAlways
@@ -111,9 +111,9 @@ func TestDialogue(t *testing.T) {
 	}
 }
 
-func TestExitCode(t *testing.T) {
+func TestExitCodeDistinguishesFindingsFromErrors(t *testing.T) {
 	plain := &cobra.Command{Use: "plain"}
-	answers := AnswersByExitCode(&cobra.Command{Use: "answers"})
+	answers := AnswersByExitCode(&cobra.Command{Use: "diff"})
 	failure := errors.New("failure")
 	for _, test := range []struct {
 		command *cobra.Command
@@ -133,6 +133,6 @@ func TestExitCode(t *testing.T) {
 		}
 	}
 	if Found().Error() != "" {
-		t.Errorf("a found answer prints %q", Found())
+		t.Errorf("Found has the message %q, want none", Found())
 	}
 }

@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestWatchShowsWhatDiffers: what is as it was printed last is not printed again.
-func TestWatchShowsWhatDiffers(t *testing.T) {
+// TestWatchPrintsOnlyChangedOutput: what is as it was printed last is not printed again.
+func TestWatchPrintsOnlyChangedOutput(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 		defer cancel()

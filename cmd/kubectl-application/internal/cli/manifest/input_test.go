@@ -29,7 +29,7 @@ func directory(t *testing.T, files map[string]string) string {
 	return root
 }
 
-func TestKubectlFlags(t *testing.T) {
+func TestInputFlagsWorkLikeKubectl(t *testing.T) {
 	root := directory(t, map[string]string{
 		"plain/a.yaml": configMap("a", ""), "plain/deeper/b.yml": configMap("b", ""),
 		"overlay/c.yaml": configMap("c", ""), "overlay/settings.ini": "[not: yaml",
@@ -57,8 +57,8 @@ func TestKubectlFlags(t *testing.T) {
 	}
 }
 
-// TestE2Limits counts allocated bytes, which bound both the memory and the work before the refusal.
-func TestE2Limits(t *testing.T) {
+// TestOversizedInputIsRejectedEarly counts allocated bytes, which bound both the memory and the work before the refusal.
+func TestOversizedInputIsRejectedEarly(t *testing.T) {
 	aliases := func(n int) string {
 		return configMap("a", "x: &a "+strings.Repeat("x", 200_000)+"\ny: ["+strings.Repeat("*a,", n)+"]\n")
 	}
@@ -68,16 +68,16 @@ func TestE2Limits(t *testing.T) {
 	}
 	nested := func(n int) string { return strings.Repeat("[", n) + strings.Repeat("]", n) }
 	for name, tc := range map[string]struct{ content, limit string }{
-		"4,000 aliases of 200 kB":     {aliases(4000), "aliases expand to more than the limit of 32 MiB"},
-		"aliases in many documents":   {strings.Repeat(aliases(100)+"---\n", 10), "aliases expand"},
-		"aliases of aliases":          {configMap("a", laughs), "aliases expand"},
-		"an anchor within itself":     {configMap("a", "x: &a [*a]\n"), "aliases expand"},
-		"a 50 MB document":            {configMap("a", "x: "+strings.Repeat("x", 50<<20)), "limit of 32 MiB for a file"},
-		"a 20 MB document":            {configMap("a", "x: "+strings.Repeat("x", 20<<20)), "limit of 16 MiB for a document"},
-		"millions of values":          {configMap("a", "x: ["+strings.Repeat("1,", 3_000_000)+"]"), "more than 2000000 lines and values"},
-		"deep YAML":                   {configMap("a", "x: "+nested(600)), "more than 500 levels"},
-		"deeper than the YAML parser": {configMap("a", "x: "+nested(100_000)), "more than 500 levels"},
-		"deep JSON":                   {`{"kind":"ConfigMap","x":` + nested(600) + "}", "more than 500 levels"},
+		"4,000 aliases of 200 kB":        {aliases(4000), "aliases expand to more than the limit of 32 MiB"},
+		"aliases in many documents":      {strings.Repeat(aliases(100)+"---\n", 10), "aliases expand"},
+		"aliases of aliases":             {configMap("a", laughs), "aliases expand"},
+		"an anchor that contains itself": {configMap("a", "x: &a [*a]\n"), "aliases expand"},
+		"a 50 MB document":               {configMap("a", "x: "+strings.Repeat("x", 50<<20)), "limit of 32 MiB for a file"},
+		"a 20 MB document":               {configMap("a", "x: "+strings.Repeat("x", 20<<20)), "limit of 16 MiB for a document"},
+		"millions of values":             {configMap("a", "x: ["+strings.Repeat("1,", 3_000_000)+"]"), "more than 2000000 lines and values"},
+		"deep YAML":                      {configMap("a", "x: "+nested(600)), "more than 500 levels"},
+		"deeper than the parser allows":  {configMap("a", "x: "+nested(100_000)), "more than 500 levels"},
+		"deep JSON":                      {`{"kind":"ConfigMap","x":` + nested(600) + "}", "more than 500 levels"},
 	} {
 		root := directory(t, map[string]string{"a.yaml": tc.content, "kustomization.yaml": "resources: [a.yaml]"})
 		inputs := []Input{{files: []string{filepath.Join(root, "a.yaml")}}}

@@ -14,46 +14,46 @@ func utf16(text string) string {
 	return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
 }
 
-func TestRead(t *testing.T) {
+func TestReadReturnsApplicationsOrExplainsTheError(t *testing.T) {
 	for name, tc := range map[string]struct {
 		file    string
 		names   string
 		skipped string
 		err     string
 	}{
-		"one":                      {file: head + "metadata: {name: web}\nspec: {image: x}\n", names: "web"},
-		"several, comments":        {file: "# first\n---\n" + head + "metadata: {name: a}\nspec: {image: x}\n---\n---\n# none\n---\n" + head + "metadata: {name: b}\nspec: {image: x}\n", names: "a b"},
-		"JSON":                     {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x"}}`, names: "web"},
-		"as kubectl get prints it": {file: head + "metadata: {name: web, uid: u, resourceVersion: '1', managedFields: [{manager: x, operation: Apply}]}\nspec: {image: x}\nstatus: {phase: Running, newer: 1}\n", names: "web"},
+		"one Application":                 {file: head + "metadata: {name: web}\nspec: {image: x}\n", names: "web"},
+		"several documents with comments": {file: "# first\n---\n" + head + "metadata: {name: a}\nspec: {image: x}\n---\n---\n# none\n---\n" + head + "metadata: {name: b}\nspec: {image: x}\n", names: "a b"},
+		"JSON":                            {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x"}}`, names: "web"},
+		"the output of kubectl get":       {file: head + "metadata: {name: web, uid: u, resourceVersion: '1', managedFields: [{manager: x, operation: Apply}]}\nspec: {image: x}\nstatus: {phase: Running, newer: 1}\n", names: "web"},
 		"a List": {file: "apiVersion: v1\nkind: List\nitems:\n- {apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: a}, spec: {image: x}}\n- {apiVersion: v1, kind: ConfigMap, metadata: {name: c}}\n",
 			names: "a", skipped: `ConfigMap "c" of v1`},
-		"others beside it":                  {file: "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n---\n" + head + "metadata: {name: web}\nspec: {image: x}\n", names: "web", skipped: `Namespace "shop" of v1`},
-		"UTF-16, as PowerShell writes it":   {file: utf16("# a\n---\n" + head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {image: x}\n"), names: "a b"},
-		"ends of lines as on Windows":       {file: strings.ReplaceAll("# a\n---\n"+head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b}\nspec: {image: x}\n", "\n", "\r\n"), names: "a b"},
+		"an object of another kind":         {file: "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n---\n" + head + "metadata: {name: web}\nspec: {image: x}\n", names: "web", skipped: `Namespace "shop" of v1`},
+		"UTF-16 from PowerShell":            {file: utf16("# a\n---\n" + head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {image: x}\n"), names: "a b"},
+		"Windows line endings":              {file: strings.ReplaceAll("# a\n---\n"+head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b}\nspec: {image: x}\n", "\n", "\r\n"), names: "a b"},
 		"a key that overrides a merged one": {file: head + "metadata: {name: web}\nspec: {image: x, livenessProbe: &p {periodSeconds: 1, grpc: {port: 1}}, readinessProbe: {<<: *p, periodSeconds: 2}}\n", names: "web"},
 
-		"nothing":                             {file: "", err: "file.yaml: there is no Application of application.mycompany.io/v1alpha1 in it"},
-		"Argo CD's Application":               {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
-		"E4: a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean replicas?`},
-		"an unknown field, deeper":            {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
-		"a field of a newer release":          {file: head + "metadata: {name: web}\nspec: {image: x, somethingNew: 1}\n", err: `unknown field "spec.somethingNew"; if the operator knows it, update this plugin`},
-		"E1: a quantity with a huge exponent": {file: head + "metadata: {name: web}\nspec: {image: x, resources: {limits: {cpu: '1e-999999999'}}}\n", err: "spec.resources.limits"},
-		"E3: a port out of range":             {file: head + "metadata: {name: web}\nspec: {image: x, port: 99999}\n", err: "spec.port in body should be less than or equal to 65535"},
-		"E3: a value outside the enum":        {file: head + "metadata: {name: web}\nspec: {image: x, port: 80, expose: clusterip}\n", err: `spec.expose must be one of "ClusterIP"`},
-		"E3: a broken CEL rule":               {file: head + "metadata: {name: web}\nspec: {image: x, replicas: 2, autoscaling: {maxReplicas: 3}}\n", err: "autoscaling"},
-		"E4: a number for a string":           {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A, value: 123}]}\n", err: `must be of type string: "integer": quote it`},
-		"a field twice":                       {file: head + "metadata: {name: web}\nspec: {image: x, image: y}\n", err: `key "image" already set in map`},
-		"a field twice in JSON":               {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x","image":"y"}}`, err: `duplicate field "spec.image"`},
-		"another type":                        {file: head + "metadata: {name: web}\nspec: {image: x, replicas: many}\n", err: "spec.replicas in body must be of type integer"},
-		"no YAML":                             {file: head + "metadata: {name: web\n", err: "file.yaml: "},
-		"a List with a blank item":            {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
-		"no kind":                             {file: "metadata: {name: web}\n", err: "file.yaml: it has no kind: add one"},
-		"another version":                     {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
-		"a misspelt kind":                     {file: strings.Replace(head, "Application", "Aplication", 1) + "metadata: {name: web}\n", err: "has an unknown kind: use Application"},
-		"no name":                             {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
-		"no image":                            {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},
-		"a variable twice":                    {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env[1]: Duplicate value: {"name":"A"}`},
-		"wrong in the second":                 {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": it is invalid: spec.image: Required value`},
+		"an empty file":                   {file: "", err: "file.yaml: there is no Application of application.mycompany.io/v1alpha1 in it"},
+		"Argo CD's Application":           {file: "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: web}\n", err: `there is no Application of application.mycompany.io/v1alpha1 in it, only: Application "web" of argoproj.io/v1alpha1`},
+		"a misspelt field":                {file: head + "metadata: {name: web}\nspec: {image: x, replica: 3}\n", err: `file.yaml, Application "web": unknown field "spec.replica"; did you mean replicas?`},
+		"a nested unknown field":          {file: head + "metadata: {name: web}\nspec: {image: x, env: [{nam: A}]}\n", err: `unknown field "spec.env[0].nam"`},
+		"a field of a newer release":      {file: head + "metadata: {name: web}\nspec: {image: x, somethingNew: 1}\n", err: `unknown field "spec.somethingNew"; if the operator knows it, update this plugin`},
+		"a quantity with a huge exponent": {file: head + "metadata: {name: web}\nspec: {image: x, resources: {limits: {cpu: '1e-999999999'}}}\n", err: "spec.resources.limits"},
+		"a port out of range":             {file: head + "metadata: {name: web}\nspec: {image: x, port: 99999}\n", err: "spec.port in body should be less than or equal to 65535"},
+		"a value outside the enum":        {file: head + "metadata: {name: web}\nspec: {image: x, port: 80, expose: clusterip}\n", err: `spec.expose must be one of "ClusterIP"`},
+		"a violated CEL rule":             {file: head + "metadata: {name: web}\nspec: {image: x, replicas: 2, autoscaling: {maxReplicas: 3}}\n", err: "autoscaling"},
+		"a number for a string":           {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A, value: 123}]}\n", err: `must be of type string: "integer": quote it`},
+		"a duplicate field":               {file: head + "metadata: {name: web}\nspec: {image: x, image: y}\n", err: `key "image" already set in map`},
+		"a duplicate field in JSON":       {file: `{"apiVersion":"application.mycompany.io/v1alpha1","kind":"Application","metadata":{"name":"web"},"spec":{"image":"x","image":"y"}}`, err: `duplicate field "spec.image"`},
+		"a value of the wrong type":       {file: head + "metadata: {name: web}\nspec: {image: x, replicas: many}\n", err: "spec.replicas in body must be of type integer"},
+		"a YAML syntax error":             {file: head + "metadata: {name: web\n", err: "file.yaml: "},
+		"a List with a blank item":        {file: "apiVersion: v1\nkind: List\nitems:\n- {kind: List, items: [{}, null, {}]}\n", err: "file.yaml: items[0].items[1] is not an object"},
+		"no kind":                         {file: "metadata: {name: web}\n", err: "file.yaml: it has no kind: add one"},
+		"an unknown API version":          {file: strings.Replace(head, "v1alpha1", "v9", 1) + "metadata: {name: web}\nspec: {image: x}\n", err: "the version is not known: use apiVersion application.mycompany.io/v1alpha1"},
+		"a misspelt kind":                 {file: strings.Replace(head, "Application", "Aplication", 1) + "metadata: {name: web}\n", err: "has an unknown kind: use Application"},
+		"no name":                         {file: head + "spec: {image: x}\n", err: "metadata.name is missing"},
+		"no image":                        {file: head + "metadata: {name: web}\nspec: {replicas: 1}\n", err: "spec.image: Required value"},
+		"a duplicate variable":            {file: head + "metadata: {name: web}\nspec: {image: x, env: [{name: A}, {name: A}]}\n", err: `spec.env[1]: Duplicate value: {"name":"A"}`},
+		"an error in the second document": {file: head + "metadata: {name: a}\nspec: {image: x}\n---\n" + head + "metadata: {name: b}\nspec: {}\n", err: `file.yaml, document 2, Application "b": it is invalid: spec.image: Required value`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "file.yaml")
@@ -93,8 +93,8 @@ func TestRead(t *testing.T) {
 	}
 }
 
-// TestFolder: of a folder, the files that kubectl reads are read, and JSON needs nothing between its documents.
-func TestFolder(t *testing.T) {
+// TestDirectoryIsReadLikeKubectl: of a folder, the files that kubectl reads are read, and JSON needs nothing between its documents.
+func TestDirectoryIsReadLikeKubectl(t *testing.T) {
 	folder := t.TempDir()
 	const object = `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%"}}`
 	for name, content := range map[string]string{
@@ -120,7 +120,7 @@ func TestFolder(t *testing.T) {
 	}
 }
 
-func TestSetNamespace(t *testing.T) {
+func TestSetNamespaceKeepsTheNamespaceOfTheFile(t *testing.T) {
 	read, err := new(Input).Read(Stdin, strings.NewReader(head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b, namespace: own}\nspec: {image: x}\n"), "")
 	if err != nil {
 		t.Fatal(err)
@@ -134,7 +134,7 @@ func TestSetNamespace(t *testing.T) {
 	}
 }
 
-func TestChosenNamespace(t *testing.T) {
+func TestReadEnforcesTheChosenNamespace(t *testing.T) {
 	for named, want := range map[string]string{
 		"": "", "given": "", "own": `standard input: Application "a" is in namespace "own", but --namespace is "given": omit the flag, or make the two match`,
 	} {
@@ -147,7 +147,7 @@ func TestChosenNamespace(t *testing.T) {
 		case err != nil:
 			t.Errorf("%s: %v", named, err)
 		case read.Applications[0].Namespace != "given" || read.Applications[0].Content.GetNamespace() != "given":
-			t.Errorf("%s: is in %q", named, read.Applications[0].Namespace)
+			t.Errorf("%s: the Application is in namespace %q", named, read.Applications[0].Namespace)
 		}
 	}
 }
