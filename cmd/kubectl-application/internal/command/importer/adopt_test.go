@@ -22,18 +22,18 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
-// TestFailedCreation: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
-func TestFailedCreation(t *testing.T) {
+// TestFailedCreationPrintsHowToWithdrawConsent: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
+func TestFailedCreationPrintsHowToWithdrawConsent(t *testing.T) {
 	dropped := errors.New("connection lost")
 	for name, tc := range map[string]struct {
 		edited string
 		spec   map[string]any
 		want   string
 	}{
-		"the connection drops":          {want: "connection lost"},
-		"somebody edits the Deployment": {edited: "paused", want: "the spec of Deployment web has changed since it was examined"},
-		"an autoscaler scales it":       {edited: "replicas", want: "connection lost"},
-		"somebody scales it":            {edited: "replicas", spec: map[string]any{"replicas": int64(3)}, want: "has changed since it was examined"},
+		"the connection drops":                {want: "connection lost"},
+		"a user edits the Deployment":         {edited: "paused", want: "the spec of Deployment web has changed since it was examined"},
+		"an autoscaler scales the Deployment": {edited: "replicas", want: "connection lost"},
+		"a user scales the Deployment":        {edited: "replicas", spec: map[string]any{"replicas": int64(3)}, want: "has changed since it was examined"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(kube.Scheme()).Build(), interceptor.Funcs{

@@ -29,8 +29,8 @@ func run(t *testing.T, input string, args ...string) (stdout, stderr string, err
 	return out.String(), errOut.String(), err
 }
 
-// TestSeveral: each Deployment of a chart is matched with its Services.
-func TestSeveral(t *testing.T) {
+// TestEachDeploymentIsMatchedWithItsServices: each Deployment of a chart is matched with its Services.
+func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	all := manifests.All()
 	input := strings.Join([]string{
 		all["gitops"], all["web"], all["blog"], "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: other, labels: {a: b, a: b}}\n",
@@ -46,8 +46,8 @@ func TestSeveral(t *testing.T) {
 	golden.Check(t, "several.yaml", stdout)
 }
 
-// TestNamespace: the flag sets the namespace of a manifest that has none, as in kubectl apply.
-func TestNamespace(t *testing.T) {
+// TestNamespaceFlagFillsInAMissingNamespace: the flag sets the namespace of a manifest that has none, as in kubectl apply.
+func TestNamespaceFlagFillsInAMissingNamespace(t *testing.T) {
 	for namespace, args := range map[string][]string{"shop": {"--namespace=shop"}, "": nil} {
 		stdout, _, err := run(t, manifests.All()["web"], append(args, "--filename=-")...)
 		if err != nil || strings.Contains(stdout, "namespace: shop") != (namespace != "") {
@@ -56,8 +56,8 @@ func TestNamespace(t *testing.T) {
 	}
 }
 
-// TestNamespaceMismatch: a Deployment outside the flag's namespace is rejected, because --adopt would write to it.
-func TestNamespaceMismatch(t *testing.T) {
+// TestDeploymentInAnotherNamespaceIsRejected: a Deployment outside the flag's namespace is rejected, because --adopt would write to it.
+func TestDeploymentInAnotherNamespaceIsRejected(t *testing.T) {
 	const service = "\n---\napiVersion: v1\nkind: Service\nmetadata: {name: dns, namespace: kube-system}\nspec: {selector: {k8s-app: dns}}\n"
 	web := manifests.All()["web"] + service
 	if _, _, err := run(t, web, "--namespace=shop", "--filename=-"); err != nil {
@@ -69,7 +69,7 @@ func TestNamespaceMismatch(t *testing.T) {
 	}
 }
 
-func TestInvalidInput(t *testing.T) {
+func TestInvalidInputIsExplained(t *testing.T) {
 	stopped := httptest.NewServer(nil)
 	stopped.Close()
 	deployment := "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: '%s'}\nspec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [%s]}}}\n"
@@ -97,8 +97,8 @@ func TestInvalidInput(t *testing.T) {
 	}
 }
 
-// TestServices: each Service of a file becomes part of an Application, or is reported as skipped.
-func TestServices(t *testing.T) {
+// TestEachServiceIsImportedOrReportedAsSkipped: each Service of a file becomes part of an Application, or is reported as skipped.
+func TestEachServiceIsImportedOrReportedAsSkipped(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1
 kind: Deployment
@@ -124,8 +124,8 @@ kind: Service
 	}
 }
 
-// TestOwnerLabel: a comment names the object's own owner label, even if the Application has no spec.deployment.
-func TestOwnerLabel(t *testing.T) {
+// TestExistingOwnerLabelIsNamedInAComment: a comment names the object's own owner label, even if the Application has no spec.deployment.
+func TestExistingOwnerLabelIsNamedInAComment(t *testing.T) {
 	stdout, _, err := run(t, `
 apiVersion: apps/v1
 kind: Deployment
@@ -137,8 +137,8 @@ spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, s
 	}
 }
 
-// TestScaled: a count in the spec would conflict as soon as the autoscaler changes it.
-func TestScaled(t *testing.T) {
+// TestAutoscaledReplicasAreOmitted: a count in the spec would conflict as soon as the autoscaler changes it.
+func TestAutoscaledReplicasAreOmitted(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1
 kind: Deployment

@@ -48,7 +48,7 @@ func expectOwners(t *testing.T, text string) {
 			t.Fatalf("%q as %s: %v", text, output, err)
 		}
 		if shown := encode.Lines(out + errOut); shown != out+errOut {
-			t.Errorf("%q as %s: not everything can be seen:\n%s", text, output, shown)
+			t.Errorf("%q as %s: the output has unprintable characters:\n%s", text, output, shown)
 		}
 		var values []any
 		switch output {
@@ -87,7 +87,7 @@ var hostileTexts = []string{
 	"plain", "\x1b[2Jgone", "\x1b]0;title\a", "\u202eevil", "\u009b31m\u0085", "a\nb", "a\r\n\tb", "\u2028\u2029\ufeff\u200b", "\U000e0041😀", "del\x7f", `"'<b>&\`, "nul\x00",
 }
 
-func TestP2NothingRawInOwners(t *testing.T) {
+func TestOwnersOutputIsEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
 		expectOwners(t, text)
 	}
@@ -95,7 +95,7 @@ func TestP2NothingRawInOwners(t *testing.T) {
 		for _, flag := range []string{"--manager=", "--field=."} {
 			_, _, err := run(t, hostile(t, "plain"), "--filename=-", flag+text)
 			if err == nil || !encode.IsText(err.Error()) {
-				t.Errorf("%s%q is refused by %v", flag, text, err)
+				t.Errorf("%s%q: got %v, want a printable error", flag, text, err)
 			}
 		}
 	}

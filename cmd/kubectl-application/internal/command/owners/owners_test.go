@@ -34,8 +34,8 @@ func run(t *testing.T, input string, args ...string) (stdout, stderr string, err
 	return out.String(), errOut.String(), err
 }
 
-// TestPageOfApplicationsWithoutUID: what a file has of two Applications is told of both, though neither has a uid.
-func TestPageOfApplicationsWithoutUID(t *testing.T) {
+// TestPageDistinguishesApplicationsWithoutUID: what a file has of two Applications is told of both, though neither has a uid.
+func TestPageDistinguishesApplicationsWithoutUID(t *testing.T) {
 	const application = `
 ---
 {apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: shop}, spec: {image: a},
@@ -52,7 +52,7 @@ func TestPageOfApplicationsWithoutUID(t *testing.T) {
 	}
 }
 
-func TestOutputs(t *testing.T) {
+func TestOutputFormatsMatchGoldenFiles(t *testing.T) {
 	t.Setenv("COLUMNS", "")
 	for name, args := range map[string][]string{
 		"list.txt":          nil,
@@ -73,7 +73,7 @@ func TestOutputs(t *testing.T) {
 }
 
 // Pages hide secrets unless they are told not to; everything else shows them unless it is told to hide them.
-func TestRedactByDefault(t *testing.T) {
+func TestOnlyHTMLIsRedactedByDefault(t *testing.T) {
 	const secret = "czNjcjN0"
 	for args, hidden := range map[string]bool{
 		"":                             false,
@@ -96,7 +96,7 @@ func TestRedactByDefault(t *testing.T) {
 }
 
 // FR-46: the answer is the same from YAML, JSON and a pipe.
-func TestFR46SameFromFileAndPipe(t *testing.T) {
+func TestOutputIsTheSameForYAMLJSONAndStdin(t *testing.T) {
 	file, err := os.ReadFile("testdata/list.yaml")
 	if err != nil {
 		t.Fatal(err)
@@ -136,7 +136,7 @@ func TestFR46SameFromFileAndPipe(t *testing.T) {
 	}
 }
 
-func TestErrorsSayWhatToDo(t *testing.T) {
+func TestErrorsNameTheNextStep(t *testing.T) {
 	for _, test := range []struct {
 		input string
 		args  []string
@@ -160,7 +160,7 @@ func TestErrorsSayWhatToDo(t *testing.T) {
 			t.Errorf("%v: error is %v, not %q", test.args, err, test.want)
 		}
 		if out != "" {
-			t.Errorf("%v: it prints %s", test.args, out)
+			t.Errorf("%v: unexpected output: %s", test.args, out)
 		}
 	}
 }

@@ -38,7 +38,7 @@ metadata: {name: other}
 `
 )
 
-func TestRendered(t *testing.T) {
+func TestRenderedOutputMatchesGoldenFiles(t *testing.T) {
 	withUID := strings.Replace(full, "namespace: shop", "namespace: shop, uid: 11111111-2222-3333-4444-555555555555", 1)
 	for name, tc := range map[string]struct {
 		input string
@@ -61,15 +61,15 @@ func TestRendered(t *testing.T) {
 				t.Errorf("stderr: %s", stderr)
 			}
 			if strings.Contains(name, "redacted") && strings.Contains(stdout, "secret") {
-				t.Error("a value is shown")
+				t.Error("the redacted output contains the value of a variable")
 			}
 			golden.Check(t, name, stdout)
 		})
 	}
 }
 
-// TestContradiction: what the operator refuses is not printed as if it applied it.
-func TestContradiction(t *testing.T) {
+// TestContradictorySpecPrintsNothing: what the operator refuses is not printed as if it applied it.
+func TestContradictorySpecPrintsNothing(t *testing.T) {
 	stdout, _, err := run(t, `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -84,7 +84,7 @@ spec:
 	}
 }
 
-func TestRefused(t *testing.T) {
+func TestInvalidInputIsExplained(t *testing.T) {
 	for message, args := range map[string][]string{
 		"no file: name one with --filename":       {},
 		"--output=xml: must be one of yaml, json": {"--filename=-", "--output=xml"},

@@ -27,8 +27,8 @@ func TestQuestionWarnsOfAutoscaler(t *testing.T) {
 	}
 }
 
-// TestAskedTogether: fields that exclude one wanted field go or stay together, so there is one question about them.
-func TestAskedTogether(t *testing.T) {
+// TestFieldsThatBlockOneDesiredFieldShareAQuestion: fields that exclude one wanted field go or stay together, so there is one question about them.
+func TestFieldsThatBlockOneDesiredFieldShareAQuestion(t *testing.T) {
 	child := childtest.New(t).Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
 		Child("{image: ours, replicas: 3, livenessProbe: {exec: {command: [x]}}}")
 	var asked bytes.Buffer
@@ -36,9 +36,9 @@ func TestAskedTogether(t *testing.T) {
 	if err := d.ask(t.Context(), childtest.StateOf(t, child)); err != nil {
 		t.Fatalf("%v:\n%s", err, asked.String())
 	}
-	is(t, "to take", strings.Join(d.take.Fields[appobject.Deployment], " "), childtest.Container+".livenessProbe.exec")
-	is(t, "questions", fmt.Sprint(strings.Count(asked.String(), "[k]eep")), "1")
-	is(t, "fields", fmt.Sprint(strings.Count(asked.String(), ".httpGet.")), "2")
+	is(t, "the list of fields to take", strings.Join(d.take.Fields[appobject.Deployment], " "), childtest.Container+".livenessProbe.exec")
+	is(t, "the number of questions", fmt.Sprint(strings.Count(asked.String(), "[k]eep")), "1")
+	is(t, "the number of shown fields", fmt.Sprint(strings.Count(asked.String(), ".httpGet.")), "2")
 }
 
 func is(t *testing.T, name, got, want string) {

@@ -16,8 +16,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestBusyCluster: a pod's change is looked at where pods are shown, and not in the list of Applications.
-func TestBusyCluster(t *testing.T) {
+// TestPodChangesReloadOnlyPagesThatShowPods: a pod's change is looked at where pods are shown, and not in the list of Applications.
+func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 	for path, shows := range map[string]bool{"/SECRET/": false, "/SECRET/shop/web": true} {
 		t.Run(path, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

@@ -55,25 +55,25 @@ func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 	}, cluster
 }
 
-// TestDoors: who does not know the token, comes by another name, or wants to write, gets nothing.
-func TestDoors(t *testing.T) {
+// TestServerRejectsWrongTokensHostsAndMethods: who does not know the token, comes by another name, or wants to write, gets nothing.
+func TestServerRejectsWrongTokensHostsAndMethods(t *testing.T) {
 	s, _ := newServer(t, &atomic.Bool{})
 	for name, test := range map[string]struct {
 		method, host, path string
 		want               int
 	}{
-		"the list":                     {path: "/SECRET/", want: http.StatusOK},
-		"through a tunnel":             {host: "localhost:8080", path: "/SECRET/", want: http.StatusOK},
-		"no token":                     {path: "/", want: http.StatusNotFound},
-		"another token":                {path: "/SECRES/", want: http.StatusNotFound},
-		"another token, an object":     {path: "/SECRE/shop/web", want: http.StatusNotFound},
-		"a name that was led here":     {host: "evil.example:80", path: "/SECRET/", want: http.StatusForbidden},
-		"a name that looks like ours":  {host: "127.0.0.1.evil.example", path: "/SECRET/", want: http.StatusForbidden},
-		"a write":                      {method: http.MethodPost, path: "/SECRET/", want: http.StatusMethodNotAllowed},
-		"a removal":                    {method: http.MethodDelete, path: "/SECRET/shop/web", want: http.StatusMethodNotAllowed},
-		"an Application that is not":   {path: "/SECRET/shop/absent", want: http.StatusNotFound},
-		"something else that is not":   {path: "/SECRET/shop/web/else", want: http.StatusNotFound},
-		"a namespace with odd letters": {path: "/SECRET/..%2fshop/web", want: http.StatusNotFound},
+		"the list":                          {path: "/SECRET/", want: http.StatusOK},
+		"a forwarded port on localhost":     {host: "localhost:8080", path: "/SECRET/", want: http.StatusOK},
+		"no token":                          {path: "/", want: http.StatusNotFound},
+		"a wrong token":                     {path: "/SECRES/", want: http.StatusNotFound},
+		"a wrong token for an Application":  {path: "/SECRE/shop/web", want: http.StatusNotFound},
+		"a foreign host name":               {host: "evil.example:80", path: "/SECRET/", want: http.StatusForbidden},
+		"a host that starts like 127.0.0.1": {host: "127.0.0.1.evil.example", path: "/SECRET/", want: http.StatusForbidden},
+		"a POST request":                    {method: http.MethodPost, path: "/SECRET/", want: http.StatusMethodNotAllowed},
+		"a DELETE request":                  {method: http.MethodDelete, path: "/SECRET/shop/web", want: http.StatusMethodNotAllowed},
+		"a missing Application":             {path: "/SECRET/shop/absent", want: http.StatusNotFound},
+		"an unknown path":                   {path: "/SECRET/shop/web/else", want: http.StatusNotFound},
+		"a namespace with an encoded slash": {path: "/SECRET/..%2fshop/web", want: http.StatusNotFound},
 	} {
 		r := httptest.NewRequestWithContext(t.Context(), test.method, test.path, nil)
 		if r.Host = test.host; r.Host == "" {
@@ -85,7 +85,7 @@ func TestDoors(t *testing.T) {
 			t.Errorf("%s: %d, not %d", name, w.Code, test.want)
 		}
 		if known := strings.Contains(w.Body.String(), "nginx:1.29"); known != (test.want == http.StatusOK) {
-			t.Errorf("%s: is told of the Application: %v", name, known)
+			t.Errorf("%s: the response shows the Application: %v", name, known)
 		}
 		if w.Header().Get("Content-Security-Policy") == "" || w.Header().Get("Cache-Control") != "no-store" {
 			t.Errorf("%s: headers are %v", name, w.Header())
@@ -93,8 +93,8 @@ func TestDoors(t *testing.T) {
 	}
 }
 
-// TestFollows: a change arrives as an event. While the API server is gone, the last page stays, with the reason.
-func TestFollows(t *testing.T) {
+// TestEventStreamSendsChangesAndReadErrors: a change arrives as an event. While the API server is gone, the last page stays, with the reason.
+func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	down := &atomic.Bool{}
 	s, cluster := newServer(t, down)
 	there := httptest.NewServer(s.handler())
