@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestExplain(t *testing.T) {
+func TestExplainAddsAdviceToErrors(t *testing.T) {
 	deployments := schema.GroupResource{Group: "apps", Resource: "deployments"}
 	noRole := errors.New(`User "jane" cannot get resource "deployments" in API group "apps" in the namespace "shop"`)
 	noRoleAnywhere := errors.New(`User "jane" cannot list resource "applications" in API group "application.mycompany.io" at the cluster scope`)
@@ -35,22 +35,22 @@ func TestExplain(t *testing.T) {
 			want: `you may not get deployments.apps in namespace "shop": ask for a role that allows the verb "get" on the resource "deployments" of API group "apps", and check it with "kubectl auth can-i get deployments.apps --namespace=shop --as=jane": deployments.apps "web" is forbidden: ` + noRole.Error(),
 		},
 		{
-			name: "a quota",
+			name: "an exceeded quota",
 			err:  apierrors.NewForbidden(deployments, "web", errors.New("exceeded quota: pods")),
 			want: `deployments.apps "web" is forbidden: exceeded quota: pods`,
 		},
 		{
-			name: "a certificate that nobody vouches for",
+			name: "a certificate from an unknown authority",
 			err:  &url.Error{Op: "Get", URL: "https://a", Err: x509.UnknownAuthorityError{}},
 			want: `Get "https://a": x509: certificate signed by unknown authority`,
 		},
 		{
-			name: "given up by the user",
+			name: "a request that the user cancelled",
 			err:  &url.Error{Op: "Get", URL: "https://a", Err: context.Canceled},
 			want: `Get "https://a": context canceled`,
 		},
 		{
-			name: "no answer in time",
+			name: "a timeout",
 			err:  &url.Error{Op: "Get", URL: "https://a", Err: context.DeadlineExceeded},
 			want: `the API server at a does not answer: check that it runs and that --context chooses the right cluster: Get "https://a": context deadline exceeded`,
 		},
@@ -71,7 +71,7 @@ func TestExplain(t *testing.T) {
 			want: `nodes "a" not found: list what there is with "kubectl get nodes --as=jane"`,
 		},
 		{
-			name:      "a proxy that does not say what is absent",
+			name:      "a 404 without details from a proxy",
 			err:       fixture.Answered(http.StatusNotFound, metav1.StatusReasonNotFound, "no such cluster"),
 			namespace: "shop",
 			want:      "no such cluster",
@@ -92,7 +92,7 @@ func TestExplain(t *testing.T) {
 			err:  clientcmd.ErrEmptyConfig,
 			want: "no cluster is configured: name a kubeconfig with --kubeconfig or KUBECONFIG: " + clientcmd.ErrEmptyConfig.Error(),
 		},
-		{name: "anything else", err: errors.New("what"), want: "what"},
+		{name: "any other error", err: errors.New("boom"), want: "boom"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			got := c.explain(test.err, test.resource, test.namespace)

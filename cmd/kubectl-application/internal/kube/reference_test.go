@@ -2,8 +2,8 @@ package kube
 
 import "testing"
 
-// TestApplicationName: what "kubectl get --output=name" prints is a name, too.
-func TestApplicationName(t *testing.T) {
+// TestApplicationNameAcceptsTypeAndName: what "kubectl get --output=name" prints is a name, too.
+func TestApplicationNameAcceptsTypeAndName(t *testing.T) {
 	for arg, want := range map[string]string{
 		"web": "web",
 		"application.application.mycompany.io/web":           "web",

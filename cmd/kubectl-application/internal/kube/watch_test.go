@@ -15,8 +15,8 @@ import (
 
 func oneKind() []schema.GroupVersionKind { return []schema.GroupVersionKind{AutoscalerKind} }
 
-// TestAfterChangesRests: however much changes, what takes long is not done without a pause.
-func TestAfterChangesRests(t *testing.T) {
+// TestAfterChangesPausesBetweenSlowCalls: however much changes, what takes long is not done without a pause.
+func TestAfterChangesPausesBetweenSlowCalls(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
@@ -36,8 +36,8 @@ func TestAfterChangesRests(t *testing.T) {
 	})
 }
 
-// TestAfterChangesOfCalm: after a rest, a change is shown at once, however long the reads take.
-func TestAfterChangesOfCalm(t *testing.T) {
+// TestAfterChangesReactsAtOnceAfterAQuietPeriod: after a rest, a change is shown at once, however long the reads take.
+func TestAfterChangesReactsAtOnceAfterAQuietPeriod(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 		defer cancel()
@@ -55,14 +55,14 @@ func TestAfterChangesOfCalm(t *testing.T) {
 			time.Sleep(5 * time.Second)
 		})
 		if waited := begun.Sub(changed); waited < 0 || waited > time.Second {
-			t.Errorf("shown after %s", waited)
+			t.Errorf("the callback ran %s after the change", waited)
 		}
 		changes.Stop()
 	})
 }
 
-// TestAfterChangesOfOneSlowRead: an API server that starts lets a client wait for some seconds. What changes then is shown soon.
-func TestAfterChangesOfOneSlowRead(t *testing.T) {
+// TestAfterChangesRecoversQuicklyFromOneSlowCall: an API server that starts lets a client wait for some seconds. What changes then is shown soon.
+func TestAfterChangesRecoversQuicklyFromOneSlowCall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 		defer cancel()
@@ -83,14 +83,14 @@ func TestAfterChangesOfOneSlowRead(t *testing.T) {
 			}
 		})
 		if len(reads) != 3 || reads[2] > time.Minute+11*time.Second {
-			t.Errorf("read after %s", reads)
+			t.Errorf("the callback ran at %s", reads)
 		}
 		changes.Stop()
 	})
 }
 
-// TestWatchForbidden: who may not watch sees what is new all the same, and does not ask each second.
-func TestWatchForbidden(t *testing.T) {
+// TestAfterChangesPollsWithBackoffIfWatchIsForbidden: who may not watch sees what is new all the same, and does not ask each second.
+func TestAfterChangesPollsWithBackoffIfWatchIsForbidden(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
@@ -105,7 +105,7 @@ func TestWatchForbidden(t *testing.T) {
 		c.AfterChanges(ctx, oneKind, func() { shown++ })
 		synctest.Wait()
 		if asked < 200 || asked > 250 || shown < asked-1 {
-			t.Errorf("asked %d times in an hour, and shown %d times", asked, shown)
+			t.Errorf("%d watch requests and %d callbacks in an hour", asked, shown)
 		}
 	})
 }
