@@ -41,10 +41,10 @@ func FuzzEncode(f *testing.F) {
 func check(t *testing.T, content any, document []byte, decode func([]byte, any) error) {
 	t.Helper()
 	if shown := Lines(string(document)); shown != string(document) {
-		t.Errorf("not everything can be seen: %s", shown)
+		t.Errorf("the document has unprintable characters: %s", shown)
 	}
 	var got map[string]any
 	if err := decode(document, &got); err != nil || !reflect.DeepEqual(got, content) {
-		t.Errorf("%q became %q, %v, by %q", content, got, err, document)
+		t.Errorf("encoded %q, decoded %q with error %v; document: %q", content, got, err, document)
 	}
 }

@@ -23,7 +23,7 @@ func FuzzEscape(f *testing.F) {
 		}
 		for as, document := range map[string]string{"JSON": EscapeJSON(string(encoded)), "YAML": EscapeYAML(string(encoded))} {
 			if Lines(document) != document {
-				t.Errorf("%s shows %q", as, document)
+				t.Errorf("the %s has unprintable characters: %q", as, document)
 			}
 			var got []string
 			if as == "YAML" {
@@ -34,7 +34,7 @@ func FuzzEscape(f *testing.F) {
 				err = json.Unmarshal([]byte(document), &got)
 			}
 			if err != nil || len(got) != 1 || got[0] != text {
-				t.Errorf("%s of %q is %s, which says %q, %v", as, text, document, got, err)
+				t.Errorf("%s of %q is %s, which decodes to %q, %v", as, text, document, got, err)
 			}
 		}
 	})

@@ -24,11 +24,11 @@ spec:
         env: [{name: A, value: secret-1}, {name: B, valueFrom: {secretKeyRef: {name: public, key: k}}}, {name: C, value: same-secret}]
 `
 
-func TestObject(t *testing.T) {
+func TestObjectHidesOnlySecretValues(t *testing.T) {
 	object := parse(t, deployment)
 	hidden := show(t, Object(object))
 	if strings.Contains(hidden, "secret-") || strings.Contains(hidden, `"secret"`) || strings.Count(hidden, "'***'") != 4 {
-		t.Errorf("shown:\n%s", hidden)
+		t.Errorf("the redacted Deployment is wrong:\n%s", hidden)
 	}
 	for _, public := range []string{"image: public", "- public", "note: public", "name: public"} {
 		if !strings.Contains(hidden, public) {
@@ -39,32 +39,32 @@ func TestObject(t *testing.T) {
 		t.Error("the object itself was changed")
 	}
 	if secret := show(t, Object(parse(t, "{kind: Secret, metadata: {name: public, annotations: {copy: secret}}, data: {a: secret}, stringData: {b: secret}, type: x}"))); strings.Contains(secret, "secret\n") || !strings.Contains(secret, "public") {
-		t.Errorf("shown:\n%s", secret)
+		t.Errorf("the redacted Secret is wrong:\n%s", secret)
 	}
 	application := show(t, Object(parse(t, "{kind: Application, spec: {image: public, env: [{name: A, value: secret-1}], deployment: "+toJSON(t, deployment)+"}}")))
 	if strings.Contains(application, "secret-") || strings.Count(application, "'***'") != 5 {
-		t.Errorf("shown of a partial object:\n%s", application)
+		t.Errorf("the redacted Application with a partial object is wrong:\n%s", application)
 	}
 	if Object(nil) != nil {
-		t.Error("nil is no object")
+		t.Error("Object(nil) is not nil")
 	}
 }
 
-func TestPair(t *testing.T) {
+func TestPairMarksOnlyChangedSecrets(t *testing.T) {
 	before := parse(t, deployment)
 	// Another order, and one value changed.
 	after := parse(t, strings.Replace(strings.Replace(deployment, "{name: A, value: secret-1}, ", "", 1), "same-secret}", "same-secret}, {name: A, value: secret-2}", 1))
 	b, a := Pair(before, after)
 	hidden := show(t, b) + show(t, a)
 	if strings.Contains(hidden, "secret-") || strings.Count(hidden, Before) != 1 || strings.Count(hidden, After) != 1 {
-		t.Errorf("shown:\n%s", hidden)
+		t.Errorf("the redacted pair is wrong:\n%s", hidden)
 	}
 	if b, a := Pair(nil, after); b != nil || !strings.Contains(show(t, a), Hidden) {
-		t.Error("an object that comes is not hidden")
+		t.Error("a newly created object is not redacted")
 	}
 }
 
-func TestHides(t *testing.T) {
+func TestHidesRecognisesSecretPaths(t *testing.T) {
 	env := []any{"spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "env", fieldpath.KeyByFields("name", "A")}
 	for _, tc := range []struct {
 		path []any
@@ -104,7 +104,7 @@ func FuzzPair(f *testing.F) {
 			return
 		}
 		if b, a := Pair(before, after); b == nil || a == nil {
-			t.Error("an object is gone")
+			t.Error("Pair returned nil for an object")
 		}
 	})
 }

@@ -2,7 +2,7 @@ package shell
 
 import "testing"
 
-func TestKubectl(t *testing.T) {
+func TestKubectlQuotesArgumentsAndAddsTheTarget(t *testing.T) {
 	for want, c := range map[string]struct {
 		target Target
 		args   []string

@@ -50,7 +50,7 @@ var hostile = []string{
 	"--x=1", "-", "%1", "é日本😀", "a\nb", "\x1b[0m", "\u202e", "\x00", "\xff", "<(id)", ">x", "a=b", "''", `'\''`, "((1))", "\t",
 }
 
-func TestWord(t *testing.T) { expectRead(t, hostile) }
+func TestShellsReadQuotedWordsLiterally(t *testing.T) { expectRead(t, hostile) }
 
 // FuzzWord lets the shells read what was quoted.
 func FuzzWord(f *testing.F) {

@@ -2,7 +2,7 @@ package words
 
 import "testing"
 
-func TestMatches(t *testing.T) {
+func TestMatchesTreatsOnlyStarAsAWildcard(t *testing.T) {
 	for _, tc := range []struct {
 		pattern, name string
 		want          bool
