@@ -59,7 +59,7 @@ func expectTransfer(t *testing.T, text string) {
 		printer.next(plan, change)
 		out.WriteString(change.Describe() + "\n")
 		if shown := encode.Lines(out.String()); shown != out.String() {
-			t.Errorf("%q: not everything can be seen:\n%s", text, shown)
+			t.Errorf("%q: the output has unprintable characters:\n%s", text, shown)
 		}
 	}
 	take, err := claims.Take(child, childtest.Select([]string{attributes + "." + key}...))
@@ -86,7 +86,7 @@ func expectTransfer(t *testing.T, text string) {
 			},
 		} {
 			if _, err := refused(); errors.As(err, new(*claims.RefusalError)) && !encode.IsText(err.Error()) {
-				t.Errorf("%q is refused by %q", field, err)
+				t.Errorf("the error for %q has unprintable characters: %q", field, err)
 			}
 		}
 	}
@@ -94,7 +94,7 @@ func expectTransfer(t *testing.T, text string) {
 
 var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", "\u009b\u0085", "\u2028\ufeff", "\U000e0041", "del\x7f", "\r\t"}
 
-func TestP2NothingRawInTransfers(t *testing.T) {
+func TestClaimPreviewsAreEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
 		expectTransfer(t, text)
 	}

@@ -42,7 +42,7 @@ func planOf(t *testing.T, change *claims.Change) *claims.Plan {
 	return &claims.Plan{State: childtest.StateOf(t, change.Child), Changes: []*claims.Change{change}}
 }
 
-func TestPrinted(t *testing.T) {
+func TestPreviewsMatchGoldenFiles(t *testing.T) {
 	take := func(fields ...string) func(*children.Child) (*claims.Change, error) {
 		return func(c *children.Child) (*claims.Change, error) { return claims.Take(c, childtest.Select(fields...)) }
 	}
@@ -126,8 +126,8 @@ func TestTakeWarnsOfAutoscaler(t *testing.T) {
 	}
 }
 
-// TestKeepOfStatus: no spec follows the status, so the conflict stays. That is no success.
-func TestKeepOfStatus(t *testing.T) {
+// TestKeepLeavesAStatusConflictAndSuggestsTake: no spec follows the status, so the conflict stays. That is no success.
+func TestKeepLeavesAStatusConflictAndSuggestsTake(t *testing.T) {
 	app := childtest.New(t).Application("{image: ours}")
 	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web", Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}
 	app.ManagedFields = []metav1.ManagedFieldsEntry{{
@@ -147,6 +147,6 @@ func TestKeepOfStatus(t *testing.T) {
 	printerTo(&out, false).PreviewChange(plan, change)
 	const want = "\n  kubectl application take web --object=status --field=.status.phase --namespace=shop\n"
 	if !plan.LeavesConflicts() || !strings.HasSuffix(out.String(), want) {
-		t.Errorf("printed as if it were settled: %s", out.String())
+		t.Errorf("the conflict is not reported as remaining: %s", out.String())
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 )
 
-// TestHeldUp: since somebody has scaled the Deployment, the spec got another image, a port and another variable. Whoever settles the
+// TestPreviewListsEditsThatAConflictHasBlocked: since somebody has scaled the Deployment, the spec got another image, a port and another variable. Whoever settles the
 // count lets all of that out.
-func TestHeldUp(t *testing.T) {
+func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
 	const (
 		edited = "image: new, replicas: 3, port: 80, env: [{name: B, value: secret}], args: [ours]}"
 		all    = `The operator then also applies these changes of deployment/web, which the conflict has blocked:
@@ -33,14 +33,14 @@ func TestHeldUp(t *testing.T) {
 		redact     bool
 		want       string
 	}{
-		"taken":             {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), want: all},
-		"kept":              {spec: "{" + edited, others: "spec: {replicas: 5}", keep: childtest.Select(replicas), want: all},
-		"one of each":       {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(app + ".args"), keep: childtest.Select(replicas), want: all},
-		"still contested":   {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(replicas)},
-		"hidden":            {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), redact: true, want: hidden},
-		"nothing else":      {spec: ourSpec, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
-		"nothing held up":   {spec: "{conflictPolicy: Yield, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
-		"paused, as before": {spec: "{paused: true, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+		"the field is taken":              {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), want: all},
+		"the value is kept":               {spec: "{" + edited, others: "spec: {replicas: 5}", keep: childtest.Select(replicas), want: all},
+		"one field is taken and one kept": {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(app + ".args"), keep: childtest.Select(replicas), want: all},
+		"another conflict remains":        {spec: "{" + edited, others: "spec: {replicas: 5, template: {spec: {containers: [{name: app, args: [theirs]}]}}}", take: childtest.Select(replicas)},
+		"values are redacted":             {spec: "{" + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas), redact: true, want: hidden},
+		"the spec has no other edits":     {spec: ourSpec, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+		"Yield has blocked no edits":      {spec: "{conflictPolicy: Yield, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
+		"the Application is paused":       {spec: "{paused: true, " + edited, others: "spec: {replicas: 5}", take: childtest.Select(replicas)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			child := childtest.New(t).Overwrite("helm", tc.others).Child(tc.spec)

@@ -42,7 +42,7 @@ func block(t *testing.T, printed string) string {
 			inside = true
 		case inside:
 			if !strings.HasPrefix(line, "    kubectl ") {
-				t.Errorf("no command: %q", line)
+				t.Errorf("the line is not a kubectl command: %q", line)
 			}
 			lines = append(lines, line)
 		}
@@ -70,7 +70,7 @@ func paste(t *testing.T, block string) [][]string {
 		}
 	}
 	if left, err := os.ReadDir(folder); err != nil || len(left) > 2 {
-		t.Errorf("something else was run, and left %v, %v", left, err)
+		t.Errorf("a command other than kubectl ran: the directory has %v, error %v", left, err)
 	}
 	recorded, err := os.ReadFile(filepath.Join(folder, "calls"))
 	if err != nil {
@@ -83,7 +83,7 @@ func paste(t *testing.T, block string) [][]string {
 	return calls
 }
 
-func TestP1NothingOfAKeyIsRun(t *testing.T) {
+func TestMapKeysCannotInjectShellCommands(t *testing.T) {
 	for _, key := range []string{"k\n>ran\n#", "k\nkubectl delete ns prod", "k\r>ran", "\u2028>ran", "'\n>ran\n'", "$(>ran)`>ran`", "k\u202e", "\x1b[2J"} {
 		found := conflictstest.Find(t, "", attributed(key, "ours", "theirs\n>ran", "rival\n>ran"))
 		if len(found.Conflicts) != 1 {
@@ -98,7 +98,7 @@ func TestP1NothingOfAKeyIsRun(t *testing.T) {
 		for _, call := range calls {
 			if call[0] != "application" || !slices.Contains([]string{"keep", "take"}, call[1]) || call[2] != "web" ||
 				!slices.Contains(call, "--all") && !slices.Contains(call, "--field="+printable.Text(found.Conflicts[0].Field)) {
-				t.Errorf("%q: this was run: %q", key, call)
+				t.Errorf("%q: unexpected kubectl call: %q", key, call)
 			}
 		}
 		if len(calls) != 5 {
@@ -107,14 +107,14 @@ func TestP1NothingOfAKeyIsRun(t *testing.T) {
 	}
 }
 
-func TestP2NothingRawInConflicts(t *testing.T) {
+func TestConflictOutputIsEscaped(t *testing.T) {
 	const odd = "\x1b]0;x\a\u009b2J\u202e\r\n\t\u200b"
 	found := conflictstest.Find(t, "", attributed("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
 	found.Conflicts[0].Owners[0].Subresource = odd
 	for _, format := range []string{Wide, Table, JSON, YAML} {
 		printed := render(t, found, format)
 		if shown := encode.Lines(printed); shown != printed || !strings.Contains(printed, `\u202e`) {
-			t.Errorf("%s: not everything can be seen:\n%s", format, shown)
+			t.Errorf("%s: the output has unprintable characters:\n%s", format, shown)
 		}
 	}
 	if table := render(t, found, Table); strings.Count(table, "\n") != 2 {
@@ -138,7 +138,7 @@ func FuzzPrinted(f *testing.F) {
 		for _, format := range []string{Wide, Table, JSON, YAML} {
 			printed := render(t, found, format)
 			if shown := encode.Lines(printed); shown != printed {
-				t.Errorf("%s: not everything can be seen:\n%s", format, shown)
+				t.Errorf("%s: the output has unprintable characters:\n%s", format, shown)
 			}
 			if format == Wide && len(found.Conflicts) > 0 {
 				paste(t, block(t, printed))

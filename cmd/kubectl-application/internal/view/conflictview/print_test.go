@@ -19,7 +19,7 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-func TestPrinted(t *testing.T) {
+func TestConflictOutputMatchesGoldenFiles(t *testing.T) {
 	for name, scenario := range conflictstest.Scenarios {
 		t.Run(name, func(t *testing.T) {
 			found := conflictstest.Find(t, name, scenario)
@@ -39,8 +39,8 @@ func TestPrinted(t *testing.T) {
 	}
 }
 
-// TestNamespaces: of two Applications of one name it is told which one a note is about.
-func TestNamespaces(t *testing.T) {
+// TestNotesNameTheNamespaceOfSameNamedApplications: of two Applications of one name it is told which one a note is about.
+func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	here, there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"]), conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
 	there.Conflicts[0].Namespace = "den"
 	var b bytes.Buffer
@@ -50,13 +50,13 @@ func TestNamespaces(t *testing.T) {
 	}
 	for _, namespace := range []string{"shop", "den"} {
 		if want := "\n\nApplication web in namespace " + namespace + ":\ndeployment/web: updates are blocked by 1 conflict"; !strings.Contains(b.String(), want) {
-			t.Errorf("it says %s", b.String())
+			t.Errorf("a heading with the namespace is missing: %s", b.String())
 		}
 	}
 }
 
-// TestRedactHidesEverything searches for the values in everything that may be printed.
-func TestRedactHidesEverything(t *testing.T) {
+// TestRedactHidesValuesInEveryFormat searches for the values in everything that may be printed.
+func TestRedactHidesValuesInEveryFormat(t *testing.T) {
 	for _, name := range []string{"env", "partial", "source-for-value"} {
 		t.Run(name, func(t *testing.T) { hidesEverything(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
 	}
@@ -73,7 +73,7 @@ func hidesEverything(t *testing.T, found conflicts.Contested) {
 	}
 }
 
-func TestStatus(t *testing.T) {
+func TestStatusConflictsMatchGoldenFiles(t *testing.T) {
 	object := conflictstest.Application(t, conflictstest.Spec+`
 status:
   phase: Failed

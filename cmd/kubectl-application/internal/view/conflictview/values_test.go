@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 )
 
-// TestP6: two long lists with a common beginning are cut around what differs.
-func TestP6(t *testing.T) {
+// TestLongValuesAreCutAroundTheirDifference: two long lists with a common beginning are cut around what differs.
+func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 	same := make([]any, 30)
 	for i := range same {
 		same[i] = "--the-same"
@@ -16,11 +16,11 @@ func TestP6(t *testing.T) {
 	c := conflicts.Conflict{Kind: "Deployment", Wanted: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
 	wanted, live := Values(&c)
 	if !strings.Contains(wanted, "--quiet") || !strings.Contains(live, "--loud") {
-		t.Errorf("wanted %s, live %s", wanted, live)
+		t.Errorf("the difference is cut off: desired %s, live %s", wanted, live)
 	}
 	for _, shown := range []string{wanted, live} {
 		if n := len([]rune(shown)); n > maxValue {
-			t.Errorf("%d letters: %s", n, shown)
+			t.Errorf("the value is too long, %d characters: %s", n, shown)
 		}
 	}
 }

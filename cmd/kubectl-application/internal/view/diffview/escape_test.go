@@ -69,10 +69,10 @@ func expectDiff(t *testing.T, text string) {
 	outcome := hostile(t, text)
 	shown := show(t, outcome, false)
 	if visible := encode.Lines(shown); visible != shown {
-		t.Errorf("%q: not everything can be seen:\n%s", text, visible)
+		t.Errorf("%q: the output has unprintable characters:\n%s", text, visible)
 	}
 	if comments := outcome.comments(shell.Target{}, false); strings.Count(comments, "\n") != 4 || strings.Count(comments, "\n#") != 3 {
-		t.Errorf("%q: not four comments:\n%s", text, comments)
+		t.Errorf("%q: want four comment lines:\n%s", text, comments)
 	}
 	_, after, err := outcome.documents(false)
 	if err != nil {
@@ -86,7 +86,7 @@ func expectDiff(t *testing.T, text string) {
 
 var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", "\u009b\u0085", "\u2028\ufeff", "\U000e0041", "del\x7f", "\r\t"}
 
-func TestP2NothingRawInDiffs(t *testing.T) {
+func TestDiffOutputIsEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
 		expectDiff(t, text)
 	}
@@ -103,8 +103,8 @@ func FuzzDiff(f *testing.F) {
 	})
 }
 
-// TestExternalProgramHasTheTerminal: it draws by itself, of documents in which everything can be seen.
-func TestExternalProgramHasTheTerminal(t *testing.T) {
+// TestExternalProgramWritesDirectlyToTheTerminal: it draws by itself, of documents in which everything can be seen.
+func TestExternalProgramWritesDirectlyToTheTerminal(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "differ")
 	if err := os.WriteFile(program, []byte("#!/bin/sh\nprintf '\\033[2J'\ncat \"$2\"/*\nexit 1\n"), 0o755); err != nil {
 		t.Fatal(err)

@@ -34,8 +34,8 @@ const (
 	is  = "{image: ours, env: [{name: A, value: new-secret}]}"
 )
 
-// TestPrinted shows outcomes as the in-memory server makes them, in place of the API server's dry run.
-func TestPrinted(t *testing.T) {
+// TestDiffsMatchGoldenFiles shows outcomes as the in-memory server makes them, in place of the API server's dry run.
+func TestDiffsMatchGoldenFiles(t *testing.T) {
 	for name, tc := range map[string]struct {
 		object        appobject.ID
 		before, after string
@@ -78,7 +78,7 @@ func TestPrinted(t *testing.T) {
 				outcome.Outcome = &prediction.Outcome{Child: child, Effect: tc.effect, Before: before}
 			}
 			if outcome.Effect != tc.effect || outcome.Reason != tc.reason {
-				t.Fatalf("the child %s, because %q", outcome.Effect, outcome.Reason)
+				t.Fatalf("unexpected effect %q with reason %q", outcome.Effect, outcome.Reason)
 			}
 			if tc.object == appobject.Service {
 				// As the API server allocates them.
@@ -89,7 +89,7 @@ func TestPrinted(t *testing.T) {
 			golden.Check(t, name, show(t, outcome, false))
 			redacted := show(t, outcome, true)
 			if strings.Contains(redacted, "-secret") {
-				t.Errorf("a value is shown:\n%s", redacted)
+				t.Errorf("the redacted diff contains a secret value:\n%s", redacted)
 			}
 			if name == "changed" || name == "yielding" {
 				golden.Check(t, name+".redacted", redacted)
@@ -98,8 +98,8 @@ func TestPrinted(t *testing.T) {
 	}
 }
 
-// TestRedactedWhole: a contested list is a value as well, with secrets in it.
-func TestRedactedWhole(t *testing.T) {
+// TestSecretsInAConflictingListAreRedacted: a contested list is a value as well, with secrets in it.
+func TestSecretsInAConflictingListAreRedacted(t *testing.T) {
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
 	apply(t, server, appobject.Deployment, application(t, was))
 	child, err := children.New(application(t, is), appobject.Deployment, live(t, server))
@@ -108,11 +108,11 @@ func TestRedactedWhole(t *testing.T) {
 	}
 	list := fixture.Path(`.spec.template.spec.containers[name="app"].env`)
 	if got := (&report{Outcome: &prediction.Outcome{Child: child}}).values(list, true); !strings.Contains(got, "***") || strings.Contains(got, "-secret") {
-		t.Errorf("shown:%s", got)
+		t.Errorf("the list is not redacted:%s", got)
 	}
 }
 
-func TestExternalProgram(t *testing.T) {
+func TestExternalProgramGetsBothSidesAndMayExitWith1(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "program")
 	for script, want := range map[string]string{
 		"cat \"$2\"/* \"$3\"/*; echo \"$1\"; exit 1": "before\nafter\n--flag\n",

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestTroubleBesideConflicts: contested fields do not hide what else is wrong, and are not told twice.
-func TestTroubleBesideConflicts(t *testing.T) {
+// TestConflictsDoNotHideOtherProblems: contested fields do not hide what else is wrong, and are not told twice.
+func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 	const message, diff, resolve = "This is why", "kubectl application diff web", "kubectl application resolve web"
 	for _, tc := range []struct {
 		policy       v1alpha1.ConflictPolicy
@@ -59,7 +59,7 @@ func TestTroubleBesideConflicts(t *testing.T) {
 		}
 		for _, text := range tc.spare {
 			if strings.Contains(source, text) {
-				t.Errorf("%s, %s: %q is there", tc.policy, tc.reason, text)
+				t.Errorf("%s, %s: the page must not contain %q", tc.policy, tc.reason, text)
 			}
 		}
 	}

@@ -8,11 +8,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-func TestP2NothingRawInThePage(t *testing.T) {
+func TestPageEscapesUnprintableCharacters(t *testing.T) {
 	for _, odd := range []string{"\u202eevil", "\u009b31m\u0085", "a\u2028b\ufeff\u200b", "del\x7f", "\U000e0041", "\x1b[2J"} {
 		source := render(t, hostile(odd))
 		if shown := encode.Lines(source); shown != source {
-			t.Errorf("%q: not everything can be seen:\n%s", odd, shown)
+			t.Errorf("%q: the page has unprintable characters:\n%s", odd, shown)
 		}
 		if heading := text(all(parse(t, source), "h1")[0]); !strings.Contains(heading, printable.Text(odd)) {
 			t.Errorf("%q is not in the heading", odd)
@@ -22,7 +22,7 @@ func TestP2NothingRawInThePage(t *testing.T) {
 	source := render(t, hostile("a\nspec: {}"))
 	for _, code := range all(parse(t, source), "code") {
 		if strings.Contains(text(code), "\nspec:") {
-			t.Errorf("two lines: %q", text(code))
+			t.Errorf("a name has started a new line: %q", text(code))
 		}
 	}
 }

@@ -51,7 +51,7 @@ func hostile(attack string) page.Page {
 }
 
 // Whatever objects hold, the page has the same elements with the same attributes as one of harmless words.
-func TestNothingEscapes(t *testing.T) {
+func TestObjectsCannotInjectMarkup(t *testing.T) {
 	harmless := outline(t, render(t, hostile("harmless")))
 	for _, attack := range attacks {
 		source := render(t, hostile(attack))

@@ -16,7 +16,7 @@ import (
 )
 
 // What the page says. The style is a file of its own.
-func TestGolden(t *testing.T) {
+func TestPageMatchesGoldenFile(t *testing.T) {
 	source := render(t, example(t))
 	document := parse(t, source)
 	for _, ownWords := range []string{text(all(document, "style")[0]), strings.ReplaceAll(policyOf(document), "'", "&#39;")} {
@@ -27,7 +27,7 @@ func TestGolden(t *testing.T) {
 }
 
 // The page loads nothing and runs nothing, and its policy lets a browser see to that.
-func TestStandsOnItsOwn(t *testing.T) {
+func TestStaticPageLoadsAndRunsNothing(t *testing.T) {
 	source := render(t, example(t))
 	document := parse(t, source)
 	for _, element := range all(document, "") {
@@ -72,7 +72,7 @@ func policyOf(document *html.Node) string {
 }
 
 // A live page has one script, which its policy knows, and which may ask the page's own origin only.
-func TestLive(t *testing.T) {
+func TestLivePageAllowsOnlyItsOwnScript(t *testing.T) {
 	p := example(t)
 	p.Live = true
 	document := parse(t, render(t, p))
@@ -82,11 +82,11 @@ func TestLive(t *testing.T) {
 	}
 	sum := sha256.Sum256([]byte(text(scripts[0])))
 	if want := "; script-src 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'; connect-src 'self'"; !strings.HasSuffix(policyOf(document), want) {
-		t.Errorf("policy is %q, which ends not with %q", policyOf(document), want)
+		t.Errorf("policy is %q, want the suffix %q", policyOf(document), want)
 	}
 }
 
-func TestShowsTheObject(t *testing.T) {
+func TestPageShowsEachLineWithItsOwners(t *testing.T) {
 	p := example(t)
 	p.Applications = nil // so that nothing is contested
 	document := parse(t, render(t, p))
@@ -123,7 +123,7 @@ func TestShowsTheObject(t *testing.T) {
 }
 
 // Conflicts come before everything else, and there is a word if there are none.
-func TestConflicts(t *testing.T) {
+func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 	p := example(t)
 	source := render(t, p)
 	for _, want := range []string{
@@ -131,26 +131,26 @@ func TestConflicts(t *testing.T) {
 		"kubectl application take web --all",
 	} {
 		if at := strings.Index(source, want); at < 0 || at > strings.Index(source, "<main>") {
-			t.Errorf("this is not on top: %s", want)
+			t.Errorf("missing above the objects: %s", want)
 		}
 	}
 	marked := lineOf(t, parse(t, source), "  replicas: 4")
 	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the Application wants 3") {
-		t.Errorf("the contested line is not marked: %s", text(marked))
+		t.Errorf("the conflicting line is not marked: %s", text(marked))
 	}
 	p.Applications[0].Contested, p.Applications[0].InSync = conflicts.Contested{}, true
 	p.Applications[0].Waiting = "The rollout is paused"
 	if source := render(t, p); !strings.Contains(source, "No conflicts.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
-		t.Error("peace, or what is waited for, is not told")
+		t.Error("the page does not report the absence of conflicts, or the reason for waiting")
 	}
 	p.Applications = nil
 	if source := render(t, p); strings.Contains(source, "contested") && strings.Contains(source, "No conflicts.") {
-		t.Error("peace is told of an object of which nothing is known")
+		t.Error("the page reports no conflicts although the Application is unknown")
 	}
 }
 
 // Each filter is a button that a label presses, and has its rules in the style.
-func TestFilters(t *testing.T) {
+func TestEachFilterHasALabelledButtonAndStyleRules(t *testing.T) {
 	contested, peaceful := example(t), example(t)
 	peaceful.Applications = nil
 	checkFilters(t, contested, 7) // everything, contested, four managers, nobody
@@ -164,7 +164,7 @@ func checkFilters(t *testing.T, p page.Page, want int) {
 	ids := map[string]bool{}
 	for _, input := range all(document, "input") {
 		if attribute(input, "type") != "radio" || attribute(input, "name") != "filter" || input.Parent.Data != "label" {
-			t.Errorf("odd input: %+v", input.Attr)
+			t.Errorf("the input is not a labelled filter button: %+v", input.Attr)
 		}
 		ids[attribute(input, "id")] = true
 	}
@@ -175,7 +175,7 @@ func checkFilters(t *testing.T, p page.Page, want int) {
 	for _, label := range labels {
 		id := attribute(all(label, "input")[0], "id")
 		if !ids[id] {
-			t.Errorf("label %q presses nothing", text(label))
+			t.Errorf("label %q has no button", text(label))
 		}
 		if hides := strings.Contains(style, "#"+id+":checked) .line:not(.o"); hides == (id == "f0") {
 			t.Errorf("filter %s hides: %v", id, hides)

@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-func TestPrinted(t *testing.T) {
+func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 	fine := status.New(shell.Target{Namespace: "shop"}, statustest.State(nil), nil)
 	torn := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.NotSynced(v1alpha1.ReasonFieldConflict,
 		`Deployment web was not updated: .spec.replicas is owned by "kubectl" (Update, subresource scale); .spec.template.spec.containers[name="app"].image is owned by "kubectl-set" (Update)`)), statustest.Conflicts(2))
@@ -63,8 +63,8 @@ func TestPrinted(t *testing.T) {
 	}
 }
 
-// TestP2NothingRawInStatus: whatever objects say, each text is what it looks like.
-func TestP2NothingRawInStatus(t *testing.T) {
+// TestStatusOutputIsEscaped: whatever objects say, each text is what it looks like.
+func TestStatusOutputIsEscaped(t *testing.T) {
 	for _, odd := range []string{"\x1b[2J", "a\nb", "\u202e", "\u009b31m"} {
 		r := status.New(shell.Target{}, statustest.State(statustest.NotSynced(odd, odd)), statustest.Conflicts(2))
 		r.Name, r.Image, r.LiveImage, r.Phase, r.Ready, r.Rollout = odd, odd, odd, v1alpha1.ApplicationPhase(odd), odd, odd
@@ -83,7 +83,7 @@ func TestP2NothingRawInStatus(t *testing.T) {
 			}
 		}
 		if shown := encode.Lines(out.String()); shown != out.String() {
-			t.Errorf("%q: not everything can be seen:\n%s", odd, shown)
+			t.Errorf("%q: the output has unprintable characters:\n%s", odd, shown)
 		}
 	}
 }

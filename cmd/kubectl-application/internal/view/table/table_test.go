@@ -8,7 +8,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-func TestU8AsWideAsTheTerminal(t *testing.T) {
+func TestTableFitsTheTerminalWidth(t *testing.T) {
 	path := `.spec.template.spec.containers[name="app"].env[name="GREETING"].value`
 	rows := func() [][]Cell {
 		row := Row("deployment/web", path, strings.Repeat("ä", 50), "kubectl")
@@ -22,10 +22,10 @@ func TestU8AsWideAsTheTerminal(t *testing.T) {
 		}
 		lines := strings.Split(strings.TrimSpace(out.String()), "\n")
 		if got := utf8.RuneCountInString(lines[1]); got != want {
-			t.Errorf("of %d columns, %d are used, not %d:\n%s", width, got, want, out.String())
+			t.Errorf("terminal width %d: the row has %d columns, want %d:\n%s", width, got, want, out.String())
 		}
 		if !strings.Contains(out.String(), "].value ") || !strings.HasSuffix(lines[1], "   kubectl") {
-			t.Errorf("what tells most is cut off:\n%s", out.String())
+			t.Errorf("the end of the path or the owner is cut off:\n%s", out.String())
 		}
 	}
 	var out strings.Builder
@@ -34,14 +34,14 @@ func TestU8AsWideAsTheTerminal(t *testing.T) {
 	}
 }
 
-func TestP2NothingRaw(t *testing.T) {
+func TestCellsAreEscaped(t *testing.T) {
 	var out strings.Builder
 	if err := Write(&out, cli.Terminal{}, Row("a\n\x1b\u202eb", "c\td")); err != nil || out.String() != `a\n\x1b\u202eb   c\td`+"\n" {
 		t.Errorf("got %q, %v", out.String(), err)
 	}
 }
 
-func TestWrap(t *testing.T) {
+func TestWrapBreaksLinesAtTheTerminalWidth(t *testing.T) {
 	for width, want := range map[int]string{
 		0:  "  one two three four five six seven\n",
 		26: "  one two three four five\n  six seven\n",

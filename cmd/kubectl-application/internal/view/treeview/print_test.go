@@ -33,7 +33,7 @@ type world struct {
 	Conflicts   []conflicts.Conflict
 }
 
-func TestTree(t *testing.T) {
+func TestTreesMatchGoldenFiles(t *testing.T) {
 	files, err := filepath.Glob("testdata/*.input.yaml")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no files: %v", err)

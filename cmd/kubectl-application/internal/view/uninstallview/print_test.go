@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-func TestPrint(t *testing.T) {
+func TestPrintListsLossesAndCommandsForTheScope(t *testing.T) {
 	web := uninstall.Loss{Namespace: "shop", Name: "web", Children: []string{"deployment/web", "service/web"}}
 	for want, tc := range map[string]struct {
 		namespace string

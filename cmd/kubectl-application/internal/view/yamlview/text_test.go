@@ -27,7 +27,7 @@ func write(t *testing.T, tree *fieldtree.Tree, terminal cli.Terminal) []byte {
 	return out.Bytes()
 }
 
-func TestWrite(t *testing.T) {
+func TestAnnotatedYAMLMatchesGoldenFiles(t *testing.T) {
 	for name, test := range map[string]struct {
 		terminal cli.Terminal
 		change   func(*fieldtree.Tree)
@@ -56,7 +56,7 @@ func TestWrite(t *testing.T) {
 }
 
 // The output is YAML, and the object's own, on terminals of any width.
-func TestOutputIsTheObject(t *testing.T) {
+func TestOutputDecodesToTheObjectAtAnyWidth(t *testing.T) {
 	for width := range 140 {
 		tree := read(t, "testdata/deployment.input.yaml")
 		var got map[string]any
@@ -70,7 +70,7 @@ func TestOutputIsTheObject(t *testing.T) {
 }
 
 // Owners never make a line longer than the terminal, unless it is too narrow for anything.
-func TestOutputFits(t *testing.T) {
+func TestOwnersFitTheTerminalWidth(t *testing.T) {
 	tree := read(t, "testdata/deployment.input.yaml")
 	longest := 0
 	for _, line := range yamlview.Lines(tree) {
@@ -87,7 +87,7 @@ func TestOutputFits(t *testing.T) {
 }
 
 // What a file says its managers are called can neither end the comment nor reach the terminal.
-func TestNothingEscapesFromComments(t *testing.T) {
+func TestManagerNamesAreEscapedInComments(t *testing.T) {
 	content := map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"a": "x\x1b[31m"}}
 	for _, odd := range []string{"line\nbreak: true", "esc\x1b[31m", "nobody", "", "a, b (Apply)", "\u202eright to left"} {
 		tree := fieldtree.Build(content, entries(odd), nil)
@@ -100,7 +100,7 @@ func TestNothingEscapesFromComments(t *testing.T) {
 			t.Errorf("%q: %v\n%s", odd, err, out.String())
 		}
 		if strings.ContainsAny(out.String(), "\x1b\u202e") {
-			t.Errorf("%q reaches the terminal as it is:\n%q", odd, out.String())
+			t.Errorf("%q reaches the terminal unescaped:\n%q", odd, out.String())
 		}
 		if !strings.Contains(out.String(), "# "+yamlview.Name(odd)+" (Update, 60m)") {
 			t.Errorf("%q is not named:\n%s", odd, out.String())
@@ -122,7 +122,7 @@ func normal(t *testing.T, content any) map[string]any {
 }
 
 // Who owns an item is one thing, and who owns its first field another: they share a line only if that says the same.
-func TestItemOfAnotherOwner(t *testing.T) {
+func TestDashGetsItsOwnLineIfItsFirstFieldHasOtherOwners(t *testing.T) {
 	content := map[string]any{"list": []any{map[string]any{"name": "a", "x": "1"}, map[string]any{"name": "b"}}}
 	managed := append(entries("item"), entries("field")...)
 	managed[0].FieldsV1 = metav1.NewFieldsV1(`{"f:list":{"k:{\"name\":\"a\"}":{".":{}},"k:{\"name\":\"b\"}":{".":{},"f:name":{}}}}`)
