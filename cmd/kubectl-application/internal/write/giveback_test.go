@@ -10,16 +10,16 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestGivenBack: whoever applies the Application can change afterwards what the plugin has changed for them, and their old file
+// TestApplierCanOverwriteFieldsAfterGiveBack: whoever applies the Application can change afterwards what the plugin has changed for them, and their old file
 // replaces it.
-func TestGivenBack(t *testing.T) {
+func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
 	const old = "{image: a, args: [b], env: [{name: A, value: x}], livenessProbe: {httpGet: {port: 80}}}"
 	for name, c := range map[string]struct {
 		applied string
 		want    map[string]any
 	}{
-		"another value": {"{image: newer, replicas: 4}", map[string]any{"image": "newer", "replicas": int64(4)}},
-		"the old file": {old, map[string]any{
+		"an apply of new values": {"{image: newer, replicas: 4}", map[string]any{"image": "newer", "replicas": int64(4)}},
+		"an apply of the old file": {old, map[string]any{
 			"image": "a", "args": []any{"b"}, "replicas": int64(3), "env": []any{map[string]any{"name": "A", "value": "x"}},
 			"livenessProbe": map[string]any{"httpGet": map[string]any{"port": int64(80)}},
 		}},
@@ -44,7 +44,7 @@ func TestGivenBack(t *testing.T) {
 			entries, err := rewrite.Entries()
 			must(err)
 			if len(entries) != 1 {
-				t.Errorf("not the only owner: %v", entries)
+				t.Errorf("the applier is not the only manager: %v", entries)
 			}
 			must(server.Rewrite(entries))
 			apply(c.applied)

@@ -76,11 +76,11 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 	return &state.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
 }
 
-// TestKeepOfDropped: the API server may accept a change and yet drop it, as a policy or an older CustomResourceDefinition does.
-func TestKeepOfDropped(t *testing.T) {
+// TestKeepReportsAConflictIfTheServerDropsTheChange: the API server may accept a change and yet drop it, as a policy or an older CustomResourceDefinition does.
+func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(_ *fieldserver.Server, options *client.PatchOptions) error {
 		if len(options.DryRun) == 0 {
-			t.Error("the patch was sent")
+			t.Error("the patch was not a dry run")
 		}
 		return nil
 	})
@@ -93,8 +93,8 @@ func TestKeepOfDropped(t *testing.T) {
 	}
 }
 
-// TestKeepInterrupted: what has begun is ended. The plugin would own the changed fields else, and each later apply would conflict.
-func TestKeepInterrupted(t *testing.T) {
+// TestInterruptedKeepStillGivesFieldsBack: what has begun is ended. The plugin would own the changed fields else, and each later apply would conflict.
+func TestInterruptedKeepStillGivesFieldsBack(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	s, c, server := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
 		interrupt()
@@ -110,12 +110,12 @@ func TestKeepInterrupted(t *testing.T) {
 		t.Errorf("%v, printed: %s", err, out.String())
 	}
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: newer}}"); err != nil {
-		t.Errorf("a later apply: %v", err)
+		t.Errorf("a later apply failed: %v", err)
 	}
 }
 
-// TestPartlyDiscardedPatch: the steps after the patch must run, because the rest of the spec has changed, but the command must not succeed.
-func TestPartlyDiscardedPatch(t *testing.T) {
+// TestPartlyDiscardedPatchFinishesTheJobAndThenFails: the steps after the patch must run, because the rest of the spec has changed, but the command must not succeed.
+func TestPartlyDiscardedPatchFinishesTheJobAndThenFails(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
 		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
 	})

@@ -23,15 +23,15 @@ func TestRunAsksForConfirmation(t *testing.T) {
 		wantSent    bool
 		want        error
 	}{
-		"yes":                 {in: strings.NewReader("y\n"), wantSent: true},
-		"YES":                 {in: strings.NewReader(" YES \n"), wantSent: true},
-		"no":                  {in: strings.NewReader("n\n"), want: ErrCancelled},
-		"just the return key": {in: strings.NewReader("\n"), want: ErrCancelled},
-		"no input":            {in: strings.NewReader(""), want: ErrCancelled},
-		"an interrupt":        {in: never, interrupted: true, want: ErrCancelled},
-		"--yes":               {in: never, options: cli.WriteOptions{Yes: true}, wantSent: true},
-		"a client dry run":    {in: never, options: cli.WriteOptions{DryRun: cli.DryRunClient}},
-		"a server dry run":    {in: never, options: cli.WriteOptions{DryRun: cli.DryRunServer}, wantSent: true},
+		"the reply y":      {in: strings.NewReader("y\n"), wantSent: true},
+		"the reply YES":    {in: strings.NewReader(" YES \n"), wantSent: true},
+		"the reply n":      {in: strings.NewReader("n\n"), want: ErrCancelled},
+		"an empty reply":   {in: strings.NewReader("\n"), want: ErrCancelled},
+		"no input":         {in: strings.NewReader(""), want: ErrCancelled},
+		"an interrupt":     {in: never, interrupted: true, want: ErrCancelled},
+		"--yes":            {in: never, options: cli.WriteOptions{Yes: true}, wantSent: true},
+		"a client dry run": {in: never, options: cli.WriteOptions{DryRun: cli.DryRunClient}},
+		"a server dry run": {in: never, options: cli.WriteOptions{DryRun: cli.DryRunServer}, wantSent: true},
 	} {
 		ctx, interrupt := context.WithCancel(t.Context())
 		if tc.interrupted {
