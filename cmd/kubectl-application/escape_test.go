@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// TestP2NothingRawInErrors: neither the API server's words nor the user's reach a terminal as they are.
-func TestP2NothingRawInErrors(t *testing.T) {
+// TestErrorsAreEscaped: neither the API server's words nor the user's reach a terminal as they are.
+func TestErrorsAreEscaped(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		w.Header().Set("Warning", "299 - \"warned \u202e\u009b2J\"")

@@ -38,7 +38,7 @@ type krewManifest struct {
 }
 
 // The manifest is one that krew takes, once package.sh has filled it in.
-func TestKrewManifest(t *testing.T) {
+func TestKrewManifestIsValid(t *testing.T) {
 	path := filepath.Join("..", "..", "deploy", "krew", "application.yaml")
 	encoded, err := os.ReadFile(path)
 	if err != nil {
@@ -49,28 +49,28 @@ func TestKrewManifest(t *testing.T) {
 		t.Fatal(err)
 	}
 	if manifest.APIVersion != "krew.googlecontainertools.github.com/v1alpha2" || manifest.Kind != "Plugin" {
-		t.Errorf("it is a %s of %s", manifest.Kind, manifest.APIVersion)
+		t.Errorf("unexpected kind %s of %s", manifest.Kind, manifest.APIVersion)
 	}
 	// kubectl makes a command's name of the plugin's, and krew that of the file.
 	if name := manifest.Metadata.Name; name != "application" || name+".yaml" != filepath.Base(path) {
-		t.Errorf("%s is about the plugin %q", path, name)
+		t.Errorf("%s names the plugin %q", path, name)
 	}
 	spec := manifest.Spec
 	if spec.Version != "<version>" || spec.Homepage != "<homepage>" {
-		t.Errorf("package.sh finds nothing to fill in at version %q, homepage %q", spec.Version, spec.Homepage)
+		t.Errorf("the placeholders for package.sh are missing: version %q, homepage %q", spec.Version, spec.Homepage)
 	}
 	if len(spec.ShortDescription) == 0 || len(spec.ShortDescription) > 60 || spec.Description == "" {
 		t.Errorf("descriptions: %q, %q", spec.ShortDescription, spec.Description)
 	}
 	if !strings.Contains(spec.Caveats, completer) {
-		t.Errorf("caveats do not tell how to get completion: %q", spec.Caveats)
+		t.Errorf("caveats do not explain how to set up completion: %q", spec.Caveats)
 	}
 	seen := map[string]bool{}
 	for _, p := range spec.Platforms {
 		labels := p.Selector.MatchLabels
 		platform := labels.OS + "_" + labels.Arch
 		if labels.OS == "" || labels.Arch == "" || seen[platform] {
-			t.Errorf("platform %q is not one, or there twice", platform)
+			t.Errorf("platform %q is incomplete or listed twice", platform)
 		}
 		seen[platform] = true
 		bin, extension := "kubectl-application", ".tar.gz"
@@ -84,7 +84,7 @@ func TestKrewManifest(t *testing.T) {
 	}
 	for _, platform := range []string{"linux_amd64", "linux_arm64", "darwin_amd64", "darwin_arm64", "windows_amd64", "windows_arm64"} {
 		if !seen[platform] {
-			t.Errorf("there is nothing for %s", platform)
+			t.Errorf("platform %s is missing", platform)
 		}
 	}
 }

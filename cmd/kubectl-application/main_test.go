@@ -22,7 +22,7 @@ func runPlugin(t *testing.T, args ...string) (stdout, stderr string, code int) {
 	return out.String(), errOut.String(), code
 }
 
-func TestVersion(t *testing.T) {
+func TestVersionCommandAndFlagsPrintTheVersion(t *testing.T) {
 	for _, args := range [][]string{{"version"}, {"--version"}, {"-v"}} {
 		out, errOut, code := runPlugin(t, append([]string{"kubectl-application"}, args...)...)
 		if code != 0 || errOut != "" || out != versionString()+"\n" || !strings.HasPrefix(out, "kubectl-application v") {
@@ -32,7 +32,7 @@ func TestVersion(t *testing.T) {
 }
 
 // Wrong use ends with 1, and with 2 for the commands that answer by their exit code, where 1 means something else.
-func TestExitCodes(t *testing.T) {
+func TestUsageErrorsSetTheExitCode(t *testing.T) {
 	for _, test := range []struct {
 		args []string
 		code int
@@ -58,7 +58,7 @@ func TestExitCodes(t *testing.T) {
 }
 
 // Clusters with a login of their own often have kubeconfigs that name a provider, and no program.
-func TestAuthProvider(t *testing.T) {
+func TestKubeconfigMayUseTheOIDCAuthProvider(t *testing.T) {
 	kubeconfig := filepath.Join(t.TempDir(), "config")
 	err := os.WriteFile(kubeconfig, []byte(`{apiVersion: v1, kind: Config, current-context: a,
 contexts: [{name: a, context: {cluster: a, user: a}}],
@@ -73,7 +73,7 @@ users: [{name: a, user: {auth-provider: {name: oidc, config: {idp-issuer-url: "h
 }
 
 // kubectl starts the completer with what is to be completed.
-func TestCompleter(t *testing.T) {
+func TestCompleterNameRequestsCompletions(t *testing.T) {
 	for name, want := range map[string]bool{
 		"/usr/bin/kubectl_complete-application":   true,
 		"kubectl_complete-application.exe":        true,
@@ -91,7 +91,7 @@ func TestCompleter(t *testing.T) {
 }
 
 // Every command says what it does, how it is called and what for, and completes what it can.
-func TestHelp(t *testing.T) {
+func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 	root := newRootCommand(cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard()))
 	for _, command := range root.Commands() {
 		if command.Hidden {
@@ -129,7 +129,7 @@ func TestHelpGolden(t *testing.T) {
 }
 
 // The flags are kubectl's own.
-func TestOptions(t *testing.T) {
+func TestOptionsListsTheGlobalFlags(t *testing.T) {
 	out, _, code := runPlugin(t, "kubectl-application", "options")
 	if code != 0 {
 		t.Fatalf("code %d", code)
