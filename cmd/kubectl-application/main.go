@@ -20,11 +20,11 @@ import (
 )
 
 const (
-	// winding is how long a command may take to end once it is interrupted. Some never would: those that read the standard input, or ask
+	// shutdownGracePeriod is how long a command may take to end once it is interrupted. Some never would: those that read the standard input, or ask
 	// the API server what it serves.
-	winding = time.Second
-	// interrupted is the exit code that a shell gives a command which a signal has ended.
-	interrupted = 130
+	shutdownGracePeriod = time.Second
+	// exitInterrupted is the exit code that a shell gives a command which a signal has ended.
+	exitInterrupted = 130
 )
 
 func main() {
@@ -34,7 +34,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, func() {
 		stop() // from now on a signal ends the process at once
-		time.AfterFunc(winding, func() { os.Exit(interrupted) })
+		time.AfterFunc(shutdownGracePeriod, func() { os.Exit(exitInterrupted) })
 	})
 	streams := genericiooptions.IOStreams{In: os.Stdin, Out: os.Stdout, ErrOut: os.Stderr}
 	os.Exit(run(ctx, streams, os.Args))

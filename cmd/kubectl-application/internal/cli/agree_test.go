@@ -14,7 +14,7 @@ func TestConfirmReadsOneLinePerPrompt(t *testing.T) {
 	f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader("y\nn\nYes"), Out: io.Discard, ErrOut: io.Discard})
 	var got []bool
 	for range 4 {
-		got = append(got, f.Agrees(t.Context()))
+		got = append(got, f.Confirm(t.Context()))
 	}
 	if want := []bool{true, false, true, false}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)

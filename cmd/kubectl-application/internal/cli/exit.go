@@ -37,8 +37,8 @@ func Found() error { return errFound }
 
 const troubleAnnotation = "application.mycompany.io/answers-by-exit-code"
 
-// AnswersByExitCode makes every error of the command, wrong flags included, end with ExitTrouble.
-func AnswersByExitCode(command *cobra.Command) *cobra.Command {
+// UseDiffExitCodes makes every error of the command, wrong flags included, end with ExitTrouble.
+func UseDiffExitCodes(command *cobra.Command) *cobra.Command {
 	if command.Annotations == nil {
 		command.Annotations = map[string]string{}
 	}

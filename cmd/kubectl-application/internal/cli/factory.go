@@ -27,14 +27,14 @@ type Factory struct {
 
 	// flags are those of Config.
 	flags *pflag.FlagSet
-	// answers reads In for all questions: what it reads ahead is the answer to the next one.
-	answers *bufio.Reader
+	// input reads In for all questions: what it reads ahead is the answer to the next one.
+	input *bufio.Reader
 }
 
 // NewFactory returns a factory for these streams. Only what can be seen gets into them.
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
-	f := &Factory{Colour: ColourAuto, flags: pflag.NewFlagSet("", pflag.ContinueOnError), answers: bufio.NewReader(streams.In)}
-	out, errOut := &guard{out: streams.Out}, &guard{out: streams.ErrOut}
+	f := &Factory{Colour: ColourAuto, flags: pflag.NewFlagSet("", pflag.ContinueOnError), input: bufio.NewReader(streams.In)}
+	out, errOut := &escapingWriter{out: streams.Out}, &escapingWriter{out: streams.ErrOut}
 	out.coloured = func() bool { return f.Terminal().Colour }
 	f.IOStreams = genericiooptions.IOStreams{In: streams.In, Out: out, ErrOut: errOut}
 	f.Config = genericclioptions.NewConfigFlags(true).WithWarningPrinter(f.IOStreams)
@@ -45,8 +45,8 @@ func NewFactory(streams genericiooptions.IOStreams) *Factory {
 // Flush ends the output.
 func (f *Factory) Flush() {
 	for _, stream := range []io.Writer{f.Out, f.ErrOut} {
-		if g, is := stream.(*guard); is {
-			_ = g.Flush() // if nobody reads any more, nobody is to be told either
+		if escaping, is := stream.(*escapingWriter); is {
+			_ = escaping.Flush() // if nobody reads any more, nobody is to be told either
 		}
 	}
 }

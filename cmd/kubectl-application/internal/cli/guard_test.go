@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// through writes a text in pieces of n bytes.
-func through(t *testing.T, text string, n int, colour Colour) (out, errOut string) {
+// writeInPieces writes a text in pieces of n bytes.
+func writeInPieces(t *testing.T, text string, n int, colour Colour) (out, errOut string) {
 	t.Helper()
 	streams, _, outBuffer, errBuffer := genericiooptions.NewTestIOStreams()
 	f := NewFactory(streams)
@@ -42,30 +42,30 @@ func TestStreamsEscapeControlCharacters(t *testing.T) {
 		"\u009b31m\r\u2028 del\x7f nul\x00": `\u009b31m\r\u2028 del\x7f nul\x00`,
 	} {
 		for n := 1; n <= len(text); n++ {
-			out, errOut := through(t, text, n, ColourAlways)
+			out, errOut := writeInPieces(t, text, n, ColourAlways)
 			if out != want {
 				t.Errorf("%q in pieces of %d: %q", text, n, out)
 			}
 			if errOut != encode.Lines(text) {
 				t.Errorf("%q in pieces of %d on standard error: %q", text, n, errOut)
 			}
-			if out, _ := through(t, text, n, ColourNever); out != encode.Lines(text) {
+			if out, _ := writeInPieces(t, text, n, ColourNever); out != encode.Lines(text) {
 				t.Errorf("%q in pieces of %d without colours: %q", text, n, out)
 			}
 		}
 	}
 }
 
-type broken struct{}
+type brokenWriter struct{}
 
-func (broken) Write([]byte) (int, error) { return 0, errors.New("broken pipe") }
+func (brokenWriter) Write([]byte) (int, error) { return 0, errors.New("broken pipe") }
 
 func TestStreamsReturnWriteErrors(t *testing.T) {
-	f := NewFactory(genericiooptions.IOStreams{Out: broken{}, ErrOut: broken{}})
+	f := NewFactory(genericiooptions.IOStreams{Out: brokenWriter{}, ErrOut: brokenWriter{}})
 	if _, err := f.Out.Write([]byte("x")); err == nil {
 		t.Error("the write error was not returned")
 	}
-	if Unguarded(f.Out) != (broken{}) || Unguarded(broken{}) != (broken{}) {
+	if RawWriter(f.Out) != (brokenWriter{}) || RawWriter(brokenWriter{}) != (brokenWriter{}) {
 		t.Error("RawWriter does not return the underlying writer")
 	}
 }
@@ -76,15 +76,15 @@ func FuzzGuard(f *testing.F) {
 		f.Add(text, uint8(2))
 	}
 	f.Fuzz(func(t *testing.T, text string, n uint8) {
-		whole, errWhole := through(t, text, len(text)+1, ColourNever)
-		pieces, _ := through(t, text, int(n)+1, ColourNever)
+		whole, errWhole := writeInPieces(t, text, len(text)+1, ColourNever)
+		pieces, _ := writeInPieces(t, text, int(n)+1, ColourNever)
 		if whole != encode.Lines(text) || errWhole != whole || pieces != whole {
 			t.Errorf("%q: %q, %q, in pieces %q", text, whole, errWhole, pieces)
 		}
 		var out bytes.Buffer
-		g := &guard{out: &out, coloured: func() bool { return true }}
-		_, _ = g.Write([]byte(text))
-		_ = g.Flush()
+		w := &escapingWriter{out: &out, coloured: func() bool { return true }}
+		_, _ = w.Write([]byte(text))
+		_ = w.Flush()
 		if left := colours.ReplaceAllString(out.String(), ""); encode.Lines(left) != left {
 			t.Errorf("%q: %q", text, left)
 		}

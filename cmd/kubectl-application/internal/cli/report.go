@@ -92,7 +92,7 @@ func (o *ReportOptions) client(args []string) (*kube.Client, error) {
 		return nil, errors.New("a name and --selector exclude each other")
 	}
 	if o.watch {
-		if err := o.Factory.HoldContext(); err != nil {
+		if err := o.Factory.PinContext(); err != nil {
 			return nil, err
 		}
 	}

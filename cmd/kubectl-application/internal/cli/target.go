@@ -40,9 +40,9 @@ func (f *Factory) DeletionTarget(namespace string) shell.Target {
 	return target
 }
 
-// HoldContext makes Target name the context that is the current one now, unless a flag has chosen another. Commands may be
+// PinContext makes Target name the context that is the current one now, unless a flag has chosen another. Commands may be
 // pasted after the current one has changed. It is for before the first Client.
-func (f *Factory) HoldContext() error {
+func (f *Factory) PinContext() error {
 	if f.flags.Changed("context") {
 		return nil
 	}

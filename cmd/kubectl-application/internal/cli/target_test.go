@@ -54,7 +54,7 @@ func TestPinContextSurvivesAContextSwitch(t *testing.T) {
 		if err := flags.Parse(tc.args); err != nil {
 			t.Fatal(err)
 		}
-		if err := f.HoldContext(); err != nil {
+		if err := f.PinContext(); err != nil {
 			t.Fatal(err)
 		}
 		use("b")

@@ -68,17 +68,17 @@ func (t Terminal) Paint(colour int, text string) string {
 // Terminal tells what the standard output can show.
 func (f *Factory) Terminal() Terminal { return f.terminalOf(f.Out) }
 
-// Dialogue returns the standard error for text in which all but colours is escaped already, and tells what it can show. What else is
+// PromptWriter returns the standard error for text in which all but colours is escaped already, and tells what it can show. What else is
 // written there, such as an error, has no colours.
-func (f *Factory) Dialogue() (io.Writer, Terminal) {
+func (f *Factory) PromptWriter() (io.Writer, Terminal) {
 	t := f.terminalOf(f.ErrOut)
-	return &guard{out: Unguarded(f.ErrOut), coloured: func() bool { return t.Colour }}, t
+	return &escapingWriter{out: RawWriter(f.ErrOut), coloured: func() bool { return t.Colour }}, t
 }
 
 // terminalOf tells what a stream can show. COLUMNS and NO_COLOR have their usual meaning.
 func (f *Factory) terminalOf(stream io.Writer) Terminal {
 	fd, isTerminal := terminal(stream)
-	t := Terminal{Colour: isTerminal && heedsEscapes(runtime.GOOS) && os.Getenv("NO_COLOR") == ""}
+	t := Terminal{Colour: isTerminal && supportsEscapes(runtime.GOOS) && os.Getenv("NO_COLOR") == ""}
 	switch f.Colour {
 	case ColourAlways:
 		t.Colour = true
@@ -96,34 +96,34 @@ func (f *Factory) terminalOf(stream io.Writer) Terminal {
 	return t
 }
 
-// heedsEscapes reports whether the terminal heeds escape sequences. The classic console of Windows and Emacs' shell show them as text.
-func heedsEscapes(system string) bool {
+// supportsEscapes reports whether the terminal heeds escape sequences. The classic console of Windows and Emacs' shell show them as text.
+func supportsEscapes(system string) bool {
 	return os.Getenv("TERM") != "dumb" && (system != "windows" || os.Getenv("WT_SESSION") != "")
 }
 
 // fit shortens a text that is longer than the terminal, of which others take some lines. The beginning stays, where the worst stands, and
 // if there is room the last paragraph, which is the next command.
-func (t Terminal) fit(text string, others int) string {
+func (t Terminal) fit(text string, reserved int) string {
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
-	room := t.Height - 1 - others // the cursor has a line of its own
-	if t.Height == 0 || len(lines) <= room {
+	available := t.Height - 1 - reserved // the cursor has a line of its own
+	if t.Height == 0 || len(lines) <= available {
 		return text
 	}
-	room = max(room-1, 1)
+	available = max(available-1, 1)
 	end := len(lines)
-	for n := range room / 2 {
+	for n := range available / 2 {
 		if at := len(lines) - 1 - n; lines[at] == "" {
 			end = at
 			break
 		}
 	}
-	begin := room - (len(lines) - end)
+	begin := available - (len(lines) - end)
 	shown := slices.Concat(lines[:begin], []string{fmt.Sprintf("… %d more lines", end-begin)}, lines[end:])
 	return strings.Join(shown, "\n") + "\n"
 }
 
 func terminal(w io.Writer) (int, bool) {
-	file, ok := Unguarded(w).(*os.File)
+	file, ok := RawWriter(w).(*os.File)
 	if !ok {
 		return 0, false
 	}

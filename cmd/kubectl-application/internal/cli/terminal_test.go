@@ -71,7 +71,7 @@ func TestSupportsEscapesDetectsPlainConsoles(t *testing.T) {
 	}{{"linux", "", "xterm", true}, {"linux", "", "dumb", false}, {"windows", "", "", false}, {"windows", "a-uuid", "", true}} {
 		t.Setenv("WT_SESSION", tc.session)
 		t.Setenv("TERM", tc.term)
-		if got := heedsEscapes(tc.system); got != tc.want {
+		if got := supportsEscapes(tc.system); got != tc.want {
 			t.Errorf("%+v: %t", tc, got)
 		}
 	}
@@ -81,19 +81,19 @@ func TestSupportsEscapesDetectsPlainConsoles(t *testing.T) {
 func TestFitKeepsTheBeginningAndTheNextCommand(t *testing.T) {
 	const list = "a\nb\nc\nd\ne\nf\n\nNext:\n  do\n"
 	for _, test := range []struct {
-		height, others int
-		text, want     string
+		height, reserved int
+		text, want       string
 	}{
 		{text: list, want: list},
 		{height: 10, text: list, want: list},
 		{height: 9, text: list, want: "a\nb\nc\nd\n… 2 more lines\n\nNext:\n  do\n"},
-		{height: 10, others: 1, text: list, want: "a\nb\nc\nd\n… 2 more lines\n\nNext:\n  do\n"},
+		{height: 10, reserved: 1, text: list, want: "a\nb\nc\nd\n… 2 more lines\n\nNext:\n  do\n"},
 		{height: 5, text: list, want: "a\nb\nc\n… 6 more lines\n"},
 		{height: 4, text: "a\nb\nc\nd\n", want: "a\nb\n… 2 more lines\n"},
 		{height: 1, text: list, want: "a\n… 8 more lines\n"},
 	} {
-		if got := (Terminal{Height: test.height}).fit(test.text, test.others); got != test.want {
-			t.Errorf("height %d, %d lines reserved: got %q, want %q", test.height, test.others, got, test.want)
+		if got := (Terminal{Height: test.height}).fit(test.text, test.reserved); got != test.want {
+			t.Errorf("height %d, %d lines reserved: got %q, want %q", test.height, test.reserved, got, test.want)
 		}
 	}
 }
@@ -103,7 +103,7 @@ func TestPromptsAreColouredButErrorsAreNot(t *testing.T) {
 	streams, _, _, errOut := genericiooptions.NewTestIOStreams()
 	f := NewFactory(streams)
 	f.Colour = ColourAlways
-	out, terminal := f.Dialogue()
+	out, terminal := f.PromptWriter()
 	fmt.Fprintln(out, terminal.Paint(Red, "live")+"\u202e")
 	fmt.Fprintln(f.ErrOut, terminal.Paint(Red, "error"))
 	if want := "\x1b[31mlive\x1b[0m\\u202e\n\\x1b[31merror\\x1b[0m\n"; errOut.String() != want {
@@ -113,7 +113,7 @@ func TestPromptsAreColouredButErrorsAreNot(t *testing.T) {
 
 func TestExitCodeDistinguishesFindingsFromErrors(t *testing.T) {
 	plain := &cobra.Command{Use: "plain"}
-	answers := AnswersByExitCode(&cobra.Command{Use: "diff"})
+	diffLike := UseDiffExitCodes(&cobra.Command{Use: "diff"})
 	failure := errors.New("failure")
 	for _, test := range []struct {
 		command *cobra.Command
@@ -121,11 +121,11 @@ func TestExitCodeDistinguishesFindingsFromErrors(t *testing.T) {
 		want    int
 	}{
 		{command: plain, want: 0},
-		{command: answers, want: 0},
+		{command: diffLike, want: 0},
 		{command: plain, err: failure, want: 1},
-		{command: answers, err: failure, want: 2},
-		{command: answers, err: Found(), want: 1},
-		{command: answers, err: fmt.Errorf("wrapped: %w", Found()), want: 1},
+		{command: diffLike, err: failure, want: 2},
+		{command: diffLike, err: Found(), want: 1},
+		{command: diffLike, err: fmt.Errorf("wrapped: %w", Found()), want: 1},
 		{command: nil, err: failure, want: 1},
 	} {
 		if got := ExitCode(test.command, test.err); got != test.want {

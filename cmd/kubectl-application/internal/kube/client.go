@@ -38,9 +38,9 @@ type Client struct {
 
 // In returns the client for another namespace, or for all if it is empty.
 func (c *Client) In(namespace string) *Client {
-	there := *c
-	there.Namespace = namespace
-	return &there
+	scoped := *c
+	scoped.Namespace = namespace
+	return &scoped
 }
 
 // Application reads the Application that NAME or TYPE/NAME means, and returns it as its Go type, and as the API server sent it. It
@@ -54,7 +54,7 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 	if err != nil {
 		if apierrors.IsNotFound(err) && !isAbsentKind(err) {
 			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)) // who may not list gets no suggestion
-			err = suggested(err, words.DidYouMean(name, known))
+			err = withSuggestion(err, words.DidYouMean(name, known))
 		}
 		return nil, nil, err
 	}
@@ -89,7 +89,7 @@ func (c *Client) read(ctx context.Context, gvk schema.GroupVersionKind, name str
 // NewClient returns a client without a cache. The flags choose the cluster and the user in the commands that its errors suggest.
 func NewClient(plain client.WithWatch, namespace string, flags []string, discover func() (discovery.CachedDiscoveryInterface, error)) *Client {
 	c := &Client{Namespace: namespace, flags: flags, discovery: discover, types: map[schema.GroupVersion]apimanagedfields.TypeConverter{}}
-	c.WithWatch = c.explaining(plain)
+	c.WithWatch = c.withExplainedErrors(plain)
 	return c
 }
 

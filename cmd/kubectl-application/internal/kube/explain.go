@@ -23,8 +23,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// explaining returns the client with errors that say what the user can do about them.
-func (c *Client) explaining(plain client.WithWatch) client.WithWatch {
+// withExplainedErrors returns the client with errors that say what the user can do about them.
+func (c *Client) withExplainedErrors(plain client.WithWatch) client.WithWatch {
 	explain := func(err error, about any, namespace string) error {
 		object, is := about.(runtime.Object)
 		if err == nil || !is {
@@ -143,8 +143,8 @@ func ExplainConfig(err error) error {
 // isUnreachable reports whether a request failed on the network. A certificate, a login or the user can end one as well.
 func isUnreachable(request *url.Error) bool {
 	connection, isConnection := errors.AsType[*net.OpError](request.Err)
-	isRefused := isConnection && strings.HasSuffix(connection.Op, " error") // by an alert of TLS, which is an answer
-	return request.Timeout() || isConnection && !isRefused || errors.Is(request.Err, io.EOF) || errors.Is(request.Err, io.ErrUnexpectedEOF)
+	isTLSAlert := isConnection && strings.HasSuffix(connection.Op, " error") // by an alert of TLS, which is an answer
+	return request.Timeout() || isConnection && !isTLSAlert || errors.Is(request.Err, io.EOF) || errors.Is(request.Err, io.ErrUnexpectedEOF)
 }
 
 func inNamespace(namespace string) string {
@@ -154,8 +154,8 @@ func inNamespace(namespace string) string {
 	return fmt.Sprintf(" in namespace %q", namespace)
 }
 
-// suggested adds a suggestion to an error, if there is one.
-func suggested(err error, suggestion string) error {
+// withSuggestion adds a suggestion to an error, if there is one.
+func withSuggestion(err error, suggestion string) error {
 	if suggestion == "" {
 		return err
 	}

@@ -23,8 +23,8 @@ type Reference struct {
 // applicationNames are the names by which kubectl knows our kind.
 var applicationNames = []string{v1alpha1.Resource, "application", "appl"}
 
-// isOurs reports whether a resource means our kind, with its group or without.
-func isOurs(resource schema.GroupResource) bool {
+// isApplication reports whether a resource means our kind, with its group or without.
+func isApplication(resource schema.GroupResource) bool {
 	return (resource.Group == "" || resource.Group == v1alpha1.GroupName) && slices.Contains(applicationNames, resource.Resource)
 }
 
@@ -35,7 +35,7 @@ func applicationName(arg string) (string, error) {
 		return arg, nil
 	}
 	full, partial := schema.ParseResourceArg(strings.ToLower(resource))
-	if name == "" || strings.Contains(name, "/") || !isOurs(partial) && (full == nil || !isOurs(full.GroupResource())) {
+	if name == "" || strings.Contains(name, "/") || !isApplication(partial) && (full == nil || !isApplication(full.GroupResource())) {
 		return "", fmt.Errorf("%q is no Application: write its name, or %s/NAME", arg, ApplicationResource)
 	}
 	return name, nil
@@ -49,7 +49,7 @@ func (c *Client) Resolve(typeAndName string) (Reference, error) {
 		return Reference{}, fmt.Errorf("%q is not TYPE/NAME, as in deployment/web", typeAndName)
 	}
 	full, partial := schema.ParseResourceArg(strings.ToLower(resource))
-	if partial.Group == "" && isOurs(partial) {
+	if partial.Group == "" && isApplication(partial) {
 		return Reference{
 			Kind:      v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind),
 			Name:      name,

@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	// settling is how long changes are gathered before they are shown.
-	settling = 300 * time.Millisecond
-	// longestRest is how long nothing is read after a read that took long, unless that took even longer.
-	longestRest = time.Minute
-	// reconnecting is the pause before a watch that has ended is begun again.
-	reconnecting = time.Second
-	// longestPause is how long that pause becomes while the user may not watch. What is shown is read anew as often.
-	longestPause = 15 * time.Second
+	// debouncePeriod is how long changes are gathered before they are shown.
+	debouncePeriod = 300 * time.Millisecond
+	// maxCooldown is how long nothing is read after a read that took long, unless that took even longer.
+	maxCooldown = time.Minute
+	// reconnectDelay is the pause before a watch that has ended is begun again.
+	reconnectDelay = time.Second
+	// maxReconnectDelay is how long that pause becomes while the user may not watch. What is shown is read anew as often.
+	maxReconnectDelay = 15 * time.Second
 )
 
 // KindsFunc returns the kinds to watch. AfterChanges calls it again after each change, and begins to watch the new ones.
@@ -32,8 +32,8 @@ type KindsFunc func() []schema.GroupVersionKind
 func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 	changed := make(chan struct{}, 1)
 	watched := map[schema.GroupVersionKind]bool{}
-	var before time.Duration // how long do took the last time
-	for rested := time.Now(); ; {
+	var previous time.Duration // how long do took the last time
+	for cooldownEnd := time.Now(); ; {
 		for _, kind := range kinds() {
 			if !watched[kind] {
 				watched[kind] = true
@@ -48,7 +48,7 @@ func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(max(settling, time.Until(rested))):
+		case <-time.After(max(debouncePeriod, time.Until(cooldownEnd))):
 		}
 		select {
 		case <-changed: // and shown by now
@@ -57,36 +57,36 @@ func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 		began := time.Now()
 		do()
 		took := time.Since(began)
-		rested = time.Now().Add(max(took, min(10*min(took, before), longestRest)))
-		before = took
+		cooldownEnd = time.Now().Add(max(took, min(10*min(took, previous), maxCooldown)))
+		previous = took
 	}
 }
 
 // signal tells of each change of an object of the kind. If the user may not watch, it tells every now and then that there may be one.
 func (c *Client) signal(ctx context.Context, kind schema.GroupVersionKind, changed chan<- struct{}) {
-	tell := func() {
+	notify := func() {
 		select {
 		case changed <- struct{}{}:
 		default: // it is known already
 		}
 	}
-	for pause := reconnecting; ctx.Err() == nil; {
+	for pause := reconnectDelay; ctx.Err() == nil; {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind)
 		watch, err := c.Watch(ctx, list, client.InNamespace(c.Namespace))
 		switch {
 		case apierrors.IsForbidden(err):
-			pause = min(2*pause, longestPause)
-			tell() // there may be something new
+			pause = min(2*pause, maxReconnectDelay)
+			notify() // there may be something new
 		case meta.IsNoMatchError(err): // each attempt repeats the discovery
-			pause = min(2*pause, longestPause)
+			pause = min(2*pause, maxReconnectDelay)
 		case err == nil:
-			pause = reconnecting
-			tell()
+			pause = reconnectDelay
+			notify()
 			for range watch.ResultChan() {
-				tell()
+				notify()
 			}
-			tell()
+			notify()
 		}
 		select {
 		case <-ctx.Done():

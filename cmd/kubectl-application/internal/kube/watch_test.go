@@ -94,18 +94,18 @@ func TestAfterChangesPollsWithBackoffIfWatchIsForbidden(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
 		defer cancel()
-		asked := 0
+		watches := 0
 		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				asked++
+				watches++
 				return nil, apierrors.NewForbidden(ApplicationResource, "", nil)
 			},
 		})}
-		shown := 0
-		c.AfterChanges(ctx, oneKind, func() { shown++ })
+		calls := 0
+		c.AfterChanges(ctx, oneKind, func() { calls++ })
 		synctest.Wait()
-		if asked < 200 || asked > 250 || shown < asked-1 {
-			t.Errorf("%d watch requests and %d callbacks in an hour", asked, shown)
+		if watches < 200 || watches > 250 || calls < watches-1 {
+			t.Errorf("%d watch requests and %d callbacks in an hour", watches, calls)
 		}
 	})
 }

@@ -29,15 +29,15 @@ func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured
 		recipientsOf = nearestAppliers
 	}
 	err := w.rewrite(ctx, before, func(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
-		return givenBack(before, live, recipientsOf)
+		return planGiveBack(before, live, recipientsOf)
 	})
 	if err != nil {
 		w.warn("fields of the spec may still belong to %q, so the next server-side apply may conflict: %v", kube.PluginManager, err)
 	}
 }
 
-// givenBack plans the rewrite for giveBack. It returns nil if the plugin owns no field, as after a patch that only removes fields.
-func givenBack(before, live *unstructured.Unstructured, recipientsOf recipients) (*ownership.Rewrite, error) {
+// planGiveBack plans the rewrite for giveBack. It returns nil if the plugin owns no field, as after a patch that only removes fields.
+func planGiveBack(before, live *unstructured.Unstructured, recipientsOf recipients) (*ownership.Rewrite, error) {
 	former, formerErr := managedfields.Parse(before.GetManagedFields())
 	managed, err := managedfields.Parse(live.GetManagedFields())
 	if err := errors.Join(formerErr, err); err != nil {

@@ -36,10 +36,10 @@ func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
 			apply(old)
 			before, err := server.Live()
 			must(err)
-			must(server.Update(kube.PluginManager, keepSome))
+			must(server.Update(kube.PluginManager, editLikeKeep))
 			live, err := server.Live()
 			must(err)
-			rewrite, err := givenBack(before, live, nearestAppliers)
+			rewrite, err := planGiveBack(before, live, nearestAppliers)
 			must(err)
 			entries, err := rewrite.Entries()
 			must(err)
@@ -57,8 +57,8 @@ func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
 	}
 }
 
-// keepSome changes values, adds a field, and puts others in the place of those that they exclude.
-func keepSome(content map[string]any) {
+// editLikeKeep changes values, adds a field, and puts others in the place of those that they exclude.
+func editLikeKeep(content map[string]any) {
 	spec := content["spec"].(map[string]any)
 	spec["image"], spec["replicas"] = "kept", int64(3)
 	source := map[string]any{"fieldRef": map[string]any{"fieldPath": "metadata.name"}}

@@ -34,7 +34,7 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: ours}}"); err != nil {
 		t.Fatal(err)
 	}
-	answer := func(ctx context.Context, object client.Object) error {
+	respond := func(ctx context.Context, object client.Object) error {
 		live, err := server.Live()
 		if err == nil {
 			live.DeepCopyInto(object.(*unstructured.Unstructured))
@@ -43,14 +43,14 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 	}
 	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 		Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, object client.Object, _ ...client.GetOption) error {
-			return answer(ctx, object)
+			return respond(ctx, object)
 		},
 		Patch: func(ctx context.Context, _ client.WithWatch, object client.Object, patch client.Patch, options ...client.PatchOption) error {
 			if err := ctx.Err(); err != nil {
 				return err
 			}
 			if patch.Type() == types.MergePatchType {
-				return errors.Join(store(server, (&client.PatchOptions{}).ApplyOptions(options)), answer(context.WithoutCancel(ctx), object))
+				return errors.Join(store(server, (&client.PatchOptions{}).ApplyOptions(options)), respond(context.WithoutCancel(ctx), object))
 			}
 			var operations []struct{ Value json.RawMessage }
 			data, err := patch.Data(object)
@@ -61,7 +61,7 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 			if err == nil {
 				err = json.Unmarshal(operations[1].Value, &entries)
 			}
-			return errors.Join(err, server.Rewrite(entries), answer(ctx, object))
+			return errors.Join(err, server.Rewrite(entries), respond(ctx, object))
 		},
 		Create: func(ctx context.Context, _ client.WithWatch, _ client.Object, _ ...client.CreateOption) error {
 			return ctx.Err()

@@ -43,17 +43,17 @@ func (p *patch) verifyClaims(response *unstructured.Unstructured) error {
 		m := entry.Manager
 		owner := words.Managers([]managedfields.Manager{m})
 		if left := before.Fields(m).Difference(planned.Fields(m)).Intersection(stored.Fields(m)); !left.Empty() {
-			return fmt.Errorf("%s of %s still belongs to %s: %w", example(left), nameOf(p.live), owner, errDiscarded)
+			return fmt.Errorf("%s of %s still belongs to %s: %w", firstPath(left), nameOf(p.live), owner, errDiscarded)
 		}
 		if missing := planned.Fields(m).Difference(before.Fields(m)).Difference(stored.Fields(m)); !missing.Empty() {
-			return fmt.Errorf("%s of %s did not go to %s: %w", example(missing), nameOf(p.live), owner, errDiscarded)
+			return fmt.Errorf("%s of %s did not go to %s: %w", firstPath(missing), nameOf(p.live), owner, errDiscarded)
 		}
 	}
 	return nil
 }
 
-// example returns the path of one of the fields.
-func example(fields *fieldpath.Set) string {
+// firstPath returns the path of one of the fields.
+func firstPath(fields *fieldpath.Set) string {
 	return words.Path(managedfields.LeavesWithin(fields, nil)[0])
 }
 

@@ -70,7 +70,7 @@ func (w *Writer) Run(ctx context.Context, flow Flow) error {
 	if len(pending) == 0 || w.options.DryRun == cli.DryRunClient {
 		return nil
 	}
-	if !flow.IsConfirmed && !w.options.Yes && !w.options.IsDryRun() && !w.factory.Agrees(ctx) {
+	if !flow.IsConfirmed && !w.options.Yes && !w.options.IsDryRun() && !w.factory.Confirm(ctx) {
 		return fmt.Errorf("%w; --yes skips the question", ErrCancelled)
 	}
 	if flow.Begin != nil {

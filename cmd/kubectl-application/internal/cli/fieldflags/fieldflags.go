@@ -70,40 +70,40 @@ func (f *Flags) Selection() (*children.Selection, error) {
 			f.Fields[i] = "." + field // kubectl explain omits the first dot
 		}
 	}
-	object, err := f.which()
+	object, err := f.selectedObject()
 	selection.Fields = map[appobject.ID][]string{object: f.Fields}
 	return selection, err
 }
 
-// which returns the object that the flags mean.
-func (f *Flags) which() (appobject.ID, error) {
+// selectedObject returns the object that the flags mean.
+func (f *Flags) selectedObject() (appobject.ID, error) {
 	if f.Object != "" {
 		return f.Object, nil
 	}
-	var fitting []appobject.ID
+	var matching []appobject.ID
 	var reason error
 	for _, object := range children.Objects {
-		if object.Row().IsOptional() && len(fitting) > 0 {
+		if object.Row().IsOptional() && len(matching) > 0 {
 			break
 		}
-		err := f.fits(object)
+		err := f.checkPaths(object)
 		if err == nil {
-			fitting = append(fitting, object)
+			matching = append(matching, object)
 		}
 		if !object.Row().IsOptional() { // five similar errors would not help
 			reason = errors.Join(reason, err)
 		}
 	}
-	switch len(fitting) {
+	switch len(matching) {
 	case 0:
 		return "", fmt.Errorf("no child of an Application has such a field: %w", reason)
 	case 1:
-		return fitting[0], nil
+		return matching[0], nil
 	}
 	return "", errors.New("both a Deployment and a Service have such a field: choose one with --object")
 }
 
-func (f *Flags) fits(object appobject.ID) error {
+func (f *Flags) checkPaths(object appobject.ID) error {
 	for _, path := range f.Fields {
 		if _, err := appobject.ParsePath(object, path); err != nil {
 			return err

@@ -43,8 +43,8 @@ func readBounded(name string, in io.Reader) ([]byte, error) {
 	return content, nil
 }
 
-// checkExtent checks one document, and takes its expanded size from the room that its file has left.
-func checkExtent(document []byte, room *int) error {
+// checkLimits checks one document, and takes its expanded size from the room that its file has left.
+func checkLimits(document []byte, budget *int) error {
 	if len(document) > maxDocument {
 		return exceeds("it is larger than the limit of %d MiB for a document: split it", maxDocument>>20)
 	}
@@ -59,9 +59,9 @@ func checkExtent(document []byte, room *int) error {
 	}
 	var root yaml.Node
 	if yaml.Unmarshal(document, &root) == nil { // decoding reports a syntax error
-		*room -= expandedSize(&root, map[*yaml.Node]int{})
+		*budget -= expandedSize(&root, map[*yaml.Node]int{})
 	}
-	if *room < 0 {
+	if *budget < 0 {
 		return exceeds("its aliases expand to more than the limit of %d MiB for a file: use fewer of them", maxFile>>20)
 	}
 	return nil

@@ -45,8 +45,8 @@ type Object struct {
 	*unstructured.Unstructured
 	// Origin names the file and the document in it, for messages.
 	Origin string
-	// Repeated says which key is there twice. The last one counts then, as for kubectl apply. It is nil as a rule.
-	Repeated error
+	// DuplicateKey says which key is there twice. The last one counts then, as for kubectl apply. It is nil as a rule.
+	DuplicateKey error
 }
 
 // String describes an object that is not what was asked for.
@@ -54,8 +54,8 @@ func (o Object) String() string {
 	return fmt.Sprintf("%s %q of %s", o.GetKind(), o.GetName(), o.GetAPIVersion())
 }
 
-// Place puts the object into the namespace that the user has chosen, if any. One that names another is refused, as by kubectl.
-func (o Object) Place(chosen string) error {
+// EnforceNamespace puts the object into the namespace that the user has chosen, if any. One that names another is refused, as by kubectl.
+func (o Object) EnforceNamespace(chosen string) error {
 	switch named := o.GetNamespace(); {
 	case chosen == "" || named == chosen:
 	case named == "":
@@ -81,12 +81,12 @@ func (i *Input) Read(file string, in io.Reader, chosen string) (*Result, error) 
 		}
 	}
 	if len(result.Applications) == 0 {
-		return nil, fmt.Errorf("%s: there is no Application of %s in it%s", nameOf(file), v1alpha1.SchemeGroupVersion, butOthers(result.Skipped))
+		return nil, fmt.Errorf("%s: there is no Application of %s in it%s", nameOf(file), v1alpha1.SchemeGroupVersion, describeSkipped(result.Skipped))
 	}
 	return result, nil
 }
 
-func butOthers(skipped []string) string {
+func describeSkipped(skipped []string) string {
 	if len(skipped) == 0 {
 		return ""
 	}
@@ -116,19 +116,19 @@ func parse(name string, in io.Reader) ([]Object, error) {
 
 // documentsOf splits a file, and checks the limits of all its documents.
 func documentsOf(name string, content []byte) (documents [][]byte, err error) {
-	reader, room := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))), maxFile
+	reader, budget := utilyaml.NewYAMLReader(bufio.NewReader(bytes.NewReader(content))), maxFile
 	for {
 		next, err := reader.Read()
 		if errors.Is(err, io.EOF) {
 			return documents, nil
 		}
 		if err == nil {
-			err = checkExtent(next, &room)
+			err = checkLimits(next, &budget)
 		}
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", originOf(name, len(documents)), err)
 		}
-		documents = append(documents, stream(next)...)
+		documents = append(documents, splitJSON(next)...)
 	}
 }
 
@@ -139,8 +139,8 @@ func originOf(name string, index int) string {
 	return fmt.Sprintf("%s, document %d", name, index+1)
 }
 
-// stream returns the documents of JSON, which need nothing between them, and all else as it is.
-func stream(documents []byte) [][]byte {
+// splitJSON returns the documents of JSON, which need nothing between them, and all else as it is.
+func splitJSON(documents []byte) [][]byte {
 	var all [][]byte
 	decoder := json.NewDecoder(bytes.NewReader(documents))
 	for {
@@ -157,7 +157,7 @@ func stream(documents []byte) [][]byte {
 }
 
 func parseOne(origin string, document []byte) ([]Object, error) {
-	encoded, repeated, err := toJSON(document)
+	encoded, duplicateKey, err := toJSON(document)
 	if isTooDeep(encoded) || err != nil && strings.Contains(err.Error(), "exceeded max depth") {
 		return nil, errTooDeep
 	}
@@ -173,11 +173,11 @@ func parseOne(origin string, document []byte) ([]Object, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return single(Object{object, origin, repeated})
+	return flattenList(Object{object, origin, duplicateKey})
 }
 
 // toJSON also tells which key is there twice, if any. JSON stays as it is, since the YAML parser does not know all of its escapes.
-func toJSON(document []byte) (encoded []byte, repeated, err error) {
+func toJSON(document []byte) (encoded []byte, duplicateKey, err error) {
 	if json.Valid(document) {
 		var content any
 		problems, err := kjson.UnmarshalStrict(document, &content)
@@ -185,13 +185,13 @@ func toJSON(document []byte) (encoded []byte, repeated, err error) {
 	}
 	encoded, err = yaml.YAMLToJSON(document)
 	if !bytes.Contains(document, []byte("<<:")) { // to the strict parser a key beside a merged one of the same name is a repeated one
-		_, repeated = yaml.YAMLToJSONStrict(document)
+		_, duplicateKey = yaml.YAMLToJSONStrict(document)
 	}
-	return encoded, repeated, err
+	return encoded, duplicateKey, err
 }
 
-// single returns the items of a List, and of all else the object itself.
-func single(object Object) ([]Object, error) {
+// flattenList returns the items of a List, and of all else the object itself.
+func flattenList(object Object) ([]Object, error) {
 	items, isList := object.Object["items"].([]any)
 	if !isList {
 		return []Object{object}, nil
@@ -202,7 +202,7 @@ func single(object Object) ([]Object, error) {
 		if !ok {
 			return nil, fmt.Errorf("items[%d] is not an object: correct or remove it", n)
 		}
-		found, err := single(Object{&unstructured.Unstructured{Object: content}, object.Origin, object.Repeated})
+		found, err := flattenList(Object{&unstructured.Unstructured{Object: content}, object.Origin, object.DuplicateKey})
 		if err != nil {
 			return nil, fmt.Errorf("items[%d].%w", n, err)
 		}
@@ -219,10 +219,10 @@ func (r *Result) add(object Object, chosen string) error {
 		r.Skipped = append(r.Skipped, object.String())
 		return nil
 	}
-	if object.Repeated != nil {
-		return fmt.Errorf("%s: %w", object.Origin, object.Repeated)
+	if object.DuplicateKey != nil {
+		return fmt.Errorf("%s: %w", object.Origin, object.DuplicateKey)
 	}
-	if err := object.Place(chosen); err != nil {
+	if err := object.EnforceNamespace(chosen); err != nil {
 		return err
 	}
 	// Neither render nor diff uses the status, and a newer operator may report fields that are unknown here.

@@ -17,13 +17,13 @@ import (
 
 // Fields completes paths of fields of the objects that the first argument names: an Application's children, or those that
 // which chooses; or TYPE/NAME.
-func Fields(f *cli.Factory, which func() []appobject.ID) cobra.CompletionFunc {
-	return fromTrees(f, which, (*fieldtree.Tree).Paths)
+func Fields(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
+	return fromTrees(f, selected, (*fieldtree.Tree).Paths)
 }
 
 // Managers completes names of managers of those objects.
-func Managers(f *cli.Factory, which func() []appobject.ID) cobra.CompletionFunc {
-	return fromTrees(f, which, func(tree *fieldtree.Tree) []string {
+func Managers(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
+	return fromTrees(f, selected, func(tree *fieldtree.Tree) []string {
 		names := make([]string, 0, len(tree.Entries))
 		for _, entry := range tree.Entries {
 			names = append(names, entry.Name)
@@ -32,12 +32,12 @@ func Managers(f *cli.Factory, which func() []appobject.ID) cobra.CompletionFunc 
 	})
 }
 
-func fromTrees(f *cli.Factory, which func() []appobject.ID, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
+func fromTrees(f *cli.Factory, selected func() []appobject.ID, candidates func(*fieldtree.Tree) []string) cobra.CompletionFunc {
 	return f.CompleteFrom(func(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 		if len(args) == 0 {
 			return nil, nil
 		}
-		objects, err := read(ctx, c, args[0], which())
+		objects, err := read(ctx, c, args[0], selected())
 		if err != nil {
 			return nil, err
 		}
@@ -50,7 +50,7 @@ func fromTrees(f *cli.Factory, which func() []appobject.ID, candidates func(*fie
 	})
 }
 
-func read(ctx context.Context, c *kube.Client, arg string, which []appobject.ID) ([]*unstructured.Unstructured, error) {
+func read(ctx context.Context, c *kube.Client, arg string, selected []appobject.ID) ([]*unstructured.Unstructured, error) {
 	if strings.Contains(arg, "/") {
 		reference, err := c.Resolve(arg)
 		if err != nil {
@@ -64,7 +64,7 @@ func read(ctx context.Context, c *kube.Client, arg string, which []appobject.ID)
 		return nil, err
 	}
 	var objects []*unstructured.Unstructured
-	for _, one := range which {
+	for _, one := range selected {
 		if object := s.Live(one); object != nil {
 			objects = append(objects, object)
 		}

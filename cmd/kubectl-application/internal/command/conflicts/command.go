@@ -60,7 +60,7 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 	o.input.AddFlags(cmd, "the manifests to apply")
 	cmd.Flags().StringVar(&o.manager, "field-manager", "", "The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
 	cli.CompleteNothing(cmd, "field-manager")
-	return cli.AnswersByExitCode(cmd)
+	return cli.UseDiffExitCodes(cmd)
 }
 
 func (o *options) validate(cmd *cobra.Command, args []string) error {

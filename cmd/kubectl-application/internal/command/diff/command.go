@@ -75,7 +75,7 @@ not be found out.`,
 	flags.BoolVar(&o.serverSide, serverSideFlag, false, "Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
 	cli.AddRedact(cmd, &o.redact)
 	cli.CompleteNothing(cmd, fieldManagerFlag)
-	return cli.AnswersByExitCode(cmd)
+	return cli.UseDiffExitCodes(cmd)
 }
 
 func (o *options) run(ctx context.Context, args []string) error {

@@ -35,7 +35,7 @@ the Application comes from Git or a chart.`,
 }
 
 func run(ctx context.Context, f *cli.Factory, name string) error {
-	if err := f.HoldContext(); err != nil {
+	if err := f.PinContext(); err != nil {
 		return err
 	}
 	c, err := f.Client()

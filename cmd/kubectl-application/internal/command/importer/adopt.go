@@ -44,7 +44,7 @@ func (b *batch) adoptAll(ctx context.Context) error {
 	if len(plans) == 0 {
 		return nil
 	}
-	b.saySteps(plans)
+	b.printSteps(plans)
 	writer, planOf := write.New(b.factory, plans[0].Client, b.WriteOptions), map[*write.Job]*plan{}
 	var deadline time.Time
 	flow := write.Flow{
@@ -67,10 +67,10 @@ func (b *batch) adoptAll(ctx context.Context) error {
 	if errors.Is(err, write.ErrCancelled) {
 		return err
 	}
-	b.sayToolSteps()
+	b.printToolSteps()
 	if unfinished := b.matching(func(p *plan) bool { return p.unfinished }); len(unfinished) > 0 {
-		b.say("Until the adoption is finished, a release can conflict with the former owners. To finish it, run:")
-		b.sayCommands(unfinished)
+		b.printLine("Until the adoption is finished, a release can conflict with the former owners. To finish it, run:")
+		b.printCommands(unfinished)
 	}
 	return err
 }
@@ -84,12 +84,12 @@ func (b *batch) createAll(ctx context.Context, writer *write.Writer, plans []*pl
 		p.unfinished = p.Err == nil
 	}
 	if slices.ContainsFunc(plans, func(p *plan) bool { return p.Exists }) {
-		b.say("Waiting for the operator...")
+		b.printLine("Waiting for the operator...")
 	}
 }
 
-// saySteps prints the steps that the user confirms.
-func (b *batch) saySteps(plans []*plan) {
+// printSteps prints the steps that the user confirms.
+func (b *batch) printSteps(plans []*plan) {
 	first := plans[0]
 	objects, owners := strings.Join(references(first.NeedConsent), " and "), words.Managers(first.FormerOwners)
 	applications := "Application " + first.Name + " in namespace " + first.Client.Namespace
@@ -97,22 +97,22 @@ func (b *batch) saySteps(plans []*plan) {
 		objects, owners = "the Deployments and their Services", "their former owners"
 		applications = "an Application for each Deployment that has none,"
 	}
-	b.say("Plan:")
+	b.printLine("Plan:")
 	if objects != "" {
-		b.say("- Annotate " + objects + " with " + v1alpha1.AnnotationAdopt + ".")
+		b.printLine("- Annotate " + objects + " with " + v1alpha1.AnnotationAdopt + ".")
 	}
 	if slices.ContainsFunc(plans, func(p *plan) bool { return !p.Exists }) {
 		step := fmt.Sprintf("- Create %s with the field manager %q.", applications, b.manager())
 		if b.fieldManager == "" {
 			step += " If another tool will apply the file, name it with --" + fieldManagerFlag + "."
 		}
-		b.say(step)
+		b.printLine(step)
 	}
-	b.say("- Wait up to " + b.timeout.String() + " for the operator to adopt the objects.")
+	b.printLine("- Wait up to " + b.timeout.String() + " for the operator to adopt the objects.")
 	if owners != "" {
-		b.say("- Take the imported fields from " + owners + ".")
+		b.printLine("- Take the imported fields from " + owners + ".")
 	}
-	b.say("- Remove the annotation " + v1alpha1.AnnotationAdopt + ".")
+	b.printLine("- Remove the annotation " + v1alpha1.AnnotationAdopt + ".")
 }
 
 // start gives consent and creates the Application.
@@ -125,8 +125,8 @@ func (b *batch) start(ctx context.Context, writer *write.Writer, p *plan) error 
 		p.Application, p.Exists, p.NeedConsent = created, true, nil
 	} else if len(p.NeedConsent) > 0 {
 		args := slices.Concat([]string{"annotate"}, references(p.NeedConsent), []string{v1alpha1.AnnotationAdopt + "-"})
-		b.say("The import of " + p.Reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
-		b.say("  " + b.factory.Target(p.Client.Namespace).Kubectl(args...))
+		b.printLine("The import of " + p.Reference() + " may have left its consent behind. Repeat the import, or withdraw the consent:")
+		b.printLine("  " + b.factory.Target(p.Client.Namespace).Kubectl(args...))
 	}
 	return err
 }
@@ -143,14 +143,14 @@ func (b *batch) finish(label string, p *plan, err error) {
 	}
 	switch {
 	case b.brief:
-		b.say(label + " " + p.Reference() + ": " + result)
+		b.printLine(label + " " + p.Reference() + ": " + result)
 	case p.Err == nil:
-		b.say(p.Reference() + ": " + result)
+		b.printLine(p.Reference() + ": " + result)
 	}
 }
 
-// sayToolSteps prints how to remove the objects from the source of each tool that tracks them.
-func (b *batch) sayToolSteps() {
+// printToolSteps prints how to remove the objects from the source of each tool that tracks them.
+func (b *batch) printToolSteps() {
 	for _, tool := range tools.All() {
 		var tracked []string
 		var plans []*plan
@@ -163,11 +163,11 @@ func (b *batch) sayToolSteps() {
 		if len(plans) == 0 {
 			continue
 		}
-		b.say(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
-		b.say(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
-		b.say("2. Replace them with the Application, and deploy again.")
-		b.say("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")
-		b.sayCommands(plans)
+		b.printLine(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
+		b.printLine(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
+		b.printLine("2. Replace them with the Application, and deploy again.")
+		b.printLine("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")
+		b.printCommands(plans)
 	}
 }
 

@@ -63,8 +63,8 @@ func TestDeploymentInAnotherNamespaceIsRejected(t *testing.T) {
 	if _, _, err := run(t, web, "--namespace=shop", "--filename=-"); err != nil {
 		t.Error(err)
 	}
-	there := strings.Replace(web, "metadata:\n", "metadata:\n  namespace: store\n", 1)
-	if stdout, _, err := run(t, there, "--namespace=shop", "--filename=-"); err == nil || !strings.Contains(err.Error(), `is in namespace "store"`) || stdout != "" {
+	elsewhere := strings.Replace(web, "metadata:\n", "metadata:\n  namespace: store\n", 1)
+	if stdout, _, err := run(t, elsewhere, "--namespace=shop", "--filename=-"); err == nil || !strings.Contains(err.Error(), `is in namespace "store"`) || stdout != "" {
 		t.Errorf("%v\n%s", err, stdout)
 	}
 }

@@ -56,9 +56,9 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 
 // add checks one object of a file, and adds it to the manifests.
 func (o *options) add(manifests *importing.Manifests, object manifest.Object) error {
-	misplaced := object.Place(o.factory.ChosenNamespace())
-	if object.Repeated != nil {
-		oneLine := strings.Join(strings.Fields(object.Repeated.Error()), " ")
+	misplaced := object.EnforceNamespace(o.factory.ChosenNamespace())
+	if object.DuplicateKey != nil {
+		oneLine := strings.Join(strings.Fields(object.DuplicateKey.Error()), " ")
 		fmt.Fprintf(o.factory.ErrOut, "Warning: %s: %s; the last one counts.\n", object.Origin, oneLine)
 	}
 	switch kind, deployment := object.GroupVersionKind(), appobject.Deployment.GroupVersionKind(); {

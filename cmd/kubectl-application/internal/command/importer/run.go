@@ -74,12 +74,12 @@ func (o *options) run(ctx context.Context, args []string) error {
 	return b.conclude()
 }
 
-// say prints one escaped line to standard error.
-func (b *batch) say(line string) { fmt.Fprintln(b.factory.ErrOut, printable.Text(line)) }
+// printLine prints one escaped line to standard error.
+func (b *batch) printLine(line string) { fmt.Fprintln(b.factory.ErrOut, printable.Text(line)) }
 
 // progress prints the line about the nth of several Deployments.
 func (b *batch) progress(p *plan, n, total int, text string) {
-	b.say(fmt.Sprintf("[%d/%d] %s: %s", n+1, total, p.Reference(), text))
+	b.printLine(fmt.Sprintf("[%d/%d] %s: %s", n+1, total, p.Reference(), text))
 }
 
 // show prints the Application to standard output, and the result of the dry run to standard error.
@@ -91,7 +91,7 @@ func (b *batch) show(p *plan, n, total int) error {
 		b.separator = "---\n"
 	}
 	if p.Warning != "" {
-		b.say("Warning: " + p.Reference() + ": " + p.Warning)
+		b.printLine("Warning: " + p.Reference() + ": " + p.Warning)
 	}
 	if b.brief {
 		b.progress(p, n, total, p.Summary())
@@ -100,24 +100,24 @@ func (b *batch) show(p *plan, n, total int) error {
 		fmt.Fprint(b.factory.ErrOut, p.Details())
 	}
 	if !b.brief && p.Refusal != nil && p.Err == nil {
-		b.say(p.Refusal.Error() + ".")
+		b.printLine(p.Refusal.Error() + ".")
 	}
 	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
 		for _, live := range p.Live {
 			for _, warning := range tools.Warnings(live) {
-				b.say(warning)
+				b.printLine(warning)
 			}
 		}
 	}
 	if !b.adopt && !b.brief && p.Err == nil && p.Refusal == nil && len(p.FormerOwners) > 0 {
-		b.say("The fields are also owned by " + words.Managers(p.FormerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
-		b.sayCommands(b.plans)
+		b.printLine("The fields are also owned by " + words.Managers(p.FormerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
+		b.printCommands(b.plans)
 	}
 	return nil
 }
 
-// sayCommands prints the command that adopts the planned Deployments, once for each namespace.
-func (b *batch) sayCommands(plans []*plan) {
+// printCommands prints the command that adopts the planned Deployments, once for each namespace.
+func (b *batch) printCommands(plans []*plan) {
 	var namespaces []string
 	names := map[string][]string{}
 	for _, p := range plans {
@@ -128,7 +128,7 @@ func (b *batch) sayCommands(plans []*plan) {
 		names[namespace] = append(names[namespace], p.Reference())
 	}
 	for _, namespace := range namespaces {
-		b.say("  " + b.factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})...))
+		b.printLine("  " + b.factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})...))
 	}
 }
 
@@ -156,7 +156,7 @@ func (b *batch) conclude() error {
 	if b.adopt {
 		result = fmt.Sprintf("%d adopted, %d pending", len(b.plans)-len(failed)-skipped-pending, pending)
 	}
-	b.say(fmt.Sprintf("Total: %d (%s, %d already adopted, %d failed)", len(b.plans), result, skipped, len(failed)))
+	b.printLine(fmt.Sprintf("Total: %d (%s, %d already adopted, %d failed)", len(b.plans), result, skipped, len(failed)))
 	if len(failed) > 0 {
 		return &cli.ExitError{Code: cli.ExitFailure}
 	}

@@ -111,15 +111,15 @@ func newCommand(o *options) *cobra.Command {
 	cli.AddSelector(command, &o.scope.Selector, "With --type, list the objects with these labels.")
 	cli.CompleteNothing(command, "type")
 
-	which := func() []appobject.ID {
+	selected := func() []appobject.ID {
 		if o.object != "" {
 			return []appobject.ID{o.object}
 		}
 		return appobject.Children
 	}
 	utilruntime.Must(command.RegisterFlagCompletionFunc("object", cli.CompleteObjects))
-	utilruntime.Must(command.RegisterFlagCompletionFunc("manager", suggest.Managers(o.factory, which)))
-	utilruntime.Must(command.RegisterFlagCompletionFunc("field", suggest.Fields(o.factory, which)))
+	utilruntime.Must(command.RegisterFlagCompletionFunc("manager", suggest.Managers(o.factory, selected)))
+	utilruntime.Must(command.RegisterFlagCompletionFunc("field", suggest.Fields(o.factory, selected)))
 	return command
 }
 
@@ -152,15 +152,15 @@ func (o *options) run(ctx context.Context, args []string) error {
 	case len(o.types) > 0:
 		return o.listData(ctx)
 	}
-	subjects, unread := o.subjects(ctx, args)
-	if len(subjects) == 0 && unread != nil {
-		return unread
+	subjects, readErr := o.subjects(ctx, args)
+	if len(subjects) == 0 && readErr != nil {
+		return readErr
 	}
 	subjects, err := o.filter.Apply(subjects)
 	if err == nil {
 		err = o.write(ctx, subjects)
 	}
-	return errors.Join(err, unread)
+	return errors.Join(err, readErr)
 }
 
 func (o *options) write(ctx context.Context, subjects []*owners.Subject) error {

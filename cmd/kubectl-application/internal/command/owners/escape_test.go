@@ -39,7 +39,7 @@ func hostile(t *testing.T, text string) string {
 	return string(file)
 }
 
-func expectOwners(t *testing.T, text string) {
+func expectEscapedOutput(t *testing.T, text string) {
 	t.Helper()
 	text = strings.ToValidUTF8(text, "?")
 	for _, output := range []string{"", outputYAML, outputJSON, outputHTML} {
@@ -89,7 +89,7 @@ var hostileTexts = []string{
 
 func TestOwnersOutputIsEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
-		expectOwners(t, text)
+		expectEscapedOutput(t, text)
 	}
 	for _, text := range hostileTexts {
 		for _, flag := range []string{"--manager=", "--field=."} {
@@ -107,7 +107,7 @@ func FuzzOwners(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if len(text) < 80 {
-			expectOwners(t, text)
+			expectEscapedOutput(t, text)
 		}
 	})
 }

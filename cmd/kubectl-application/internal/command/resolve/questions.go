@@ -26,7 +26,7 @@ type decisions struct {
 	keep, take *children.Selection
 }
 
-var errNoAnswer = errors.New("nothing was changed, since not all questions were answered; without questions: kubectl application take, or keep")
+var errUnanswered = errors.New("nothing was changed, since not all questions were answered; without questions: kubectl application take, or keep")
 
 // plan asks once. When objects have changed, it is called again.
 func (d *decisions) plan(ctx context.Context, c *kube.Client, s *state.State) ([]*claims.Change, error) {
@@ -49,20 +49,20 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 		return err
 	}
 	d.keep, d.take = &children.Selection{Fields: map[appobject.ID][]string{}}, &children.Selection{Fields: map[appobject.ID][]string{}}
-	always, questions := "", together(conflicting)
-	for i, asked := range questions {
-		answer := always
-		if answer == "" {
-			if answer, err = d.answer(ctx, asked, fmt.Sprintf("%d of %d", i+1, len(questions))); err != nil {
+	always, questions := "", groupByDesiredField(conflicting)
+	for i, group := range questions {
+		choice := always
+		if choice == "" {
+			if choice, err = d.prompt(ctx, group, fmt.Sprintf("%d of %d", i+1, len(questions))); err != nil {
 				return err
 			}
-			if answer != strings.ToLower(answer) {
-				always = strings.ToLower(answer)
-				answer = always
+			if choice != strings.ToLower(choice) {
+				always = strings.ToLower(choice)
+				choice = always
 			}
 		}
-		object, field := asked[0].Object, wanted(&asked[0])
-		switch answer {
+		object, field := group[0].Object, desiredField(&group[0])
+		switch choice {
 		case "k":
 			d.keep.Fields[object] = append(d.keep.Fields[object], field)
 		case "t":
@@ -72,16 +72,16 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 	return nil
 }
 
-// wanted returns the field of the Application that a conflict is about.
-func wanted(c *conflicts.Conflict) string { return cmp.Or(c.Excludes, c.Field) }
+// desiredField returns the field of the Application that a conflict is about.
+func desiredField(c *conflicts.Conflict) string { return cmp.Or(c.Excludes, c.Field) }
 
-// together groups conflicts by desired field: live fields that exclude the same one can only be taken or kept together.
-func together(conflicting []conflicts.Conflict) [][]conflicts.Conflict {
+// groupByDesiredField groups conflicts by desired field: live fields that exclude the same one can only be taken or kept together.
+func groupByDesiredField(conflicting []conflicts.Conflict) [][]conflicts.Conflict {
 	var all [][]conflicts.Conflict
 	for i := range conflicting {
 		c := &conflicting[i]
 		at := slices.IndexFunc(all, func(others []conflicts.Conflict) bool {
-			return others[0].Object == c.Object && wanted(&others[0]) == wanted(c)
+			return others[0].Object == c.Object && desiredField(&others[0]) == desiredField(c)
 		})
 		if at < 0 {
 			at, all = len(all), append(all, nil)
@@ -91,29 +91,29 @@ func together(conflicting []conflicts.Conflict) [][]conflicts.Conflict {
 	return all
 }
 
-// answer puts a question until it is answered by one of the letters.
-func (d *decisions) answer(ctx context.Context, asked []conflicts.Conflict, which string) (string, error) {
+// prompt puts a question until it is answered by one of the letters.
+func (d *decisions) prompt(ctx context.Context, group []conflicts.Conflict, position string) (string, error) {
 	if d.redact {
-		conflicts.Redact(asked)
+		conflicts.Redact(group)
 	}
-	out, terminal := d.factory.Dialogue()
-	fmt.Fprintf(out, "\n%s\n", which)
-	if err := table.Write(out, terminal, conflictview.Rows(asked, time.Now(), conflictview.FromObject)...); err != nil {
+	out, terminal := d.factory.PromptWriter()
+	fmt.Fprintf(out, "\n%s\n", position)
+	if err := table.Write(out, terminal, conflictview.Rows(group, time.Now(), conflictview.FromObject)...); err != nil {
 		return "", err
 	}
-	for _, owner := range asked[0].Owners {
+	for _, owner := range group[0].Owners {
 		if advice := owner.Advice(); advice != "" {
 			fmt.Fprintln(out, advice)
 		}
 	}
 	for {
 		fmt.Fprint(out, "[k]eep the live value, [t]ake the field, or [s]kip? A capital letter applies to all that remain. ")
-		line, err := d.factory.Answer(ctx)
+		line, err := d.factory.ReadLine(ctx)
 		if slices.Contains([]string{"k", "t", "s", "K", "T", "S"}, line) {
 			return line, nil
 		}
 		if err != nil {
-			return "", errNoAnswer
+			return "", errUnanswered
 		}
 	}
 }

@@ -17,13 +17,13 @@ import (
 )
 
 func TestQuestionWarnsOfAutoscaler(t *testing.T) {
-	var out, asked bytes.Buffer
-	o := &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("s\n"), Out: &out, ErrOut: &asked})}
+	var out, prompts bytes.Buffer
+	o := &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("s\n"), Out: &out, ErrOut: &prompts})}
 	if err := (&decisions{options: o}).ask(t.Context(), childtest.StateOf(t, childtest.Scaled(t, managedfields.Autoscaler.Name))); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(asked.String(), "\n"+words.Rescales+"\n[k]eep") {
-		t.Errorf("resolve does not warn:\n%s", asked.String())
+	if !strings.Contains(prompts.String(), "\n"+words.Rescales+"\n[k]eep") {
+		t.Errorf("resolve does not warn:\n%s", prompts.String())
 	}
 }
 
@@ -31,17 +31,17 @@ func TestQuestionWarnsOfAutoscaler(t *testing.T) {
 func TestFieldsThatBlockOneDesiredFieldShareAQuestion(t *testing.T) {
 	child := childtest.New(t).Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
 		Child("{image: ours, replicas: 3, livenessProbe: {exec: {command: [x]}}}")
-	var asked bytes.Buffer
-	d := &decisions{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("t\ns\n"), Out: &asked, ErrOut: &asked})}}
+	var prompts bytes.Buffer
+	d := &decisions{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("t\ns\n"), Out: &prompts, ErrOut: &prompts})}}
 	if err := d.ask(t.Context(), childtest.StateOf(t, child)); err != nil {
-		t.Fatalf("%v:\n%s", err, asked.String())
+		t.Fatalf("%v:\n%s", err, prompts.String())
 	}
-	is(t, "the list of fields to take", strings.Join(d.take.Fields[appobject.Deployment], " "), childtest.Container+".livenessProbe.exec")
-	is(t, "the number of questions", fmt.Sprint(strings.Count(asked.String(), "[k]eep")), "1")
-	is(t, "the number of shown fields", fmt.Sprint(strings.Count(asked.String(), ".httpGet.")), "2")
+	expectEqual(t, "the list of fields to take", strings.Join(d.take.Fields[appobject.Deployment], " "), childtest.Container+".livenessProbe.exec")
+	expectEqual(t, "the number of questions", fmt.Sprint(strings.Count(prompts.String(), "[k]eep")), "1")
+	expectEqual(t, "the number of shown fields", fmt.Sprint(strings.Count(prompts.String(), ".httpGet.")), "2")
 }
 
-func is(t *testing.T, name, got, want string) {
+func expectEqual(t *testing.T, name, got, want string) {
 	t.Helper()
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("%s differs (-want +got):\n%s", name, diff)

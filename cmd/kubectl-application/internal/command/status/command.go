@@ -38,7 +38,7 @@ type options struct{ cli.ReportOptions }
 // NewCommand returns the command.
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{cli.ReportOptions{Factory: f, Formats: statusview.Formats, ShowsPods: func(args []string) bool { return len(args) > 0 }}}
-	return cli.AnswersByExitCode(o.Bind(&cobra.Command{
+	return cli.UseDiffExitCodes(o.Bind(&cobra.Command{
 		Use:     "status [NAME]",
 		Short:   "Show the state of an Application, and what to do next",
 		Long:    long,

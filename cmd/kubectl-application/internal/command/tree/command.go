@@ -57,9 +57,9 @@ func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []stri
 	state.ReadEndpoints(ctx, c, all...)
 	roots := make([]tree.Row, 0, len(all))
 	for _, found := range all {
-		contested, contestedErr := conflicts.Of(found)
-		err = errors.Join(err, contestedErr)
-		root := tree.Of(found, contested)
+		conflicting, conflictsErr := conflicts.Of(found)
+		err = errors.Join(err, conflictsErr)
+		root := tree.Of(found, conflicting)
 		if o.AllNamespaces {
 			root.Name += " in " + found.App.Namespace
 		}

@@ -18,7 +18,7 @@ import (
 
 // TestPodChangesReloadOnlyPagesThatShowPods: a pod's change is looked at where pods are shown, and not in the list of Applications.
 func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
-	for path, shows := range map[string]bool{"/SECRET/": false, "/SECRET/shop/web": true} {
+	for path, showsPods := range map[string]bool{"/SECRET/": false, "/SECRET/shop/web": true} {
 		t.Run(path, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s, cluster := newServer(t, &atomic.Bool{})
@@ -33,11 +33,11 @@ func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 						return c.List(ctx, list, options...)
 					},
 					Watch: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
-						begun, err := c.Watch(ctx, list, options...)
+						watcher, err := c.Watch(ctx, list, options...)
 						if err == nil {
-							context.AfterFunc(ctx, begun.Stop)
+							context.AfterFunc(ctx, watcher.Stop)
 						}
-						return begun, err
+						return watcher, err
 					},
 				})
 				request := httptest.NewRequestWithContext(t.Context(), http.MethodGet, path, nil)
@@ -50,7 +50,7 @@ func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 					t.Fatal(err)
 				}
 				time.Sleep(time.Minute)
-				if before == 0 || (reads.Load() > before) != shows {
+				if before == 0 || (reads.Load() > before) != showsPods {
 					t.Errorf("%d reads before a pod's change, %d after it", before, reads.Load())
 				}
 			})

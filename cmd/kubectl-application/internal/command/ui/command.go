@@ -42,7 +42,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: f.CompleteNames,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := f.HoldContext(); err != nil {
+			if err := f.PinContext(); err != nil {
 				return err
 			}
 			c, err := f.Client()

@@ -35,16 +35,16 @@ type server struct {
 func (s *server) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /{token}/{$}", func(w http.ResponseWriter, r *http.Request) {
-		there := s.client
+		scoped := s.client
 		if s.scope.AllNamespaces {
-			there = there.In("")
+			scoped = scoped.In("")
 		}
-		s.answer(w, r, there, &state.Kinds{}, s.list)
+		s.respond(w, r, scoped, &state.Kinds{}, s.list)
 	})
 	mux.HandleFunc("GET /{token}/{namespace}/{name}", func(w http.ResponseWriter, r *http.Request) {
-		there := s.client.In(r.PathValue("namespace"))
-		s.answer(w, r, there, &state.Kinds{Details: true}, func(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
-			return s.application(ctx, there, r.PathValue("name"), kinds)
+		scoped := s.client.In(r.PathValue("namespace"))
+		s.respond(w, r, scoped, &state.Kinds{Details: true}, func(ctx context.Context, kinds *state.Kinds) (page.Page, error) {
+			return s.application(ctx, scoped, r.PathValue("name"), kinds)
 		})
 	})
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -72,14 +72,14 @@ func hostOf(r *http.Request) string {
 // reader reads the content of a page, and adds the kinds that it shows.
 type reader func(context.Context, *state.Kinds) (page.Page, error)
 
-// answer sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
-func (s *server) answer(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
+// respond sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
+func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
 		return
 	}
 	if r.Header.Get("Accept") == "text/event-stream" {
-		s.follow(w, r, c, kinds, read)
+		s.streamUpdates(w, r, c, kinds, read)
 		return
 	}
 	p, err := read(r.Context(), kinds)
@@ -106,8 +106,8 @@ func codeOf(p page.Page, err error) int {
 	return http.StatusBadGateway
 }
 
-// follow sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
-func (s *server) follow(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
+// streamUpdates sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
+func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	var last page.Page
 	var sent []byte

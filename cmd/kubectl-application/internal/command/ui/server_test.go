@@ -97,9 +97,9 @@ func TestServerRejectsWrongTokensHostsAndMethods(t *testing.T) {
 func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	down := &atomic.Bool{}
 	s, cluster := newServer(t, down)
-	there := httptest.NewServer(s.handler())
-	defer there.Close()
-	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, there.URL+"/SECRET/", nil)
+	httpServer := httptest.NewServer(s.handler())
+	defer httpServer.Close()
+	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, httpServer.URL+"/SECRET/", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -110,7 +110,7 @@ func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	}
 	defer response.Body.Close()
 	events := bufio.NewReader(response.Body)
-	expect := func(image string, trouble bool) {
+	expect := func(image string, wantError bool) {
 		t.Helper()
 		for {
 			line, err := events.ReadString('\n')
@@ -119,7 +119,7 @@ func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 			}
 			var content string
 			if data, is := strings.CutPrefix(line, "data: "); is && json.Unmarshal([]byte(data), &content) == nil &&
-				strings.Contains(content, image) && strings.Contains(content, "connection refused") == trouble {
+				strings.Contains(content, image) && strings.Contains(content, "connection refused") == wantError {
 				return
 			}
 		}

@@ -50,11 +50,11 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&check, "check", false, "Exit with 1 if something would be lost.")
-	return cli.AnswersByExitCode(cmd)
+	return cli.UseDiffExitCodes(cmd)
 }
 
 func run(ctx context.Context, f *cli.Factory, check bool) error {
-	if err := f.HoldContext(); err != nil {
+	if err := f.PinContext(); err != nil {
 		return err
 	}
 	c, err := f.Client()

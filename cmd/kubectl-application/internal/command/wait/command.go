@@ -62,7 +62,7 @@ the current generation is ignored.`,
 	cmd.Flags().DurationVar(&o.timeout, "timeout", defaultTimeout, "How long to wait for all Applications. 0 checks once.")
 	cmd.Flags().BoolVar(&o.allowYielded, "allow-yielded", false, "Accept an image that conflictPolicy Yield leaves to another field manager.")
 	cmd.Flags().BoolVar(&o.allowUnreachable, "allow-unreachable", false, "Do not wait for the condition Reachable, for instance for the address of a load balancer.")
-	return cli.AnswersByExitCode(cmd)
+	return cli.UseDiffExitCodes(cmd)
 }
 
 func (o *options) run(ctx context.Context, names []string) error {
@@ -101,7 +101,7 @@ func (w *waiter) addFile(c *kube.Client, file string) error {
 		if object.GroupVersionKind().GroupKind() != appobject.Application.GroupVersionKind().GroupKind() {
 			continue
 		}
-		if err := object.Place(w.factory.ChosenNamespace()); err != nil {
+		if err := object.EnforceNamespace(w.factory.ChosenNamespace()); err != nil {
 			return err
 		}
 		if object.GetName() == "" {

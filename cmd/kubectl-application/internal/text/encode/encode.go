@@ -40,8 +40,8 @@ func JSON(content any) ([]byte, error) {
 	return []byte(EscapeJSON(b.String())), nil
 }
 
-// text matches a string of JSON, and the colon after a key.
-var text = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
+// jsonString matches a string of JSON, and the colon after a key.
+var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
 
 // NeedsQuotes reports whether the YAML encoder cannot be trusted with a text. It escapes only a part of what cannot be seen, and leaves
 // "<<" without quotes, which is read as a merge of maps.
@@ -65,13 +65,13 @@ func YAML(content any) ([]byte, error) {
 		if err := json.Unmarshal(quoted, &s); err != nil || !NeedsQuotes(s) {
 			return quoted
 		}
-		standIn := fmt.Sprintf("%s-%08d-", mark, len(pairs)/2)
+		placeholder := fmt.Sprintf("%s-%08d-", mark, len(pairs)/2)
 		literal := EscapeYAML(string(quoted))
-		standIn += strings.Repeat("x", max(0, len(literal)-len(standIn)))
-		pairs = append(pairs, standIn, literal)
-		return []byte(`"` + standIn + `"`)
+		placeholder += strings.Repeat("x", max(0, len(literal)-len(placeholder)))
+		pairs = append(pairs, placeholder, literal)
+		return []byte(`"` + placeholder + `"`)
 	}
-	encoded = text.ReplaceAllFunc(encoded, func(match []byte) []byte {
+	encoded = jsonString.ReplaceAllFunc(encoded, func(match []byte) []byte {
 		if key, isKey := bytes.CutSuffix(match, []byte(":")); isKey {
 			// The JSON is read as YAML, which allows a key of more than 1,024 characters only after a question mark.
 			return fmt.Appendf(nil, "? %s :", replace(key))

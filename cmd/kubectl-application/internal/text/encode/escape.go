@@ -23,7 +23,7 @@ func EscapeYAML(document string) string {
 	return escapeJSON(document, func(r rune) string { return fmt.Sprintf(`\U%08x`, r) })
 }
 
-func escapeJSON(document string, beyond func(rune) string) string {
+func escapeJSON(document string, escapeSupplementary func(rune) string) string {
 	if Lines(document) == document {
 		return document
 	}
@@ -33,7 +33,7 @@ func escapeJSON(document string, beyond func(rune) string) string {
 		case r == '\n' || r == '\t' || unicode.IsPrint(r):
 			b.WriteRune(r)
 		case r > 0xffff:
-			b.WriteString(beyond(r))
+			b.WriteString(escapeSupplementary(r))
 		default:
 			fmt.Fprintf(&b, `\u%04x`, r)
 		}

@@ -83,14 +83,14 @@ func Value(at fieldpath.Path, value any) any {
 }
 
 // Text renders what a field holds as JSON on one line, and none as nothing. What is secret in it is hidden if that is asked for.
-func Text(hide bool, at fieldpath.Path, value any, nothing string) string {
+func Text(hide bool, at fieldpath.Path, value any, ifNil string) string {
 	if hide && value != nil && Hides(at) {
 		return Hidden
 	}
 	if hide {
 		value = Value(at, value)
 	}
-	return words.Value(value, nothing)
+	return words.Value(value, ifNil)
 }
 
 // Pair is Object for two states of one object: what differs between them is marked.
@@ -112,16 +112,16 @@ func Pair(before, after *unstructured.Unstructured) (*unstructured.Unstructured,
 }
 
 // walk puts something in place of every secret field.
-func walk(kind string, content any, at fieldpath.Path, instead func(fieldpath.Path) string) {
+func walk(kind string, content any, at fieldpath.Path, replacement func(fieldpath.Path) string) {
 	switch content := content.(type) {
 	case map[string]any:
 		for name, child := range content {
 			path := append(at.Copy(), fieldpath.FieldNameElement(name))
 			if isScalar(child) && HidesIn(kind, path) {
-				content[name] = instead(path)
+				content[name] = replacement(path)
 				continue
 			}
-			walk(kind, child, path, instead)
+			walk(kind, child, path, replacement)
 		}
 	case []any:
 		for n, child := range content {
@@ -134,10 +134,10 @@ func walk(kind string, content any, at fieldpath.Path, instead func(fieldpath.Pa
 			}
 			path := append(at.Copy(), element)
 			if isScalar(child) && HidesIn(kind, path) {
-				content[n] = instead(path)
+				content[n] = replacement(path)
 				continue
 			}
-			walk(kind, child, path, instead)
+			walk(kind, child, path, replacement)
 		}
 	}
 }

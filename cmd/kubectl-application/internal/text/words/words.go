@@ -61,9 +61,9 @@ func Count(n int, noun string) string {
 func Path(path fieldpath.Path) string { return printable.Text(path.String()) }
 
 // Value renders a value as JSON on one line, and none as nothing.
-func Value(value any, nothing string) string {
+func Value(value any, ifNil string) string {
 	if value == nil {
-		return nothing
+		return ifNil
 	}
 	var b strings.Builder
 	encoder := json.NewEncoder(&b)

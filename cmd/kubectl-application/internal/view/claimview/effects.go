@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// prospect names the conflicts or the pause that remain after the whole plan, if there are any.
-func (p Printer) prospect(plan *claims.Plan, change *claims.Change) string {
+// remainingObstacles names the conflicts or the pause that remain after the whole plan, if there are any.
+func (p Printer) remainingObstacles(plan *claims.Plan, change *claims.Change) string {
 	app := change.Child.App
 	if app.Spec.Paused {
 		return "The Application is paused: the operator applies its values once spec.paused is false.\n"

@@ -18,8 +18,8 @@ import (
 
 const attributes = ".spec.template.spec.volumes[name=\"data\"].csi.volumeAttributes"
 
-// attributed is the spec of a Deployment with a key and a value that may be anything.
-func attributed(t *testing.T, key, value string) string {
+// specWithAttribute is the spec of a Deployment with a key and a value that may be anything.
+func specWithAttribute(t *testing.T, key, value string) string {
 	t.Helper()
 	encoded, err := json.Marshal(map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
 		map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{key: value}}},
@@ -39,14 +39,14 @@ func chooseContext(t *testing.T, f *cli.Factory, name string) {
 	}
 }
 
-func expectTransfer(t *testing.T, text string) {
+func expectEscapedOutput(t *testing.T, text string) {
 	t.Helper()
 	text = strings.ToValidUTF8(text, "?")
 	key := "key" + text
-	spec := "{image: ours, deployment: {spec: " + attributed(t, key, "ours"+text) + "}}"
+	spec := "{image: ours, deployment: {spec: " + specWithAttribute(t, key, "ours"+text) + "}}"
 	w := childtest.New(t)
 	w.Reconcile(spec)
-	w.Overwrite("rival"+text, "spec: "+attributed(t, key, "theirs"+text))
+	w.Overwrite("rival"+text, "spec: "+specWithAttribute(t, key, "theirs"+text))
 	child := w.Child(spec)
 	var out bytes.Buffer
 	streams := genericiooptions.IOStreams{Out: &out, ErrOut: &out}
@@ -78,14 +78,14 @@ func expectTransfer(t *testing.T, text string) {
 	}
 	show("context"+text, release)
 	for _, field := range []string{attributes + ".no" + text, attributes, "." + text, text, attributes + "." + key} {
-		for _, refused := range []func() (*claims.Change, error){
+		for _, invalid := range []func() (*claims.Change, error){
 			func() (*claims.Change, error) { return claims.Take(child, childtest.Select([]string{field}...)) },
 			func() (*claims.Change, error) { return claims.Release(child, []string{field}, nil) },
 			func() (*claims.Change, error) {
 				return claims.Release(child, []string{field}, &claims.Recipient{Name: text})
 			},
 		} {
-			if _, err := refused(); errors.As(err, new(*claims.RefusalError)) && !encode.IsText(err.Error()) {
+			if _, err := invalid(); errors.As(err, new(*claims.RefusalError)) && !encode.IsText(err.Error()) {
 				t.Errorf("the error for %q has unprintable characters: %q", field, err)
 			}
 		}
@@ -96,7 +96,7 @@ var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", 
 
 func TestClaimPreviewsAreEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
-		expectTransfer(t, text)
+		expectEscapedOutput(t, text)
 	}
 }
 
@@ -106,7 +106,7 @@ func FuzzNothingRaw(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if len(text) < 30 {
-			expectTransfer(t, text)
+			expectEscapedOutput(t, text)
 		}
 	})
 }

@@ -55,11 +55,11 @@ func (p Printer) next(plan *claims.Plan, change *claims.Change) {
 		return
 	}
 	for i := range change.Fields {
-		p.nextOfRelease(plan, change, &change.Fields[i])
+		p.nextOfGive(plan, change, &change.Fields[i])
 	}
 }
 
-func (p Printer) nextOfRelease(plan *claims.Plan, change *claims.Change, field *claims.FieldChange) {
+func (p Printer) nextOfGive(plan *claims.Plan, change *claims.Change, field *claims.FieldChange) {
 	out, child := p.Factory.Out, change.Child
 	if !child.Intent.Fields().Has(field.Path) {
 		fmt.Fprintf(out, "The operator has no claim on %s any more, and its value stays.\n", words.Path(field.Path))

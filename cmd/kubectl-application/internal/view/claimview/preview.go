@@ -54,7 +54,7 @@ func (p Printer) PreviewChange(plan *claims.Plan, change *claims.Change) {
 		p.previewKept(&b, change)
 	}
 	if change.Verb == claims.VerbTake && change.Child.Intent != nil {
-		b.WriteString(p.prospect(plan, change))
+		b.WriteString(p.remainingObstacles(plan, change))
 	}
 	fmt.Fprint(p.Factory.Out, b.String())
 }
@@ -108,7 +108,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 			}
 		}
 	}
-	fmt.Fprintf(b, "  owner: %s\n  value: %s\n", becomes(before, after), becomes(live, then))
+	fmt.Fprintf(b, "  owner: %s\n  value: %s\n", describeChange(before, after), describeChange(live, then))
 	if change.Verb == claims.VerbTake && slices.Contains(field.From, managedfields.Autoscaler) {
 		fmt.Fprintf(b, "  %s\n", words.Rescales)
 	}
@@ -129,7 +129,7 @@ func previewBeside(b *strings.Builder, change *claims.Change, fields []claims.Fi
 	}
 }
 
-func becomes(before, after string) string {
+func describeChange(before, after string) string {
 	if after == "" || before == after {
 		return before + " (stays)"
 	}

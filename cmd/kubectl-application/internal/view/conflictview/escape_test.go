@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// attributed is a Deployment in which the value of a key of a map is contested.
-func attributed(key, ours, theirs, manager string) conflictstest.Scenario {
+// attributeConflict is a Deployment in which the value of a key of a map is contested.
+func attributeConflict(key, ours, theirs, manager string) conflictstest.Scenario {
 	config := func(value string) string {
 		encoded, _ := encode.YAML(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
 			map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{key: value}}},
@@ -29,8 +29,8 @@ func attributed(key, ours, theirs, manager string) conflictstest.Scenario {
 	}
 }
 
-// block returns what is to be pasted of the text that is printed: all between a title and the next empty line.
-func block(t *testing.T, printed string) string {
+// commandBlock returns what is to be pasted of the text that is printed: all between a title and the next empty line.
+func commandBlock(t *testing.T, printed string) string {
 	t.Helper()
 	var lines []string
 	inside := false
@@ -51,7 +51,7 @@ func block(t *testing.T, printed string) string {
 }
 
 // paste runs a block in a shell that has no command but kubectl, and returns the arguments of each call.
-func paste(t *testing.T, block string) [][]string {
+func paste(t *testing.T, commandBlock string) [][]string {
 	t.Helper()
 	sh, err := exec.LookPath("sh")
 	if err != nil {
@@ -62,11 +62,11 @@ func paste(t *testing.T, block string) [][]string {
 	if err := os.WriteFile(filepath.Join(folder, "kubectl"), []byte(script), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	for _, args := range [][]string{{"-n", "-c", block}, {"-c", block}} {
+	for _, args := range [][]string{{"-n", "-c", commandBlock}, {"-c", commandBlock}} {
 		command := exec.CommandContext(t.Context(), sh, args...)
 		command.Dir, command.Env = folder, []string{"PATH=" + folder}
 		if output, err := command.CombinedOutput(); err != nil || len(output) > 0 {
-			t.Errorf("sh %s: %v: %s\n%s", args[0], err, output, block)
+			t.Errorf("sh %s: %v: %s\n%s", args[0], err, output, commandBlock)
 		}
 	}
 	if left, err := os.ReadDir(folder); err != nil || len(left) > 2 {
@@ -85,11 +85,11 @@ func paste(t *testing.T, block string) [][]string {
 
 func TestMapKeysCannotInjectShellCommands(t *testing.T) {
 	for _, key := range []string{"k\n>ran\n#", "k\nkubectl delete ns prod", "k\r>ran", "\u2028>ran", "'\n>ran\n'", "$(>ran)`>ran`", "k\u202e", "\x1b[2J"} {
-		found := conflictstest.Find(t, "", attributed(key, "ours", "theirs\n>ran", "rival\n>ran"))
+		found := conflictstest.Find(t, "", attributeConflict(key, "ours", "theirs\n>ran", "rival\n>ran"))
 		if len(found.Conflicts) != 1 {
 			t.Fatalf("%q: found %d conflicts", key, len(found.Conflicts))
 		}
-		commands := block(t, render(t, found, Wide))
+		commands := commandBlock(t, render(t, found, Wide))
 		for _, r := range found.Conflicts[0].Resolutions {
 			commands += strings.Join(r.Commands, "\n") + "\n"
 		}
@@ -109,7 +109,7 @@ func TestMapKeysCannotInjectShellCommands(t *testing.T) {
 
 func TestConflictOutputIsEscaped(t *testing.T) {
 	const odd = "\x1b]0;x\a\u009b2J\u202e\r\n\t\u200b"
-	found := conflictstest.Find(t, "", attributed("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
+	found := conflictstest.Find(t, "", attributeConflict("key"+odd, "ours"+odd, "theirs"+odd, "rival"+odd))
 	found.Conflicts[0].Owners[0].Subresource = odd
 	for _, format := range []string{Wide, Table, JSON, YAML} {
 		printed := render(t, found, format)
@@ -134,14 +134,14 @@ func FuzzPrinted(f *testing.F) {
 		if key == "" || ours == theirs || manager == "" || len(key)+len(ours)+len(theirs)+len(manager) > 120 {
 			return
 		}
-		found := conflictstest.Find(t, "", attributed(key, ours, theirs, manager))
+		found := conflictstest.Find(t, "", attributeConflict(key, ours, theirs, manager))
 		for _, format := range []string{Wide, Table, JSON, YAML} {
 			printed := render(t, found, format)
 			if shown := encode.Lines(printed); shown != printed {
 				t.Errorf("%s: the output has unprintable characters:\n%s", format, shown)
 			}
 			if format == Wide && len(found.Conflicts) > 0 {
-				paste(t, block(t, printed))
+				paste(t, commandBlock(t, printed))
 			}
 		}
 	})

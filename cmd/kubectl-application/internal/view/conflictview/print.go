@@ -98,9 +98,9 @@ func Rows(all []conflicts.Conflict, now time.Time, from Column) [][]table.Cell {
 	rows := [][]table.Cell{table.Row("NAMESPACE", "APPLICATION", "OBJECT", "FIELD", "WANTED", "LIVE", "OWNER", "SINCE")[from:]}
 	for i := range all {
 		c := &all[i]
-		wanted, live := Values(c)
+		desired, live := Values(c)
 		for _, owner := range c.Owners {
-			row := table.Row(c.Namespace, c.Application, c.Reference(), c.Field, wanted, live, Owner(owner), age(owner, now))
+			row := table.Row(c.Namespace, c.Application, c.Reference(), c.Field, desired, live, Owner(owner), age(owner, now))
 			row[3].Tail = true
 			row[4].Colour, row[5].Colour = cli.Green, cli.Red
 			rows = append(rows, row[from:])

@@ -58,11 +58,11 @@ func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 // TestRedactHidesValuesInEveryFormat searches for the values in everything that may be printed.
 func TestRedactHidesValuesInEveryFormat(t *testing.T) {
 	for _, name := range []string{"env", "partial", "source-for-value"} {
-		t.Run(name, func(t *testing.T) { hidesEverything(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
+		t.Run(name, func(t *testing.T) { expectRedacted(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
 	}
 }
 
-func hidesEverything(t *testing.T, found conflicts.Contested) {
+func expectRedacted(t *testing.T, found conflicts.Contested) {
 	t.Helper()
 	conflicts.Redact(found.Conflicts)
 	for _, format := range []string{Wide, Table, JSON, YAML} {

@@ -14,9 +14,9 @@ import (
 )
 
 // Values renders the desired and the live value. Two long values start shortly before their first difference.
-func Values(c *conflicts.Conflict) (wanted, live string) {
-	wanted, live = desired(c), shown(c.Live)
-	a, b := []rune(wanted), []rune(live)
+func Values(c *conflicts.Conflict) (desired, live string) {
+	desired, live = formatDesired(c), formatValue(c.Live)
+	a, b := []rune(desired), []rune(live)
 	same := 0
 	for same < len(a) && same < len(b) && a[same] == b[same] {
 		same++
@@ -25,11 +25,11 @@ func Values(c *conflicts.Conflict) (wanted, live string) {
 	if same > maxValue/2 && max(len(a), len(b)) > maxValue {
 		from = same - maxValue/4
 	}
-	return cut(wanted, from), cut(live, from)
+	return cut(desired, from), cut(live, from)
 }
 
-// desired renders the desired value. The plugin cannot compute the desired status.
-func desired(c *conflicts.Conflict) string {
+// formatDesired renders the desired value. The plugin cannot compute the desired status.
+func formatDesired(c *conflicts.Conflict) string {
 	if c.Leftover {
 		return "<removed>"
 	}
@@ -39,16 +39,16 @@ func desired(c *conflicts.Conflict) string {
 	if c.Wanted == nil && c.Live == nil {
 		return "<unknown>"
 	}
-	return shown(c.Wanted)
+	return formatValue(c.Wanted)
 }
 
 // maxValue is how much of a value a table shows.
 const maxValue = 40
 
-// shown renders a value for people: text as it is, all else as JSON.
-func shown(value any) string {
+// formatValue renders a value for people: text as it is, all else as JSON.
+func formatValue(value any) string {
 	if text, isText := value.(string); isText {
-		return orQuoted(text)
+		return quoteIfAmbiguous(text)
 	}
 	return words.Value(value, "<none>")
 }
@@ -60,8 +60,8 @@ func cut(text string, from int) string {
 	if from > 0 {
 		runes, lead = runes[min(from, len(runes)):], "…"
 	}
-	if room := maxValue - len([]rune(lead)); len(runes) > room {
-		runes = append(runes[:room-1], '…')
+	if available := maxValue - len([]rune(lead)); len(runes) > available {
+		runes = append(runes[:available-1], '…')
 	}
 	return lead + string(runes)
 }
@@ -78,7 +78,7 @@ func Owner(o conflicts.Owner) string {
 	if how == "" {
 		return "<unknown>"
 	}
-	return orQuoted(o.Manager) + " (" + how + ")"
+	return quoteIfAmbiguous(o.Manager) + " (" + how + ")"
 }
 
 func age(o conflicts.Owner, now time.Time) string {
@@ -88,8 +88,8 @@ func age(o conflicts.Owner, now time.Time) string {
 	return table.Age(now, o.Since.Time)
 }
 
-// orQuoted quotes text that is empty or has unprintable characters or outer spaces.
-func orQuoted(text string) string {
+// quoteIfAmbiguous quotes text that is empty or has unprintable characters or outer spaces.
+func quoteIfAmbiguous(text string) string {
 	if text == "" || strings.TrimSpace(text) != text || !encode.IsText(text) {
 		return fmt.Sprintf("%q", text)
 	}

@@ -14,11 +14,11 @@ func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 		same[i] = "--the-same"
 	}
 	c := conflicts.Conflict{Kind: "Deployment", Wanted: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
-	wanted, live := Values(&c)
-	if !strings.Contains(wanted, "--quiet") || !strings.Contains(live, "--loud") {
-		t.Errorf("the difference is cut off: desired %s, live %s", wanted, live)
+	desired, live := Values(&c)
+	if !strings.Contains(desired, "--quiet") || !strings.Contains(live, "--loud") {
+		t.Errorf("the difference is cut off: desired %s, live %s", desired, live)
 	}
-	for _, shown := range []string{wanted, live} {
+	for _, shown := range []string{desired, live} {
 		if n := len([]rune(shown)); n > maxValue {
 			t.Errorf("the value is too long, %d characters: %s", n, shown)
 		}

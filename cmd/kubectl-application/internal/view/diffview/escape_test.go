@@ -25,13 +25,13 @@ import (
 func hostile(t *testing.T, text string) *report {
 	t.Helper()
 	spec := func(value string) string {
-		encoded, err := json.Marshal(map[string]any{"image": "ours", "deployment": map[string]any{"spec": attributed(text, value)}})
+		encoded, err := json.Marshal(map[string]any{"image": "ours", "deployment": map[string]any{"spec": specWithAttribute(text, value)}})
 		if err != nil {
 			t.Fatal(err)
 		}
 		return encode.EscapeYAML(string(encoded))
 	}
-	theirs, err := json.Marshal(map[string]any{"spec": attributed(text, "theirs"+text)})
+	theirs, err := json.Marshal(map[string]any{"spec": specWithAttribute(text, "theirs"+text)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,13 +57,13 @@ func hostile(t *testing.T, text string) *report {
 	}}
 }
 
-func attributed(key, value string) map[string]any {
+func specWithAttribute(key, value string) map[string]any {
 	return map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
 		map[string]any{"name": "data", "csi": map[string]any{"driver": "d", "volumeAttributes": map[string]any{"key" + key: value}}},
 	}}}}
 }
 
-func expectDiff(t *testing.T, text string) {
+func expectEscapedOutput(t *testing.T, text string) {
 	t.Helper()
 	text = strings.ToValidUTF8(text, "?")
 	outcome := hostile(t, text)
@@ -88,7 +88,7 @@ var hostileTexts = []string{"plain", "\x1b[2J", "\x1b]0;x\a", "a\nb", "\u202e", 
 
 func TestDiffOutputIsEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
-		expectDiff(t, text)
+		expectEscapedOutput(t, text)
 	}
 }
 
@@ -98,7 +98,7 @@ func FuzzDiff(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		if len(text) < 80 {
-			expectDiff(t, text)
+			expectEscapedOutput(t, text)
 		}
 	})
 }

@@ -35,7 +35,7 @@ func (o *report) comments(target shell.Target, hide bool) string {
 	}
 	comment(&b, "# %s in namespace %s %s%s", o.Child.Reference(), o.Child.App.Namespace, o.Effect, because)
 	for _, field := range ownership.GroupByField(o.Conflicts) {
-		comment(&b, "#   conflict: %s%s, owned by %s%s", field.Field, o.values(field.Conflicts[0].Path, hide), words.Owners(field), o.left())
+		comment(&b, "#   conflict: %s%s, owned by %s%s", field.Field, o.values(field.Conflicts[0].Path, hide), words.Owners(field), o.yieldNote())
 	}
 	if len(o.Conflicts) > 0 {
 		when := "what would end that"
@@ -56,8 +56,8 @@ func comment(b *strings.Builder, format string, args ...any) {
 	b.WriteString(printable.Text(fmt.Sprintf(format, args...)) + "\n")
 }
 
-// left says what becomes of a contested field while the rest is applied.
-func (o *report) left() string {
+// yieldNote says what becomes of a contested field while the rest is applied.
+func (o *report) yieldNote() string {
 	if o.Effect != prediction.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
 		return ", and is left to that, under conflictPolicy Yield"
 	}

@@ -30,8 +30,8 @@ import (
 )
 
 const (
-	was = "{image: ours, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}"
-	is  = "{image: ours, env: [{name: A, value: new-secret}]}"
+	oldSpec = "{image: ours, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}"
+	newSpec = "{image: ours, env: [{name: A, value: new-secret}]}"
 )
 
 // TestDiffsMatchGoldenFiles shows outcomes as the in-memory server makes them, in place of the API server's dry run.
@@ -44,13 +44,13 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 		reason        string
 		isNew         bool
 	}{
-		"changed":  {before: was, after: is, effect: prediction.Changed},
-		"created":  {after: was, effect: prediction.Created},
-		"new":      {after: was, effect: prediction.Created, isNew: true},
-		"deleted":  {before: was, after: is, effect: prediction.Deleted},
-		"aborting": {before: was, after: is, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
-		"yielding": {before: was, after: strings.Replace(is, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.Changed},
-		"shared":   {before: was, after: is, others: "{replicas: 3}", effect: prediction.Changed},
+		"changed":  {before: oldSpec, after: newSpec, effect: prediction.Changed},
+		"created":  {after: oldSpec, effect: prediction.Created},
+		"new":      {after: oldSpec, effect: prediction.Created, isNew: true},
+		"deleted":  {before: oldSpec, after: newSpec, effect: prediction.Deleted},
+		"aborting": {before: oldSpec, after: newSpec, others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.LeftAlone, reason: "updates are blocked by conflicts, under conflictPolicy Abort"},
+		"yielding": {before: oldSpec, after: strings.Replace(newSpec, "{", "{conflictPolicy: Yield, imagePullPolicy: Always, ", 1), others: "{template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}", effect: prediction.Changed},
+		"shared":   {before: oldSpec, after: newSpec, others: "{replicas: 3}", effect: prediction.Changed},
 		"service":  {object: appobject.Service, after: "{image: ours, port: 80, expose: NodePort}", effect: prediction.Created, isNew: true},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -101,8 +101,8 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 // TestSecretsInAConflictingListAreRedacted: a contested list is a value as well, with secrets in it.
 func TestSecretsInAConflictingListAreRedacted(t *testing.T) {
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
-	apply(t, server, appobject.Deployment, application(t, was))
-	child, err := children.New(application(t, is), appobject.Deployment, live(t, server))
+	apply(t, server, appobject.Deployment, application(t, oldSpec))
+	child, err := children.New(application(t, newSpec), appobject.Deployment, live(t, server))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,7 +59,7 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 	command := exec.CommandContext(ctx, words[0], words[1:]...)
 	// It may be made for a terminal. What it reads has everything in escapes already. Like kubectl diff, it gets no stdin: Run would wait until
 	// a stdin that is no file ends, on a terminal until Enter is pressed.
-	command.Stdout, command.Stderr = cli.Unguarded(d.streams.Out), cli.Unguarded(d.streams.ErrOut)
+	command.Stdout, command.Stderr = cli.RawWriter(d.streams.Out), cli.RawWriter(d.streams.ErrOut)
 	err = command.Run()
 	if exit, failed := errors.AsType[*exec.ExitError](err); failed && exit.ExitCode() == 1 {
 		return nil // as diff says that there are differences

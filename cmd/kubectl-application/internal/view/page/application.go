@@ -18,17 +18,17 @@ import (
 type Application struct {
 	*status.Report
 
-	Contested conflicts.Contested
-	Tree      tree.Row
+	ConflictDetails conflicts.Contested
+	Tree            tree.Row
 }
 
 // Of returns what there is to tell of an Application.
 func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
-	contested, err := conflicts.Settle(target, s)
+	details, err := conflicts.Settle(target, s)
 	if redact {
-		conflicts.Redact(contested.Conflicts)
+		conflicts.Redact(details.Conflicts)
 	}
-	found := contested.Conflicts
+	found := details.Conflicts
 	report := status.New(target, s, found)
 	if next := report.Next; next != nil && next.Command == target.Kubectl("application", "resolve", s.App.Name) {
 		report.Next = nil // the page has commands for what is contested
@@ -36,7 +36,7 @@ func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
 			report.Message = "" // and a table that says the same
 		}
 	}
-	return Application{Report: report, Contested: contested, Tree: tree.Of(s, found)}, err
+	return Application{Report: report, ConflictDetails: details, Tree: tree.Of(s, found)}, err
 }
 
 // Detail returns the page about an Application with its children. After an error, it has the parts that are known.

@@ -21,9 +21,9 @@ import (
 func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 	const message, diff, resolve = "This is why", "kubectl application diff web", "kubectl application resolve web"
 	for _, tc := range []struct {
-		policy       v1alpha1.ConflictPolicy
-		reason       string
-		shown, spare []string
+		policy        v1alpha1.ConflictPolicy
+		reason        string
+		shown, absent []string
 	}{
 		{v1alpha1.ConflictYield, v1alpha1.ReasonForbidden, []string{message, diff}, []string{resolve}},
 		{v1alpha1.ConflictAbort, v1alpha1.ReasonForbidden, []string{message}, []string{diff, resolve}},
@@ -57,7 +57,7 @@ func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 				t.Errorf("%s, %s: %q is missing", tc.policy, tc.reason, text)
 			}
 		}
-		for _, text := range tc.spare {
+		for _, text := range tc.absent {
 			if strings.Contains(source, text) {
 				t.Errorf("%s, %s: the page must not contain %q", tc.policy, tc.reason, text)
 			}

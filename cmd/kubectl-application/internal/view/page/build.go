@@ -21,16 +21,16 @@ type builder struct {
 	counts map[int]int
 	indent int
 
-	conflicts map[contestedField]*conflicts.Conflict
-	anchors   map[contestedField]string
-	// at is the object at work, with an empty path.
-	at contestedField
+	conflicts map[fieldKey]*conflicts.Conflict
+	anchors   map[fieldKey]string
+	// current is the object at work, with an empty path.
+	current fieldKey
 }
 
 func newBuilder(page Page) *builder {
 	b := &builder{
 		page: page, ids: map[managedfields.Manager]int{}, counts: map[int]int{},
-		conflicts: map[contestedField]*conflicts.Conflict{}, anchors: map[contestedField]string{},
+		conflicts: map[fieldKey]*conflicts.Conflict{}, anchors: map[fieldKey]string{},
 	}
 	for _, o := range page.Objects {
 		for _, entry := range o.Tree.Entries {
@@ -46,8 +46,8 @@ func newBuilder(page Page) *builder {
 		b.ids[manager] = firstManager + i
 	}
 	for _, app := range page.Applications {
-		for i := range app.Contested.Conflicts {
-			b.conflicts[fieldOf(&app.Contested.Conflicts[i])] = &app.Contested.Conflicts[i]
+		for i := range app.ConflictDetails.Conflicts {
+			b.conflicts[fieldOf(&app.ConflictDetails.Conflicts[i])] = &app.ConflictDetails.Conflicts[i]
 		}
 	}
 	return b
@@ -55,8 +55,8 @@ func newBuilder(page Page) *builder {
 
 func (b *builder) filters() []filter {
 	filters := []filter{{ID: everything, Label: "everything"}}
-	if n := b.counts[contested]; n > 0 {
-		filters = append(filters, filter{ID: contested, Label: "in conflict", Colour: "alarm", Count: n})
+	if n := b.counts[inConflict]; n > 0 {
+		filters = append(filters, filter{ID: inConflict, Label: "in conflict", Colour: "alarm", Count: n})
 	}
 	for _, manager := range b.managers {
 		id := b.ids[manager]
@@ -69,7 +69,7 @@ func (b *builder) filters() []filter {
 }
 
 func (b *builder) object(o Object) object {
-	b.at = contestedField{namespace: o.Namespace, reference: o.Reference}
+	b.current = fieldKey{namespace: o.Namespace, reference: o.Reference}
 	v := object{Object: o}
 	v.Notes = slices.Clone(o.Notes)
 	if !o.Tree.Tracked {
@@ -121,12 +121,12 @@ func (b *builder) line(tree *fieldtree.Tree, l yamlview.Line) line {
 		classes = append(classes, fmt.Sprintf("a%d", id))
 	}
 	field := b.field(l.Node)
-	if v.Contested = b.conflicts[field]; v.Contested != nil {
+	if v.Conflict = b.conflicts[field]; v.Conflict != nil {
 		v.Anchor = fmt.Sprintf("contested-%d", len(b.anchors))
 		b.anchors[field] = v.Anchor
 	}
 	switch {
-	case v.Contested != nil:
+	case v.Conflict != nil:
 		classes = append(classes, "contested")
 	case len(v.Owners) == 1:
 		classes = append(classes, v.Owners[0].Colour)
@@ -139,15 +139,15 @@ func (b *builder) line(tree *fieldtree.Tree, l yamlview.Line) line {
 	return v
 }
 
-func (b *builder) field(n *fieldtree.Node) contestedField {
-	return contestedField{b.at.namespace, b.at.reference, words.Path(n.Path)}
+func (b *builder) field(n *fieldtree.Node) fieldKey {
+	return fieldKey{b.current.namespace, b.current.reference, words.Path(n.Path)}
 }
 
 // idsOf returns the filters that the field itself belongs to.
 func (b *builder) idsOf(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 	var ids []int
 	if len(b.conflicts) > 0 && b.conflicts[b.field(n)] != nil {
-		ids = append(ids, contested)
+		ids = append(ids, inConflict)
 	}
 	switch {
 	case n.Context:
@@ -204,7 +204,7 @@ func partsOf(lines []line) []part {
 		p := part{Lines: lines[from:end:end]}
 		from = end
 		switch last := len(parts) - 1; {
-		case slices.Contains(folded, p.Lines[0].Text) && !slices.ContainsFunc(p.Lines, func(l line) bool { return l.Contested != nil }):
+		case slices.Contains(folded, p.Lines[0].Text) && !slices.ContainsFunc(p.Lines, func(l line) bool { return l.Conflict != nil }):
 			p.Folded = p.summary()
 		case last >= 0 && parts[last].Folded == "":
 			parts[last].Lines = append(parts[last].Lines, p.Lines...)

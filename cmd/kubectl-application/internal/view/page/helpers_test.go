@@ -60,7 +60,7 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 			LiveImage: name, Waiting: name, Message: name, Pods: []status.Trouble{{Reason: name, Message: name}}, Next: &status.Next{Why: name, Command: name},
 			Events: []status.Event{{Last: metav1.Time{Time: now}, Type: "Warning", Reason: name, Object: name, Message: name}},
 		},
-		Contested: conflicts.Contested{
+		ConflictDetails: conflicts.Contested{
 			Conflicts: []conflicts.Conflict{{
 				Namespace: "shop", Kind: kind, Name: "web", Field: field, Path: fieldpath.MakePathOrDie("spec", "replicas"), Wanted: int64(3), Live: int64(4),
 				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},

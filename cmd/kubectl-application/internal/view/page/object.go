@@ -43,9 +43,9 @@ type line struct {
 	// Nobody marks a field without owners.
 	Nobody bool
 	Path   string
-	// Contested is what others than the Application have written there, and Anchor the line's name then.
-	Contested *conflicts.Conflict
-	Anchor    string
+	// Conflict is what others than the Application have written there, and Anchor the line's name then.
+	Conflict *conflicts.Conflict
+	Anchor   string
 	// Labels says that the owners are named: once for each run of lines that have the same.
 	Labels bool
 }
@@ -53,10 +53,10 @@ type line struct {
 // Labelled reports whether something is to be said about the line's owners.
 func (l line) Labelled() bool { return l.Nobody || len(l.Owners) > 0 }
 
-// Wanted is the value that the Application wants there.
-func (l line) Wanted() string {
-	wanted, _ := conflictview.Values(l.Contested)
-	return wanted
+// Desired is the value that the Application wants there.
+func (l line) Desired() string {
+	desired, _ := conflictview.Values(l.Conflict)
+	return desired
 }
 
 type owner struct {
@@ -70,14 +70,14 @@ type owner struct {
 // The filters that are no manager's. Managers come after them.
 const (
 	everything = iota
-	contested
+	inConflict
 	nobody
 	firstManager
 )
 
-// contestedField is where a conflict is to be seen.
-type contestedField struct{ namespace, reference, path string }
+// fieldKey is where a conflict is to be seen.
+type fieldKey struct{ namespace, reference, path string }
 
-func fieldOf(c *conflicts.Conflict) contestedField {
-	return contestedField{c.Namespace, c.Reference(), words.Path(c.Path)}
+func fieldOf(c *conflicts.Conflict) fieldKey {
+	return fieldKey{c.Namespace, c.Reference(), words.Path(c.Path)}
 }

@@ -2,20 +2,20 @@
 // The command sends the page anew after each change. Only what differs is replaced: so the focus, what is unfolded and chosen, and
 // the place in the page stay.
 "use strict";
-const theReaders = ["open", "checked", "hidden"];
-const renew = (now, next) => {
+const userState = ["open", "checked", "hidden"];
+const patchNode = (now, next) => {
   if (now.isEqualNode(next)) return;
   if (now.nodeType !== Node.ELEMENT_NODE || now.nodeName !== next.nodeName) return now.replaceWith(next);
-  for (const { name } of [...now.attributes]) if (!next.hasAttribute(name) && !theReaders.includes(name)) now.removeAttribute(name);
-  for (const { name, value } of next.attributes) if (!theReaders.includes(name)) now.setAttribute(name, value);
-  const old = [...now.childNodes], wanted = [...next.childNodes];
+  for (const { name } of [...now.attributes]) if (!next.hasAttribute(name) && !userState.includes(name)) now.removeAttribute(name);
+  for (const { name, value } of next.attributes) if (!userState.includes(name)) now.setAttribute(name, value);
+  const old = [...now.childNodes], fresh = [...next.childNodes];
   let end = null;
-  while (old.length && wanted.length && old.at(-1).isEqualNode(wanted.at(-1))) {
+  while (old.length && fresh.length && old.at(-1).isEqualNode(fresh.at(-1))) {
     end = old.pop();
-    wanted.pop();
+    fresh.pop();
   }
-  wanted.forEach((node, i) => (i < old.length ? renew(old[i], node) : now.insertBefore(node, end)));
-  old.slice(wanted.length).forEach((node) => node.remove());
+  fresh.forEach((node, i) => (i < old.length ? patchNode(old[i], node) : now.insertBefore(node, end)));
+  old.slice(fresh.length).forEach((node) => node.remove());
 };
 
 // A row of the list stays if it has each word of the filter.
@@ -32,19 +32,19 @@ const show = (text) => {
   next.querySelector("script").remove();
   document.title = next.title;
   sheet.replaceSync(next.querySelector("style").textContent);
-  renew(document.body, next.body);
+  patchNode(document.body, next.body);
   filter();
 };
 
 // A page that nobody looks at needs no news.
-let news;
+let events;
 const listen = () => {
-  news?.close();
+  events?.close();
   if (document.hidden) return;
-  news = new EventSource(location.pathname);
-  news.onmessage = (event) => show(JSON.parse(event.data));
-  news.onopen = () => (document.getElementById("ended").hidden = true);
-  news.onerror = () => (document.getElementById("ended").hidden = false);
+  events = new EventSource(location.pathname);
+  events.onmessage = (event) => show(JSON.parse(event.data));
+  events.onopen = () => (document.getElementById("ended").hidden = true);
+  events.onerror = () => (document.getElementById("ended").hidden = false);
 };
 document.addEventListener("visibilitychange", listen);
 listen();

@@ -19,9 +19,9 @@ import (
 func TestPageMatchesGoldenFile(t *testing.T) {
 	source := render(t, example(t))
 	document := parse(t, source)
-	for _, ownWords := range []string{text(all(document, "style")[0]), strings.ReplaceAll(policyOf(document), "'", "&#39;")} {
-		source = strings.Replace(source, strings.ReplaceAll(ownWords, "+", "&#43;"), "…", 1)
-		source = strings.Replace(source, ownWords, "…", 1)
+	for _, generated := range []string{text(all(document, "style")[0]), strings.ReplaceAll(policyOf(document), "'", "&#39;")} {
+		source = strings.Replace(source, strings.ReplaceAll(generated, "+", "&#43;"), "…", 1)
+		source = strings.Replace(source, generated, "…", 1)
 	}
 	golden.Check(t, "deployment.html", source)
 }
@@ -138,7 +138,7 @@ func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the Application wants 3") {
 		t.Errorf("the conflicting line is not marked: %s", text(marked))
 	}
-	p.Applications[0].Contested, p.Applications[0].InSync = conflicts.Contested{}, true
+	p.Applications[0].ConflictDetails, p.Applications[0].InSync = conflicts.Contested{}, true
 	p.Applications[0].Waiting = "The rollout is paused"
 	if source := render(t, p); !strings.Contains(source, "No conflicts.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
 		t.Error("the page does not report the absence of conflicts, or the reason for waiting")
@@ -151,10 +151,10 @@ func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 
 // Each filter is a button that a label presses, and has its rules in the style.
 func TestEachFilterHasALabelledButtonAndStyleRules(t *testing.T) {
-	contested, peaceful := example(t), example(t)
-	peaceful.Applications = nil
-	checkFilters(t, contested, 7) // everything, contested, four managers, nobody
-	checkFilters(t, peaceful, 6)
+	withConflicts, withoutConflicts := example(t), example(t)
+	withoutConflicts.Applications = nil
+	checkFilters(t, withConflicts, 7) // everything, contested, four managers, nobody
+	checkFilters(t, withoutConflicts, 6)
 }
 
 func checkFilters(t *testing.T, p page.Page, want int) {

@@ -22,7 +22,7 @@ type view struct {
 	// Shown are the objects, line by line.
 	Shown []object
 	// anchors are the names of the lines that show contested fields.
-	anchors map[contestedField]string
+	anchors map[fieldKey]string
 }
 
 func newView(page Page) view {
@@ -67,9 +67,9 @@ func (v view) Rows(of conflicts.Contested) []row {
 	var rows []row
 	for i := range of.Conflicts {
 		c := &of.Conflicts[i]
-		wanted, live := conflictview.Values(c)
+		desired, live := conflictview.Values(c)
 		for _, owner := range c.Owners {
-			r := row{Field: c.Field, Object: c.Reference(), Wanted: wanted, Live: live, Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)]}
+			r := row{Field: c.Field, Object: c.Reference(), Wanted: desired, Live: live, Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)]}
 			if owner.Since != nil {
 				r.Since = v.Clock(owner.Since.Time)
 			}
@@ -93,26 +93,26 @@ func tone(severity state.Severity) string {
 	return map[state.Severity]string{state.Healthy: "good", state.Notice: "passing", state.Failing: "bad"}[severity]
 }
 
-// Leaf is one line of a tree, and how deep it is in it.
-type Leaf struct {
+// TreeRow is one line of a tree, and how deep it is in it.
+type TreeRow struct {
 	tree.Row
 	Kind, Rest string
 	Depth      int
 }
 
-// IsContested reports whether a field of the object is.
-func (l Leaf) IsContested() bool { return l.Contested != "" && l.Contested != "0" }
+// HasConflicts reports whether a field of the object is.
+func (l TreeRow) HasConflicts() bool { return l.Contested != "" && l.Contested != "0" }
 
-// Leaves returns all that came of the Application.
-func (a Application) Leaves() []Leaf { return leaves(nil, a.Tree.Children, 0) }
+// TreeRows returns all that came of the Application.
+func (a Application) TreeRows() []TreeRow { return appendTreeRows(nil, a.Tree.Children, 0) }
 
-func leaves(all []Leaf, rows []tree.Row, depth int) []Leaf {
+func appendTreeRows(all []TreeRow, rows []tree.Row, depth int) []TreeRow {
 	for _, row := range rows {
-		l := Leaf{Row: row, Rest: row.Name, Depth: depth}
+		l := TreeRow{Row: row, Rest: row.Name, Depth: depth}
 		if kind, name, named := strings.Cut(row.Name, "/"); named {
 			l.Kind, l.Rest = kind, name
 		}
-		all = leaves(append(all, l), row.Children, depth+1)
+		all = appendTreeRows(append(all, l), row.Children, depth+1)
 	}
 	return all
 }

@@ -23,10 +23,10 @@ import (
 
 func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 	fine := status.New(shell.Target{Namespace: "shop"}, statustest.State(nil), nil)
-	torn := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.NotSynced(v1alpha1.ReasonFieldConflict,
+	conflicting := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.NotSynced(v1alpha1.ReasonFieldConflict,
 		`Deployment web was not updated: .spec.replicas is owned by "kubectl" (Update, subresource scale); .spec.template.spec.containers[name="app"].image is owned by "kubectl-set" (Update)`)), statustest.Conflicts(2))
-	torn.Name, torn.LiveImage = "torn", "nginx:1.30"
-	torn.Events = []status.Event{
+	conflicting.Name, conflicting.LiveImage = "torn", "nginx:1.30"
+	conflicting.Events = []status.Event{
 		{Last: metav1.Time{Time: statustest.Now.Add(-time.Minute)}, Type: "Warning", Reason: "FieldConflict", Object: "application/web", Message: "Deployment web was not updated", Count: 2},
 		{Last: metav1.Time{Time: statustest.Now.Add(-time.Hour)}, Type: "Normal", Reason: "RolledOut", Object: "application/web", Message: "rolled out", Count: 1},
 	}
@@ -42,8 +42,10 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 		"unseen": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, unseen, statustest.Now) },
 		"paused": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, paused, statustest.Now) },
 		"fine":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, fine, statustest.Now) },
-		"torn":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, torn, statustest.Now) },
-		"narrow": func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{Width: 80}, torn, statustest.Now) },
+		"torn":   func(out *bytes.Buffer) error { return writeOne(out, cli.Terminal{}, conflicting, statustest.Now) },
+		"narrow": func(out *bytes.Buffer) error {
+			return writeOne(out, cli.Terminal{Width: 80}, conflicting, statustest.Now)
+		},
 		"behind": func(out *bytes.Buffer) error {
 			return writeOne(out, cli.Terminal{Colour: true}, behind, statustest.Now)
 		},
@@ -52,7 +54,7 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 			return writeOne(out, cli.Terminal{Colour: true}, broken, statustest.Now)
 		},
 		"list": func(out *bytes.Buffer) error {
-			return writeList(out, cli.Terminal{}, []*status.Report{torn, broken, fine}, listColumns{namespaces: true, wide: true}, &status.Next{Why: "look at torn", Command: "kubectl …"}, statustest.Now)
+			return writeList(out, cli.Terminal{}, []*status.Report{conflicting, broken, fine}, listColumns{namespaces: true, wide: true}, &status.Next{Why: "look at torn", Command: "kubectl …"}, statustest.Now)
 		},
 	} {
 		var out bytes.Buffer

@@ -18,8 +18,8 @@ import (
 const (
 	// gap is between two columns.
 	gap = 3
-	// narrowest is how far a column gives way to a narrow terminal.
-	narrowest = 12
+	// minWidth is how far a column gives way to a narrow terminal.
+	minWidth = 12
 )
 
 // Cell is one cell: one line, whatever is in the text.
@@ -76,23 +76,23 @@ func Write(out io.Writer, terminal cli.Terminal, rows ...[]Cell) error {
 
 // fit takes what is too much from the widest columns, and at first half as much from those whose end tells most. A width of 0
 // means that there is room for all.
-func fit(widths []int, like []Cell, width int) {
+func fit(widths []int, sample []Cell, width int) {
 	total := (len(widths) - 1) * gap
 	for _, w := range widths {
 		total += w
 	}
-	for _, favour := range []int{2, 1} {
+	for _, tailDivisor := range []int{2, 1} {
 		for width > 0 && total > width {
 			widest, most := 0, 0
 			for i, w := range widths {
-				if like[i].Tail {
-					w /= favour
+				if sample[i].Tail {
+					w /= tailDivisor
 				}
 				if w > most {
 					widest, most = i, w
 				}
 			}
-			if most <= narrowest {
+			if most <= minWidth {
 				break
 			}
 			widths[widest]--
@@ -116,7 +116,7 @@ func (c Cell) cut(width int) string {
 // Wrap returns a text in lines of the terminal's width, each after this many spaces.
 func Wrap(terminal cli.Terminal, indent int, text string) string {
 	lead := strings.Repeat(" ", indent)
-	room := max(terminal.Width-indent, 2*narrowest)
+	available := max(terminal.Width-indent, 2*minWidth)
 	var b strings.Builder
 	used := 0
 	for word := range strings.FieldsSeq(text) {
@@ -125,7 +125,7 @@ func Wrap(terminal cli.Terminal, indent int, text string) string {
 		switch {
 		case used == 0:
 			b.WriteString(lead)
-		case terminal.Width > 0 && used+1+n > room:
+		case terminal.Width > 0 && used+1+n > available:
 			b.WriteString("\n" + lead)
 			used = 0
 		default:

@@ -22,8 +22,8 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// world is a file of testdata: the objects that a cluster has.
-type world struct {
+// clusterFile is a file of testdata: the objects that a cluster has.
+type clusterFile struct {
 	Application *v1alpha1.Application
 	Deployment  *appsv1.Deployment
 	Service     *corev1.Service
@@ -45,7 +45,7 @@ func TestTreesMatchGoldenFiles(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var w world
+			var w clusterFile
 			if err := yaml.UnmarshalStrict(encoded, &w); err != nil {
 				t.Fatal(err)
 			}

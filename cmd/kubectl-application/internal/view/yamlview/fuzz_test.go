@@ -63,15 +63,15 @@ func FuzzWrite(f *testing.F) {
 		if err != nil {
 			t.Skip()
 		}
-		var wanted, got any
-		if err := json.Unmarshal(again, &wanted); err != nil {
+		var want, got any
+		if err := json.Unmarshal(again, &want); err != nil {
 			t.Fatal(err)
 		}
 		if err := yaml.Unmarshal(out.Bytes(), &got); err != nil {
 			t.Fatalf("%v\n%s", err, out.String())
 		}
-		if !reflect.DeepEqual(wanted, got) {
-			t.Fatalf("%#v is not %#v:\n%s", got, wanted, out.String())
+		if !reflect.DeepEqual(want, got) {
+			t.Fatalf("%#v is not %#v:\n%s", got, want, out.String())
 		}
 	})
 }

@@ -20,8 +20,8 @@ const (
 	gap = "  # "
 	// underneath is the gap of owners that are on the line after theirs.
 	underneath = "  # ↑ "
-	// roomForOwners is how many columns owners get on a terminal; lines that leave less have them underneath.
-	roomForOwners = 28
+	// ownersWidth is how many columns owners get on a terminal; lines that leave less have them underneath.
+	ownersWidth = 28
 	// maxColumn is where owners begin at the latest if lines may have any length.
 	maxColumn = 72
 	// maxAbsent bounds how many claims on absent fields are listed for each manager.
@@ -91,7 +91,7 @@ func (p *printer) title(title Title, lines []Line) {
 func (p *printer) chooseColumn(lines []Line) int {
 	limit := maxColumn
 	if p.width > 0 {
-		limit = max(p.width/2, p.width-2*roomForOwners)
+		limit = max(p.width/2, p.width-2*ownersWidth)
 	}
 	column := 0
 	for _, line := range lines {
@@ -117,37 +117,37 @@ func (p *printer) line(line Line) {
 	}
 	n := utf8.RuneCountInString(line.Text)
 	begin, mark := max(n, p.column), gap
-	if p.width > 0 && !line.Opens && begin > p.column && p.width-begin-len(gap) < roomForOwners {
+	if p.width > 0 && !line.Opens && begin > p.column && p.width-begin-len(gap) < ownersWidth {
 		fmt.Fprintln(p.out, text)
 		text, n, begin, mark = "", 0, p.column, underneath
 	}
-	room := 0
+	maxWidth := 0
 	if p.width > 0 {
-		room = max(1, p.width-begin-utf8.RuneCountInString(mark))
+		maxWidth = max(1, p.width-begin-utf8.RuneCountInString(mark))
 	}
-	fmt.Fprintln(p.out, text+strings.Repeat(" ", begin-n)+p.paint.faint(mark)+p.owners(line.Node, room))
+	fmt.Fprintln(p.out, text+strings.Repeat(" ", begin-n)+p.paint.faint(mark)+p.owners(line.Node, maxWidth))
 }
 
 // owners renders the owners in no more than room columns, if room is not 0: at first without their ages, then by their names
 // alone, then as many as there is room for.
-func (p *printer) owners(node *fieldtree.Node, room int) string {
+func (p *printer) owners(node *fieldtree.Node, maxWidth int) string {
 	if node.State == fieldtree.Unowned {
-		return p.paint.faint(truncate(Nobody, room))
+		return p.paint.faint(truncate(Nobody, maxWidth))
 	}
-	ways := []func(managedfields.Entry) string{
+	formats := []func(managedfields.Entry) string{
 		p.labels.Owner,
 		func(e managedfields.Entry) string { e.Time = nil; return p.labels.Owner(e) },
 		func(e managedfields.Entry) string { return Name(e.Name) },
 	}
-	for _, way := range ways {
-		if plain, painted := p.join(node.Owners, way); room == 0 || utf8.RuneCountInString(plain) <= room {
+	for _, format := range formats {
+		if plain, painted := p.join(node.Owners, format); maxWidth == 0 || utf8.RuneCountInString(plain) <= maxWidth {
 			return painted
 		}
 	}
-	shortest := ways[len(ways)-1]
+	shortest := formats[len(formats)-1]
 	for shown := len(node.Owners) - 1; shown > 0; shown-- {
 		rest := fmt.Sprintf(", +%d", len(node.Owners)-shown)
-		if plain, painted := p.join(node.Owners[:shown], shortest); utf8.RuneCountInString(plain+rest) <= room {
+		if plain, painted := p.join(node.Owners[:shown], shortest); utf8.RuneCountInString(plain+rest) <= maxWidth {
 			return painted + p.paint.faint(rest)
 		}
 	}
@@ -156,14 +156,14 @@ func (p *printer) owners(node *fieldtree.Node, room int) string {
 	if more := len(node.Owners) - 1; more > 0 {
 		rest = fmt.Sprintf(", +%d", more)
 	}
-	name := truncate(shortest(p.tree.Entries[first]), max(1, room-len(rest)))
+	name := truncate(shortest(p.tree.Entries[first]), max(1, maxWidth-len(rest)))
 	return p.paint.owner(first, name) + p.paint.faint(rest)
 }
 
-func (p *printer) join(owners []int, way func(managedfields.Entry) string) (plain, painted string) {
+func (p *printer) join(owners []int, format func(managedfields.Entry) string) (plain, painted string) {
 	plains, painteds := make([]string, 0, len(owners)), make([]string, 0, len(owners))
 	for _, owner := range owners {
-		text := way(p.tree.Entries[owner])
+		text := format(p.tree.Entries[owner])
 		plains, painteds = append(plains, text), append(painteds, p.paint.owner(owner, text))
 	}
 	return strings.Join(plains, ", "), strings.Join(painteds, p.paint.faint(", "))
@@ -191,10 +191,10 @@ func (p *printer) absent() {
 	}
 }
 
-func truncate(s string, room int) string {
-	if room == 0 || utf8.RuneCountInString(s) <= room {
+func truncate(s string, maxWidth int) string {
+	if maxWidth == 0 || utf8.RuneCountInString(s) <= maxWidth {
 		return s
 	}
 	runes := []rune(s)
-	return string(runes[:room-1]) + "…"
+	return string(runes[:maxWidth-1]) + "…"
 }

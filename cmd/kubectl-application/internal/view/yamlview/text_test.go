@@ -63,7 +63,7 @@ func TestOutputDecodesToTheObjectAtAnyWidth(t *testing.T) {
 		if err := yaml.Unmarshal(write(t, tree, cli.Terminal{Width: width}), &got); err != nil {
 			t.Fatalf("at width %d: %v", width, err)
 		}
-		if want := normal(t, tree.Root.Content()); !reflect.DeepEqual(want, got) {
+		if want := normalize(t, tree.Root.Content()); !reflect.DeepEqual(want, got) {
 			t.Fatalf("at width %d: %v, not %v", width, got, want)
 		}
 	}
@@ -108,7 +108,7 @@ func TestManagerNamesAreEscapedInComments(t *testing.T) {
 	}
 }
 
-func normal(t *testing.T, content any) map[string]any {
+func normalize(t *testing.T, content any) map[string]any {
 	t.Helper()
 	encoded, err := yaml.Marshal(content)
 	if err != nil {
