@@ -7,15 +7,16 @@ import (
 	"strings"
 )
 
-// Confirm asks the user to agree to what was shown.
+// Confirm asks the user whether to proceed, and reports whether the reply is "y" or "yes".
 func (f *Factory) Confirm(ctx context.Context) bool {
 	fmt.Fprint(f.ErrOut, "Proceed? [y/N] ")
-	reply, _ := f.ReadLine(ctx) // a line that cannot be read is no agreement
+	reply, _ := f.ReadLine(ctx) // a read error counts as "no"
 	reply = strings.ToLower(reply)
 	return reply == "y" || reply == "yes"
 }
 
-// ReadLine returns the next line of the user, unless the context ends before. A read cannot be cancelled: it ends with the process.
+// ReadLine returns the user's next line of input, or io.EOF if the context ends first. The underlying read cannot be
+// cancelled, so its goroutine lasts until the process exits.
 func (f *Factory) ReadLine(ctx context.Context) (string, error) {
 	type result struct {
 		line string

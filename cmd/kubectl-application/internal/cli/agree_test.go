@@ -9,7 +9,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// TestConfirmReadsOneLinePerPrompt: each question has a line of its own, also if all answers are there at once.
+// TestConfirmReadsOneLinePerPrompt pipes in all replies at once, so that the reader buffers ahead.
 func TestConfirmReadsOneLinePerPrompt(t *testing.T) {
 	f := NewFactory(genericiooptions.IOStreams{In: strings.NewReader("y\nn\nYes"), Out: io.Discard, ErrOut: io.Discard})
 	var got []bool

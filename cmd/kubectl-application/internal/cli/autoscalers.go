@@ -9,7 +9,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// Autoscalers returns those of the client's namespace. Who may not list them is warned, and goes on without.
+// Autoscalers returns the HorizontalPodAutoscalers of the client's namespace. If they cannot be listed, it prints a
+// warning, so that the command can continue without them.
 func (f *Factory) Autoscalers(ctx context.Context, c *kube.Client) []*unstructured.Unstructured {
 	found, err := c.All(ctx, kube.AutoscalerKind)
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// completionTimeout is how long a person who pressed the tabulator is kept waiting.
+// completionTimeout bounds how long a user who pressed Tab waits for the API server.
 const completionTimeout = 5 * time.Second
 
 // CompleteNames offers the names of Applications as the only argument.
@@ -36,7 +36,7 @@ func (f *Factory) CompleteNamespaces(cmd *cobra.Command, _ []string, toComplete 
 	})
 }
 
-// CompleteFrom returns a completion that offers what candidates finds in the cluster.
+// CompleteFrom returns a completion function that offers the values that candidates reads from the cluster.
 func (f *Factory) CompleteFrom(candidates func(ctx context.Context, c *kube.Client, args []string) ([]string, error)) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {
 		return f.complete(cmd, toComplete, func(ctx context.Context, c *kube.Client) ([]string, error) {
@@ -67,7 +67,7 @@ func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates fun
 		cobra.CompErrorln(encode.Lines(err.Error()))
 		return nil, cobra.ShellCompDirectiveError
 	}
-	// What cannot be seen is not offered: on the command line it would be another word than it looks like.
+	// Values with unprintable characters are not offered: on the command line they would look like a different word.
 	found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsText(s) })
 	slices.Sort(found)
 	return slices.Compact(found), cobra.ShellCompDirectiveNoFileComp
@@ -78,7 +78,7 @@ func CompleteChoices(cmd *cobra.Command, flag string, values []string) {
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp)))
 }
 
-// CompleteNothing keeps the shell from offering files for some flags.
+// CompleteNothing stops the shell from offering file names as values of the given flags.
 func CompleteNothing(cmd *cobra.Command, flags ...string) {
 	for _, flag := range flags {
 		CompleteChoices(cmd, flag, nil)

@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// DryCreate returns a function that asks what the API server would store if an object were created. Its warnings are not shown:
-// nobody has written such an object.
+// DryCreate returns a function that creates an object in a dry run and returns the object that the API server would
+// store. The server's warnings are suppressed, because the user did not write that object.
 func (f *Factory) DryCreate(c *kube.Client) (func(context.Context, *unstructured.Unstructured) (*unstructured.Unstructured, error), error) {
 	config, err := f.restConfig()
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// Exit codes. Commands that answer a question by their exit code keep 1 for "yes, something was found", as diff does, and
-// report trouble with 2.
+// Exit codes. Commands that report their result by exit code follow diff(1): 1 means that something was found, and 2
+// means an error. All other commands exit with 1 on an error.
 const (
 	ExitSuccess = 0
 	ExitFound   = 1
@@ -15,7 +15,7 @@ const (
 	ExitTrouble = 2
 )
 
-// ExitError ends the plugin with a code. Without Err nothing more is printed: the output has said it all.
+// ExitError makes the plugin exit with Code. If Err is nil, no error message is printed.
 type ExitError struct {
 	Code int
 	Err  error
@@ -32,12 +32,13 @@ func (e *ExitError) Unwrap() error { return e.Err }
 
 var errFound = &ExitError{Code: ExitFound}
 
-// Found ends a command that answers by its exit code with "yes".
+// Found returns the error that makes a command exit silently with ExitFound, for example after it has listed conflicts.
 func Found() error { return errFound }
 
 const troubleAnnotation = "application.mycompany.io/answers-by-exit-code"
 
-// UseDiffExitCodes makes every error of the command, wrong flags included, end with ExitTrouble.
+// UseDiffExitCodes makes every error of the command, including invalid flags, exit with ExitTrouble. That keeps exit
+// code 1 free for ExitFound.
 func UseDiffExitCodes(command *cobra.Command) *cobra.Command {
 	if command.Annotations == nil {
 		command.Annotations = map[string]string{}
@@ -46,7 +47,8 @@ func UseDiffExitCodes(command *cobra.Command) *cobra.Command {
 	return command
 }
 
-// ExitCode returns the code for what the command returned. The command may be nil if none was found.
+// ExitCode returns the exit code for the error that a command returned. The command is nil if the arguments matched
+// none.
 func ExitCode(command *cobra.Command, err error) int {
 	if err == nil {
 		return ExitSuccess

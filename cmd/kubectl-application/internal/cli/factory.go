@@ -16,22 +16,22 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// Factory is what every command is made with: its streams, and the cluster that the flags and the environment choose.
-// Nothing is read and nobody is called before a command asks.
+// Factory gives a command its streams, and access to the cluster that the flags and the environment select. It reads
+// the kubeconfig and contacts the API server only on demand.
 type Factory struct {
 	genericiooptions.IOStreams
 	// Config is kubectl's own set of flags for choosing a cluster, a user and a namespace.
 	Config *genericclioptions.ConfigFlags
-	// Colour says when output is coloured: auto, always or never.
+	// Colour is the value of --color: auto, always or never.
 	Colour Colour
 
-	// flags are those of Config.
+	// flags holds the flags that are bound to Config.
 	flags *pflag.FlagSet
-	// input reads In for all questions: what it reads ahead is the answer to the next one.
+	// input buffers In. All prompts share it, because it may read ahead into the reply to the next prompt.
 	input *bufio.Reader
 }
 
-// NewFactory returns a factory for these streams. Only what can be seen gets into them.
+// NewFactory returns a factory whose output streams escape unprintable characters.
 func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	f := &Factory{Colour: ColourAuto, flags: pflag.NewFlagSet("", pflag.ContinueOnError), input: bufio.NewReader(streams.In)}
 	out, errOut := &escapingWriter{out: streams.Out}, &escapingWriter{out: streams.ErrOut}
@@ -42,11 +42,11 @@ func NewFactory(streams genericiooptions.IOStreams) *Factory {
 	return f
 }
 
-// Flush ends the output.
+// Flush writes any bytes that the output streams still buffer. Call it before the process exits.
 func (f *Factory) Flush() {
 	for _, stream := range []io.Writer{f.Out, f.ErrOut} {
 		if escaping, is := stream.(*escapingWriter); is {
-			_ = escaping.Flush() // if nobody reads any more, nobody is to be told either
+			_ = escaping.Flush() // a failed write to the output cannot be reported anywhere
 		}
 	}
 }
@@ -57,7 +57,7 @@ func (f *Factory) AddFlags(flags *pflag.FlagSet) {
 	flags.Var(&f.Colour, "color", "When to colour the output: auto (on a terminal, unless NO_COLOR is set), always or never.")
 }
 
-// Namespace returns the namespace that the flags, or else the context, choose.
+// Namespace returns the value of --namespace, or else the namespace of the kubeconfig's context.
 func (f *Factory) Namespace() (string, error) {
 	namespace, _, err := f.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
@@ -66,10 +66,12 @@ func (f *Factory) Namespace() (string, error) {
 	return namespace, nil
 }
 
-// ChosenNamespace returns the namespace that the flag chooses, or nothing. The context's is only a default, which files may override.
+// ChosenNamespace returns the value of --namespace, or "" without the flag. It ignores the context's namespace, which
+// is only a default that manifests may override.
 func (f *Factory) ChosenNamespace() string { return ptr.Deref(f.Config.Namespace, "") }
 
-// Cluster returns the name that the kubeconfig has for the chosen cluster, or else its address.
+// Cluster returns the address in --server, without its password, or else the kubeconfig's name for the selected
+// cluster.
 func (f *Factory) Cluster() string {
 	if server := ptr.Deref(f.Config.APIServer, ""); server != "" {
 		return withoutSecret("server", server)
@@ -82,7 +84,7 @@ func (f *Factory) Cluster() string {
 	return name
 }
 
-// Client returns a client with the user's rights, which reads without any cache.
+// Client returns an uncached client that uses the user's credentials.
 func (f *Factory) Client() (*kube.Client, error) {
 	namespace, err := f.Namespace()
 	if err != nil {
@@ -108,7 +110,7 @@ func (f *Factory) restConfig() (*rest.Config, error) {
 	if err != nil {
 		return nil, kube.ExplainConfig(err)
 	}
-	config.QPS = -1 // the API server sees to fairness by itself
+	config.QPS = -1 // no client-side rate limit: the API server has Priority and Fairness
 	config.WarningHandler = rest.NewWarningWriter(f.ErrOut, rest.WarningWriterOptions{Deduplicate: true})
 	return config, nil
 }

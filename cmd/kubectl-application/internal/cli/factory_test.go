@@ -11,8 +11,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// A cluster without the operator serves no Applications, and says so in two ways: at once, or to a client that has an old
-// list of what it serves.
+// TestClientExplainsMissingCRD covers both ways in which a missing CRD shows: discovery omits the group, or discovery
+// is stale and the request for the Application gets a plain 404.
 func TestClientExplainsMissingCRD(t *testing.T) {
 	for name, groups := range map[string]string{
 		"discovery omits the group": `{"kind":"APIGroupList","apiVersion":"v1","groups":[{"name":"apps","versions":[{"groupVersion":"apps/v1","version":"v1"}],"preferredVersion":{"groupVersion":"apps/v1","version":"v1"}}]}`,
@@ -32,10 +32,10 @@ func TestClientExplainsMissingCRD(t *testing.T) {
 				case "/apis/application.mycompany.io/v1alpha1":
 					body = `{"kind":"APIResourceList","apiVersion":"v1","groupVersion":"application.mycompany.io/v1alpha1","resources":[{"name":"applications","singularName":"application","namespaced":true,"kind":"Application","verbs":["get"]}]}`
 				default:
-					http.NotFound(w, r) // as the API server answers where a CustomResourceDefinition was deleted
+					http.NotFound(w, r) // the API server's response after a CustomResourceDefinition was deleted
 					return
 				}
-				_, _ = w.Write([]byte(body)) // a client that went away
+				_, _ = w.Write([]byte(body)) // fails only if the client has disconnected
 			}))
 			defer server.Close()
 

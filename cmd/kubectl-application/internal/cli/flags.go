@@ -30,12 +30,12 @@ func AddOutput(cmd *cobra.Command, target *string, formats []string, usage strin
 	AddChoice(cmd, target, "output", "o", formats, usage)
 }
 
-// AddRedact adds --redact. A command can add sentences to its help.
+// AddRedact adds --redact. The notes are appended to the flag's help text.
 func AddRedact(cmd *cobra.Command, target *bool, notes ...string) {
 	cmd.Flags().BoolVar(target, "redact", false, strings.Join(append([]string{"Hide the values of environment variables."}, notes...), " "))
 }
 
-// AddSelector adds --selector.
+// AddSelector adds --selector (-l), the label selector, with the given help text.
 func AddSelector(cmd *cobra.Command, target *string, usage string) {
 	cmd.Flags().StringVarP(target, "selector", "l", "", usage)
 	CompleteNothing(cmd, "selector")
@@ -56,12 +56,12 @@ type WriteOptions struct {
 	DryRun string
 }
 
-// AddYes adds --yes.
+// AddYes adds --yes (-y), which skips the confirmation.
 func (o *WriteOptions) AddYes(cmd *cobra.Command) {
 	cmd.Flags().BoolVarP(&o.Yes, "yes", "y", false, "Do not ask for confirmation.")
 }
 
-// AddDryRun adds --dry-run.
+// AddDryRun adds --dry-run, with the values none (the default), client and server.
 func (o *WriteOptions) AddDryRun(cmd *cobra.Command) {
 	o.DryRun = DryRunNone
 	AddChoice(cmd, &o.DryRun, "dry-run", "", []string{DryRunNone, DryRunClient, DryRunServer},

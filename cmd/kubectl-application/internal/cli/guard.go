@@ -11,27 +11,27 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// colours matches an escape sequence that sets the colour of text, and can do nothing else.
+// colours matches an escape sequence that only sets the colour or style of text.
 var colours = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 
-// partialColour matches the beginning of such a sequence at the end of a text.
+// partialColour matches an incomplete colour sequence at the end of a text.
 var partialColour = regexp.MustCompile(`\x1b(\[[0-9;]{0,16})?$`)
 
-// escapingWriter is the last door before a terminal: whatever the commands have let through, nothing but lines of text leaves the
-// plugin, and colours where they are wanted.
+// escapingWriter escapes control characters in output, except line feeds, tabs and, if allowed, colour sequences. It
+// protects the terminal even if a command fails to escape a text itself.
 type escapingWriter struct {
 	out io.Writer
-	// coloured allows colours. It may be nil.
+	// coloured reports whether colour sequences may pass. Nil means that they are escaped.
 	coloured func() bool
-	// pending is the beginning of a character or a colour, the rest of which is still to come.
+	// pending is an incomplete UTF-8 character or colour sequence from the end of the last write.
 	pending []byte
-	// captured takes what is written, if it is not nil.
+	// captured, if not nil, receives the output instead of out.
 	captured *bytes.Buffer
-	// mutex is for warnings of requests that run beside each other.
+	// mutex serializes writes, because concurrent requests can print warnings.
 	mutex sync.Mutex
 }
 
-// Write passes all of p on, or keeps a small rest of it for the next time.
+// Write escapes and forwards p. It holds back an incomplete character or colour sequence until the next call.
 func (w *escapingWriter) Write(p []byte) (int, error) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
@@ -65,7 +65,8 @@ func (w *escapingWriter) send(text []byte) error {
 	return err
 }
 
-// capture keeps what is written instead of passing it on, until the returned func is called, which returns that.
+// capture collects the output instead of forwarding it. The returned function ends the capture and returns the
+// collected text, unescaped.
 func (w *escapingWriter) capture() func() string {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
@@ -79,7 +80,7 @@ func (w *escapingWriter) capture() func() string {
 	}
 }
 
-// Flush writes what was kept.
+// Flush writes the incomplete sequence that Write has held back.
 func (w *escapingWriter) Flush() error {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
@@ -102,7 +103,8 @@ func (w *escapingWriter) escape(text []byte) string {
 	return string(escaped) + encode.Lines(all[at:])
 }
 
-// RawWriter returns the writer behind the guard.
+// RawWriter returns the writer underneath one of the factory's output streams, which escapes nothing. It returns any
+// other writer unchanged.
 func RawWriter(w io.Writer) io.Writer {
 	if escaping, is := w.(*escapingWriter); is {
 		return escaping.out

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// writeInPieces writes a text in pieces of n bytes.
+// writeInPieces writes a text to both output streams of a factory, n bytes at a time, and returns the output.
 func writeInPieces(t *testing.T, text string, n int, colour Colour) (out, errOut string) {
 	t.Helper()
 	streams, _, outBuffer, errBuffer := genericiooptions.NewTestIOStreams()
@@ -70,7 +70,7 @@ func TestStreamsReturnWriteErrors(t *testing.T) {
 	}
 }
 
-// FuzzGuard: however a text comes in pieces, what comes out is the same, and can be seen.
+// FuzzGuard checks that the output is printable, and does not depend on how the text is split into writes.
 func FuzzGuard(f *testing.F) {
 	for _, text := range []string{"plain", "日本語\x1b[0m", "\xf0\x9f\x98", "\x1b[3;4", "\u202e\u009b"} {
 		f.Add(text, uint8(2))

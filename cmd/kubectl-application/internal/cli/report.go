@@ -18,7 +18,8 @@ type ReportOptions struct {
 	// Formats are the values of --output, and Format is the chosen one. Without Formats, the command has neither --output nor --redact.
 	Formats []string
 	Format  string
-	// ShowsPods reports whether the output has pods or Events, so that --watch has to watch them. Nil means that it never does.
+	// ShowsPods reports whether the output includes pods or Events, which --watch must then watch as well. Nil means
+	// that the output never includes them.
 	ShowsPods func(args []string) bool
 
 	kube.Scope
@@ -67,7 +68,7 @@ func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, 
 	return cmd
 }
 
-// addOutput adds --output, of which an empty value means the default, as in kubectl get.
+// addOutput adds --output. An empty value selects the default format, as in kubectl get.
 func (o *ReportOptions) addOutput(cmd *cobra.Command) {
 	AddOutput(cmd, &o.Format, o.Formats, "How to print: "+strings.Join(o.Formats, ", ")+".")
 	initial, validate := o.Format, cmd.PreRunE

@@ -12,7 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Target returns what printed commands are to be about: a namespace of the cluster that the flags choose, as the same user.
+// Target returns the target for commands that the plugin prints: the given namespace, and the cluster and user that the
+// flags select.
 func (f *Factory) Target(namespace string) shell.Target {
 	target := shell.Target{Namespace: namespace}
 	f.flags.VisitAll(func(flag *pflag.Flag) {
@@ -30,8 +31,9 @@ func (f *Factory) Target(namespace string) shell.Target {
 	return target
 }
 
-// DeletionTarget is Target for commands that delete. They bring KUBECONFIG along: in another terminal, they would delete what has the same
-// name in another cluster, without a question. For the same reason, whoever prints them calls HoldContext before.
+// DeletionTarget is Target for commands that delete objects. These commands also set KUBECONFIG: pasted into another
+// terminal, they could otherwise delete objects of the same name in another cluster, without confirmation. For the same
+// reason, callers must call PinContext first.
 func (f *Factory) DeletionTarget(namespace string) shell.Target {
 	target := f.Target(namespace)
 	if ptr.Deref(f.Config.KubeConfig, "") == "" {
@@ -40,8 +42,8 @@ func (f *Factory) DeletionTarget(namespace string) shell.Target {
 	return target
 }
 
-// PinContext makes Target name the context that is the current one now, unless a flag has chosen another. Commands may be
-// pasted after the current one has changed. It is for before the first Client.
+// PinContext makes Target name the kubeconfig's current context, unless --context is set, because the user may paste a
+// command after switching contexts. Call it before the first call of Client.
 func (f *Factory) PinContext() error {
 	if f.flags.Changed("context") {
 		return nil
@@ -53,7 +55,8 @@ func (f *Factory) PinContext() error {
 	return f.flags.Set("context", config.CurrentContext)
 }
 
-// withoutSecret returns the value of a flag, with a placeholder for what must not be shown: whoever pastes the command fills it in.
+// withoutSecret returns the value of a flag with a placeholder for a token or password. The user fills it in after
+// pasting the command.
 func withoutSecret(name, value string) string {
 	if name == "token" {
 		return "YOUR-TOKEN"

@@ -9,7 +9,8 @@ import (
 	"k8s.io/cli-runtime/pkg/genericiooptions"
 )
 
-// TestTargetRepeatsFlagsWithoutSecrets: a pasted command is about the same cluster, as the same user, and tells no secret.
+// TestTargetRepeatsFlagsWithoutSecrets checks that a printed command addresses the same cluster as the same user, and
+// contains no token or password.
 func TestTargetRepeatsFlagsWithoutSecrets(t *testing.T) {
 	for want, args := range map[string][]string{
 		"kubectl x --namespace=shop":                                                  {"--color=never", "-n", "other"},
@@ -30,7 +31,8 @@ func TestTargetRepeatsFlagsWithoutSecrets(t *testing.T) {
 	}
 }
 
-// TestPinContextSurvivesAContextSwitch: what is pasted from a page is about the cluster that the page shows, whatever the current context is by then.
+// TestPinContextSurvivesAContextSwitch checks that a command that is pasted from a page addresses the cluster that the
+// page shows, even after the current context has changed.
 func TestPinContextSurvivesAContextSwitch(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "config")
 	t.Setenv("KUBECONFIG", file)
@@ -64,7 +66,8 @@ func TestPinContextSurvivesAContextSwitch(t *testing.T) {
 	}
 }
 
-// TestDeletionTargetNamesTheKubeconfig: what is pasted into another terminal deletes nothing in the cluster of that one.
+// TestDeletionTargetNamesTheKubeconfig checks that a command that is pasted into another terminal cannot delete objects
+// in that terminal's cluster.
 func TestDeletionTargetNamesTheKubeconfig(t *testing.T) {
 	t.Setenv("KUBECONFIG", "staging:more")
 	for want, args := range map[string][]string{

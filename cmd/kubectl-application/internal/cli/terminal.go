@@ -16,14 +16,14 @@ import (
 // Colour is the value of the flag --color.
 type Colour string
 
-// When output is coloured.
+// The values of --color.
 const (
 	ColourAuto   Colour = "auto"
 	ColourAlways Colour = "always"
 	ColourNever  Colour = "never"
 )
 
-// String returns the word. With Set and Type it makes a Colour the value of a flag.
+// String implements pflag.Value.
 func (c *Colour) String() string { return string(*c) }
 
 // Set accepts auto, always and never.
@@ -36,20 +36,20 @@ func (c *Colour) Set(value string) error {
 	return errors.New("must be auto, always or never")
 }
 
-// Type is what the help calls the value.
+// Type returns the placeholder for the value in the help text.
 func (c *Colour) Type() string { return "auto|always|never" }
 
-// Terminal is what output may look like.
+// Terminal describes the capabilities and the size of an output stream.
 type Terminal struct {
 	// Colour allows escape sequences for colours.
 	Colour bool
 	// Width is the number of columns; 0 means that lines may have any length.
 	Width int
-	// Height is the number of lines; 0 means that there is no end.
+	// Height is the number of lines; 0 means unlimited.
 	Height int
 }
 
-// Colours that can be told apart on dark and on light terminals.
+// ANSI colour codes that are legible on both dark and light terminals.
 const (
 	Faint  = 2
 	Red    = 31
@@ -65,17 +65,17 @@ func (t Terminal) Paint(colour int, text string) string {
 	return fmt.Sprintf("\x1b[%dm%s\x1b[0m", colour, text)
 }
 
-// Terminal tells what the standard output can show.
+// Terminal returns the capabilities of the standard output.
 func (f *Factory) Terminal() Terminal { return f.terminalOf(f.Out) }
 
-// PromptWriter returns the standard error for text in which all but colours is escaped already, and tells what it can show. What else is
-// written there, such as an error, has no colours.
+// PromptWriter returns a writer to the standard error that allows colours, and the capabilities of that stream. The
+// caller must escape text from objects itself. All other output to the standard error, such as errors, is uncoloured.
 func (f *Factory) PromptWriter() (io.Writer, Terminal) {
 	t := f.terminalOf(f.ErrOut)
 	return &escapingWriter{out: RawWriter(f.ErrOut), coloured: func() bool { return t.Colour }}, t
 }
 
-// terminalOf tells what a stream can show. COLUMNS and NO_COLOR have their usual meaning.
+// terminalOf returns the capabilities of a stream. It honours --color, COLUMNS and NO_COLOR.
 func (f *Factory) terminalOf(stream io.Writer) Terminal {
 	fd, isTerminal := terminal(stream)
 	t := Terminal{Colour: isTerminal && supportsEscapes(runtime.GOOS) && os.Getenv("NO_COLOR") == ""}
@@ -96,13 +96,14 @@ func (f *Factory) terminalOf(stream io.Writer) Terminal {
 	return t
 }
 
-// supportsEscapes reports whether the terminal heeds escape sequences. The classic console of Windows and Emacs' shell show them as text.
+// supportsEscapes reports whether the terminal interprets escape sequences. The classic Windows console and Emacs'
+// shell print them as text.
 func supportsEscapes(system string) bool {
 	return os.Getenv("TERM") != "dumb" && (system != "windows" || os.Getenv("WT_SESSION") != "")
 }
 
-// fit shortens a text that is longer than the terminal, of which others take some lines. The beginning stays, where the worst stands, and
-// if there is room the last paragraph, which is the next command.
+// fit shortens a text to the terminal's height, less the lines that are reserved for other output. It keeps the
+// beginning, which lists the worst problems, and if possible the last paragraph, which has the next command.
 func (t Terminal) fit(text string, reserved int) string {
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 	available := t.Height - 1 - reserved // the cursor has a line of its own

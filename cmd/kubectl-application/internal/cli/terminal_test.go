@@ -39,7 +39,6 @@ func TestTerminalFollowsFlagAndEnvironment(t *testing.T) {
 	}
 }
 
-// On a terminal there are colours, unless the environment forbids them.
 func TestTerminalHasColoursUnlessTheEnvironmentForbidsThem(t *testing.T) {
 	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
@@ -77,7 +76,6 @@ func TestSupportsEscapesDetectsPlainConsoles(t *testing.T) {
 	}
 }
 
-// TestFitKeepsTheBeginningAndTheNextCommand: of a list that is too long for the terminal the worst can be seen, which comes first, and the next command.
 func TestFitKeepsTheBeginningAndTheNextCommand(t *testing.T) {
 	const list = "a\nb\nc\nd\ne\nf\n\nNext:\n  do\n"
 	for _, test := range []struct {
@@ -98,7 +96,6 @@ func TestFitKeepsTheBeginningAndTheNextCommand(t *testing.T) {
 	}
 }
 
-// TestPromptsAreColouredButErrorsAreNot: a question has the colours of the terminal that it is put to, and an error there has none.
 func TestPromptsAreColouredButErrorsAreNot(t *testing.T) {
 	streams, _, _, errOut := genericiooptions.NewTestIOStreams()
 	f := NewFactory(streams)

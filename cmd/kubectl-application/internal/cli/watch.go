@@ -10,12 +10,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// clearScreen clears a terminal.
+// clearScreen is the escape sequence that clears a terminal.
 const clearScreen = "\x1b[H\x1b[2J"
 
-// Watch calls show, and calls it again after changes of these kinds in the client's namespace, until the user ends it. What it prints
-// is written if it differs from the last time, after a separator or, on a terminal, in its place. An error of the first call ends it as
-// well; later ones pass, as when an API server restarts.
+// Watch calls show, and calls it again whenever objects of the given kinds change in the client's namespace, until the
+// context ends. New output is printed only if it differs from the previous output: on a terminal it replaces that
+// output, and elsewhere it follows the separator. An error from the first call ends the watch. Later errors, for
+// example during a restart of the API server, are printed as warnings.
 func (f *Factory) Watch(ctx context.Context, c *kube.Client, kinds kube.KindsFunc, separator string, show func() error) error {
 	last, err := f.captureOutput(show)
 	fmt.Fprint(f.Out, f.fitToTerminal(last))
@@ -50,17 +51,18 @@ func (f *Factory) Watch(ctx context.Context, c *kube.Client, kinds kube.KindsFun
 	return nil
 }
 
-// output is what a command prints.
+// output holds the standard output and the standard error of one call of show.
 type output struct{ out, errOut string }
 
-// fitToTerminal returns what there is room for on the terminal, if there is one.
+// fitToTerminal returns the standard output, shortened so that it fits on the terminal together with the standard
+// error.
 func (f *Factory) fitToTerminal(o output) string {
 	return f.Terminal().fit(o.out, strings.Count(o.errOut, "\n"))
 }
 
-// captureOutput calls show, and returns what it would print.
+// captureOutput calls show, and returns its output instead of printing it.
 func (f *Factory) captureOutput(show func() error) (output, error) {
-	out, errOut := f.Out.(*escapingWriter).capture(), f.ErrOut.(*escapingWriter).capture() // as NewFactory has made them
+	out, errOut := f.Out.(*escapingWriter).capture(), f.ErrOut.(*escapingWriter).capture() // NewFactory sets these types
 	err := show()
 	return output{out(), errOut()}, err
 }

@@ -16,7 +16,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestWatchPrintsOnlyChangedOutput: what is as it was printed last is not printed again.
 func TestWatchPrintsOnlyChangedOutput(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// objects are those that the line is about.
+// objects returns the object in --object, or else all children.
 func (f *Flags) objects() []appobject.ID {
 	if f.Object != "" {
 		return []appobject.ID{f.Object}
@@ -24,7 +24,7 @@ func (f *Flags) objects() []appobject.ID {
 	return children.Objects
 }
 
-// conflictingFields offers the conflicting fields of the Application that the line names.
+// conflictingFields returns the paths of the conflicting fields of the Application in the first argument.
 func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []string) ([]string, error) {
 	if len(args) == 0 {
 		return nil, nil
@@ -43,7 +43,8 @@ func (f *Flags) conflictingFields(ctx context.Context, c *kube.Client, args []st
 	return fields, err
 }
 
-// CompleteManagers offers the managers of the objects, but for the operator: nothing can be taken from it, or given to it.
+// CompleteManagers offers the managers of the selected objects. It omits the operator, because no field can be taken
+// from it or given to it.
 func (f *Flags) CompleteManagers() cobra.CompletionFunc {
 	all := suggest.Managers(f.factory, f.objects)
 	return func(cmd *cobra.Command, args []string, toComplete string) ([]string, cobra.ShellCompDirective) {

@@ -1,4 +1,4 @@
-// Package fieldflags holds the flags by which take, keep and release select fields of an Application's objects.
+// Package fieldflags holds the flags by which take, keep and give select fields of an Application's objects.
 package fieldflags
 
 import (
@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Flags holds the values of the flags.
+// Flags holds the values of --object, --field, --all and --manager.
 type Flags struct {
 	// Object is the value of --object, or empty.
 	Object  appobject.ID
@@ -48,7 +48,7 @@ func (f *Flags) AddConflicts(cmd *cobra.Command) {
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("manager", f.CompleteManagers()))
 }
 
-// Require fails unless a flag selects fields.
+// Require returns an error unless --field, --all or --manager is set.
 func (f *Flags) Require() error {
 	if len(f.Fields) == 0 && !f.All && f.Manager == "" {
 		return errors.New("no field: name one with --field or, for keep and take, select all conflicts with --all")
@@ -75,7 +75,7 @@ func (f *Flags) Selection() (*children.Selection, error) {
 	return selection, err
 }
 
-// selectedObject returns the object that the flags mean.
+// selectedObject returns the object in --object, or else the child whose schema has all paths in --field.
 func (f *Flags) selectedObject() (appobject.ID, error) {
 	if f.Object != "" {
 		return f.Object, nil

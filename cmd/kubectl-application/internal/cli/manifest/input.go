@@ -27,7 +27,7 @@ type Input struct {
 	recursive bool
 }
 
-// AddFlags adds --filename, --kustomize and --recursive. Content says what the files have.
+// AddFlags adds --filename, --kustomize and --recursive. Content describes the files' content for the help text.
 func (i *Input) AddFlags(cmd *cobra.Command, content string) {
 	flags := cmd.Flags()
 	flags.StringSliceVarP(&i.files, "filename", "f", nil, "Files or directories with "+content+", in YAML or JSON; - is the standard input.")
@@ -36,7 +36,7 @@ func (i *Input) AddFlags(cmd *cobra.Command, content string) {
 	utilruntime.Must(errors.Join(cmd.MarkFlagFilename("filename", "yaml", "yml", "json"), cmd.MarkFlagDirname("kustomize")))
 }
 
-// Names returns the chosen files and directories.
+// Names returns the directory in --kustomize, or else the files and directories in --filename.
 func (i *Input) Names() []string {
 	if i.kustomize != "" {
 		return []string{i.kustomize}
@@ -44,7 +44,7 @@ func (i *Input) Names() []string {
 	return i.files
 }
 
-// All returns the objects of all Names.
+// All returns the objects of all files and directories that Names returns.
 func (i *Input) All(stdin io.Reader) (all []Object, err error) {
 	for _, name := range i.Names() {
 		objects, err := i.Objects(name, stdin)
@@ -56,7 +56,8 @@ func (i *Input) All(stdin io.Reader) (all []Object, err error) {
 	return all, nil
 }
 
-// Objects returns the objects of one of the Names, of any kind. In a directory it reads the files that kubectl would.
+// Objects returns the objects, of any kind, in one file, directory or kustomization. In a directory, it reads the files
+// with the extensions that kubectl accepts.
 func (i *Input) Objects(name string, stdin io.Reader) (all []Object, err error) {
 	switch {
 	case i.kustomize != "" && (len(i.files) > 0 || i.recursive):
@@ -104,7 +105,7 @@ func parseFile(name string) ([]Object, error) {
 func build(directory string) ([]Object, error) {
 	options, files := krusty.MakeDefaultOptions(), &boundedFiles{FileSystem: filesys.MakeFsOnDisk()}
 	built, err := krusty.MakeKustomizer(options).Run(files, directory)
-	if files.exceeded != nil { // kustomize would report that the file is no directory either
+	if files.exceeded != nil { // kustomize's own error would hide the exceeded limit
 		return nil, files.exceeded
 	} else if err != nil {
 		return nil, fmt.Errorf("building %s: %w", directory, err)

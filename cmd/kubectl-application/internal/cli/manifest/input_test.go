@@ -57,7 +57,8 @@ func TestInputFlagsWorkLikeKubectl(t *testing.T) {
 	}
 }
 
-// TestOversizedInputIsRejectedEarly counts allocated bytes, which bound both the memory and the work before the refusal.
+// TestOversizedInputIsRejectedEarly counts allocated bytes, which bound both the memory and the work that are spent
+// before the input is rejected.
 func TestOversizedInputIsRejectedEarly(t *testing.T) {
 	aliases := func(n int) string {
 		return configMap("a", "x: &a "+strings.Repeat("x", 200_000)+"\ny: ["+strings.Repeat("*a,", n)+"]\n")

@@ -10,16 +10,17 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// The limits are checked before a document is decoded. They are above what an API server accepts: 3 MiB for a request. They are stated in
-// deploy/docs/limits.md.
+// Limits on input files, which are checked before a document is decoded. They exceed the API server's limit of 3 MiB
+// for a request. They are documented in deploy/docs/limits.md.
 const (
-	// maxFile bounds a file, and also its documents together once their aliases are expanded.
+	// maxFile bounds the size of a file, and the total size of its documents after their aliases are expanded.
 	maxFile     = 32 << 20
 	maxDocument = 16 << 20
-	// maxValues bounds the lines and commas of a document. One with aliases must be parsed to be measured, so it has a lower bound.
+	// maxValues bounds the number of lines, commas and opening brackets in a document. A document with aliases must be
+	// parsed to be measured, so its limit is lower.
 	maxValues, maxValuesWithAliases = 2_000_000, 200_000
 	maxDepth                        = 500
-	// valueSize is what a value counts in an expanded document, besides its text.
+	// valueSize is the number of bytes that each value adds to the expanded size, on top of its text.
 	valueSize = 16
 )
 
@@ -43,7 +44,8 @@ func readBounded(name string, in io.Reader) ([]byte, error) {
 	return content, nil
 }
 
-// checkLimits checks one document, and takes its expanded size from the room that its file has left.
+// checkLimits checks the size of one document. If the document has aliases, it subtracts the expanded size from budget,
+// the number of bytes that the file may still expand to.
 func checkLimits(document []byte, budget *int) error {
 	if len(document) > maxDocument {
 		return exceeds("it is larger than the limit of %d MiB for a document: split it", maxDocument>>20)
@@ -58,7 +60,7 @@ func checkLimits(document []byte, budget *int) error {
 		return exceeds("it has more than %d lines and values, which is the limit for a document with aliases: split it", maxValuesWithAliases)
 	}
 	var root yaml.Node
-	if yaml.Unmarshal(document, &root) == nil { // decoding reports a syntax error
+	if yaml.Unmarshal(document, &root) == nil { // a syntax error is reported later, by the decoder
 		*budget -= expandedSize(&root, map[*yaml.Node]int{})
 	}
 	if *budget < 0 {
@@ -69,7 +71,8 @@ func checkLimits(document []byte, budget *int) error {
 
 var anchorName = regexp.MustCompile(`^[\w-]+`)
 
-// hasAliases reports whether a name follows both & and * where a value can begin. A script in a string rarely has that.
+// hasAliases reports, without parsing, whether the same name follows both & and * at positions where a YAML value can
+// begin. A shell script in a string rarely matches.
 func hasAliases(document []byte) bool {
 	after := func(mark string) map[string]bool {
 		names, canBegin := map[string]bool{}, false
@@ -90,7 +93,8 @@ func hasAliases(document []byte) bool {
 	return false
 }
 
-// expandedSize visits each node once. An anchor that contains its own alias counts as too large.
+// expandedSize returns the size of a node with its aliases expanded, but visits each node only once. An anchor that
+// contains its own alias counts as too large.
 func expandedSize(node *yaml.Node, anchors map[*yaml.Node]int) int {
 	if node.Kind == yaml.AliasNode {
 		return anchors[node.Alias]

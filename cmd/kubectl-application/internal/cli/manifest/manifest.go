@@ -1,5 +1,5 @@
-// Package manifest reads objects from files, within limits. An Application that the API server would reject is an error that says where
-// it is.
+// Package manifest reads objects from files, and enforces size limits on them. An Application that the API server would
+// reject causes an error that names the file and the document.
 package manifest
 
 import (
@@ -27,16 +27,16 @@ import (
 // Application is one Application from a file.
 type Application struct {
 	*v1alpha1.Application
-	// Content is what the file says about the spec and the metadata, and nothing else.
+	// Content is the object as the file has it, without the status and without the zero values of the Go type.
 	Content *unstructured.Unstructured
 	// Origin names the file and the document in it, for messages.
 	Origin string
 }
 
-// Result is what a file holds.
+// Result holds the Applications of one file.
 type Result struct {
 	Applications []Application
-	// Skipped describes what is no Application.
+	// Skipped describes each object of the file that is not an Application.
 	Skipped []string
 }
 
@@ -45,16 +45,17 @@ type Object struct {
 	*unstructured.Unstructured
 	// Origin names the file and the document in it, for messages.
 	Origin string
-	// DuplicateKey says which key is there twice. The last one counts then, as for kubectl apply. It is nil as a rule.
+	// DuplicateKey names a key that occurs twice, and is usually nil. The last value counts, as in kubectl apply.
 	DuplicateKey error
 }
 
-// String describes an object that is not what was asked for.
+// String returns the object's kind, name and API version, for messages.
 func (o Object) String() string {
 	return fmt.Sprintf("%s %q of %s", o.GetKind(), o.GetName(), o.GetAPIVersion())
 }
 
-// EnforceNamespace puts the object into the namespace that the user has chosen, if any. One that names another is refused, as by kubectl.
+// EnforceNamespace puts the object into the namespace that --namespace has chosen, if any. Like kubectl, it rejects an
+// object that names a different namespace.
 func (o Object) EnforceNamespace(chosen string) error {
 	switch named := o.GetNamespace(); {
 	case chosen == "" || named == chosen:
@@ -67,8 +68,8 @@ func (o Object) EnforceNamespace(chosen string) error {
 	return nil
 }
 
-// Read reads all Applications of a file in YAML or JSON, of one document or several, Lists included, and places them in the chosen
-// namespace. Stdin is read from in.
+// Read returns all Applications of a YAML or JSON file, which may have several documents and Lists, and puts them into
+// the chosen namespace. If file is Stdin, it reads from in.
 func (i *Input) Read(file string, in io.Reader, chosen string) (*Result, error) {
 	objects, err := i.Objects(file, in)
 	if err != nil {
@@ -139,7 +140,7 @@ func originOf(name string, index int) string {
 	return fmt.Sprintf("%s, document %d", name, index+1)
 }
 
-// splitJSON returns the documents of JSON, which need nothing between them, and all else as it is.
+// splitJSON splits concatenated JSON documents, which need no separator. Any other input is returned as one document.
 func splitJSON(documents []byte) [][]byte {
 	var all [][]byte
 	decoder := json.NewDecoder(bytes.NewReader(documents))
@@ -165,10 +166,10 @@ func parseOne(origin string, document []byte) ([]Object, error) {
 		return nil, err
 	}
 	if bytes.Equal(bytes.TrimSpace(encoded), []byte("null")) {
-		return nil, nil // nothing but comments
+		return nil, nil // the document is empty or has only comments
 	}
 	object := &unstructured.Unstructured{}
-	if err := object.UnmarshalJSON(encoded); runtime.IsMissingKind(err) { // its text has the whole document, which may be secret
+	if err := object.UnmarshalJSON(encoded); runtime.IsMissingKind(err) { // that error quotes the whole document, which may be secret
 		return nil, errors.New("it has no kind: add one, or leave the file out")
 	} else if err != nil {
 		return nil, err
@@ -176,7 +177,8 @@ func parseOne(origin string, document []byte) ([]Object, error) {
 	return flattenList(Object{object, origin, duplicateKey})
 }
 
-// toJSON also tells which key is there twice, if any. JSON stays as it is, since the YAML parser does not know all of its escapes.
+// toJSON converts a document, and reports any duplicate key in duplicateKey. JSON input is returned unchanged, because
+// the YAML parser does not know all of JSON's escapes.
 func toJSON(document []byte) (encoded []byte, duplicateKey, err error) {
 	if json.Valid(document) {
 		var content any
@@ -184,13 +186,15 @@ func toJSON(document []byte) (encoded []byte, duplicateKey, err error) {
 		return document, errors.Join(problems...), err
 	}
 	encoded, err = yaml.YAMLToJSON(document)
-	if !bytes.Contains(document, []byte("<<:")) { // to the strict parser a key beside a merged one of the same name is a repeated one
+	// The strict parser mistakes a key that overrides a merged key for a duplicate:
+	// https://github.com/kubernetes-sigs/yaml/issues/46
+	if !bytes.Contains(document, []byte("<<:")) {
 		_, duplicateKey = yaml.YAMLToJSONStrict(document)
 	}
 	return encoded, duplicateKey, err
 }
 
-// flattenList returns the items of a List, and of all else the object itself.
+// flattenList returns the items of a List, recursively. For any other object, it returns that object.
 func flattenList(object Object) ([]Object, error) {
 	items, isList := object.Object["items"].([]any)
 	if !isList {
@@ -239,7 +243,8 @@ func (r *Result) add(object Object, chosen string) error {
 	return nil
 }
 
-// decode validates an Application first: the Go type of a quantity would compute any number that it is given.
+// decode validates an Application before it converts it to the Go type, because parsing a quantity with a huge exponent
+// can take unbounded time.
 func decode(object *unstructured.Unstructured, encoded []byte) (*v1alpha1.Application, error) {
 	switch {
 	case object.GroupVersionKind().GroupVersion() != v1alpha1.SchemeGroupVersion:

@@ -9,7 +9,7 @@ import (
 
 const head = "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\n"
 
-// utf16 encodes ASCII with the mark of the little-endian order.
+// utf16 encodes ASCII text as little-endian UTF-16 with a byte order mark.
 func utf16(text string) string {
 	return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
 }
@@ -93,7 +93,7 @@ func TestReadReturnsApplicationsOrExplainsTheError(t *testing.T) {
 	}
 }
 
-// TestDirectoryIsReadLikeKubectl: of a folder, the files that kubectl reads are read, and JSON needs nothing between its documents.
+// TestDirectoryIsReadLikeKubectl checks that only manifest files are read, and that JSON documents need no separator.
 func TestDirectoryIsReadLikeKubectl(t *testing.T) {
 	folder := t.TempDir()
 	const object = `{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%"}}`

@@ -14,7 +14,7 @@ import (
 //go:embed zz_generated.crd.yaml
 var definition []byte
 
-// applications returns the schema of this release.
+// applications returns the Application schema from the CRD that is embedded in the plugin.
 var applications = sync.OnceValue(func() *crd.Schema {
 	parsed := &apiextensionsv1.CustomResourceDefinition{}
 	utilruntime.Must(yaml.Unmarshal(definition, parsed))

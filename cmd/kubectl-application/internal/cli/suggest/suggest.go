@@ -1,4 +1,4 @@
-// Package suggest completes what is to be found in objects: the paths of their fields, and their managers.
+// Package suggest provides shell completion for the field paths and the field managers of live objects.
 package suggest
 
 import (
@@ -15,13 +15,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Fields completes paths of fields of the objects that the first argument names: an Application's children, or those that
-// which chooses; or TYPE/NAME.
+// Fields completes the field paths of the objects that the first argument names. For TYPE/NAME, that is one object. For
+// the name of an Application, the function selected chooses among the Application's objects.
 func Fields(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
 	return fromTrees(f, selected, (*fieldtree.Tree).Paths)
 }
 
-// Managers completes names of managers of those objects.
+// Managers completes the names of field managers. It chooses the objects as Fields does.
 func Managers(f *cli.Factory, selected func() []appobject.ID) cobra.CompletionFunc {
 	return fromTrees(f, selected, func(tree *fieldtree.Tree) []string {
 		names := make([]string, 0, len(tree.Entries))
