@@ -18,7 +18,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
-// options are the flags of the command.
 type options struct {
 	cli.ReportOptions
 
@@ -121,7 +120,7 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 	return found, err
 }
 
-// warn says why the operator applies nothing, so that no conflict can appear.
+// warn prints the reasons why the operator skips the Application or a child, because no conflicts are listed for those.
 func (o *options) warn(s *state.State) {
 	if s.Invalid != nil && s.App.DeletionTimestamp.IsZero() {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: in namespace %s, %v\n", s.App.Namespace, s.Invalid)

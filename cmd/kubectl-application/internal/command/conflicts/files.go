@@ -15,7 +15,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// ofFiles predicts the apply of the manifests. An object that cannot be checked does not stop the others.
+// ofFiles predicts the conflicts of applying the manifests. If one object cannot be checked, it continues with the
+// rest.
 func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflicts.Contested, failed error) {
 	objects, err := o.input.All(o.Factory.In)
 	if err != nil {

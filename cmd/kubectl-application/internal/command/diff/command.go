@@ -23,7 +23,7 @@ type options struct {
 	factory    *cli.Factory
 	input      manifest.Input
 	serverSide bool
-	// chosen is how the file is applied. Its empty fields default to the Application's earlier applies.
+	// chosen is the apply method that the flags select. Its empty fields default to the method of earlier applies.
 	chosen fileapply.Method
 	redact bool
 }
@@ -115,7 +115,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 	return nil
 }
 
-// subjects returns the named Application as it is stored, or those of the files as they would be after their apply.
+// subjects returns the named Application as it is stored, or the files' Applications as they would be after an apply.
 func (o *options) subjects(ctx context.Context, c *kube.Client, args []string) ([]*fileapply.Result, error) {
 	if len(args) > 0 {
 		app, application, err := c.Application(ctx, args[0])

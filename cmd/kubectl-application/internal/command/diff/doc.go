@@ -1,2 +1,2 @@
-// Package diff is the command that shows the predicted changes to the children of an Application.
+// Package diff implements "kubectl application diff", which shows the predicted changes to an Application's children.
 package diff

@@ -59,7 +59,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 		}
 	}
 	if err := s.Err(); err != nil {
-		return err // without the commands that follow: not all that runs is in the manifests
+		return err // the manifests are incomplete, so the deletion commands are not printed
 	}
 	if len(controlled) == 0 {
 		return fmt.Errorf("application %s has neither a Deployment nor a Service", name)

@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
-// manager returns the field manager that creates Applications. It has to be the one that applies their files later: any other would
-// stay an owner of their fields.
+// manager returns the field manager that creates the Applications. It must be the manager that applies their files
+// later, because any other manager would remain an owner of their fields.
 func (o *options) manager() string { return cmp.Or(o.fieldManager, kube.KubectlManager) }
 
 // check returns the reason why a plan must not be carried out. It writes nothing.
@@ -37,8 +37,8 @@ func (b *batch) check(ctx context.Context, p *plan) error {
 	return nil
 }
 
-// adoptAll asks once and carries out the plans. It creates all Applications before it waits, so that they share the timeout. The
-// failure of a single plan is recorded in that plan.
+// adoptAll asks for confirmation once and carries out the plans. It creates all Applications before it waits, so that
+// they share the timeout. The failure of a single plan is recorded in that plan.
 func (b *batch) adoptAll(ctx context.Context) error {
 	plans := b.matching(func(p *plan) bool { return p.Err == nil && !p.Complete })
 	if len(plans) == 0 {
@@ -88,7 +88,7 @@ func (b *batch) createAll(ctx context.Context, writer *write.Writer, plans []*pl
 	}
 }
 
-// printSteps prints the steps that the user confirms.
+// printSteps prints the steps that the user is asked to confirm.
 func (b *batch) printSteps(plans []*plan) {
 	first := plans[0]
 	objects, owners := strings.Join(references(first.NeedConsent), " and "), words.Managers(first.FormerOwners)
@@ -115,7 +115,8 @@ func (b *batch) printSteps(plans []*plan) {
 	b.printLine("- Remove the annotation " + v1alpha1.AnnotationAdopt + ".")
 }
 
-// start gives consent and creates the Application.
+// start annotates the live objects with the consent, and creates the Application. If that fails, it prints the command
+// that withdraws the consent.
 func (b *batch) start(ctx context.Context, writer *write.Writer, p *plan) error {
 	if ctx.Err() != nil {
 		return ctx.Err()
@@ -149,7 +150,7 @@ func (b *batch) finish(label string, p *plan, err error) {
 	}
 }
 
-// printToolSteps prints how to remove the objects from the source of each tool that tracks them.
+// printToolSteps prints how to remove the objects' manifests safely from each deployment tool that tracks them.
 func (b *batch) printToolSteps() {
 	for _, tool := range tools.All() {
 		var tracked []string

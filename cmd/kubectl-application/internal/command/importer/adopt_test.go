@@ -22,7 +22,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/write"
 )
 
-// TestFailedCreationPrintsHowToWithdrawConsent: if the Application is not created after the consent was given, the command to withdraw the consent is printed.
+// TestFailedCreationPrintsHowToWithdrawConsent covers failures between the consent and the creation of the Application.
 func TestFailedCreationPrintsHowToWithdrawConsent(t *testing.T) {
 	dropped := errors.New("connection lost")
 	for name, tc := range map[string]struct {
@@ -38,7 +38,7 @@ func TestFailedCreationPrintsHowToWithdrawConsent(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(kube.Scheme()).Build(), interceptor.Funcs{
 				Patch: func(_ context.Context, _ client.WithWatch, response client.Object, _ client.Patch, _ ...client.PatchOption) error {
-					response.SetGeneration(response.GetGeneration() + 1) // as for any annotation of a Deployment
+					response.SetGeneration(response.GetGeneration() + 1) // any annotation increments a Deployment's generation
 					if tc.edited == "" {
 						return nil
 					}

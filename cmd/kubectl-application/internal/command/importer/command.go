@@ -29,7 +29,7 @@ type options struct {
 	dryRun  string
 	adopt   bool
 	timeout time.Duration
-	// fieldManager creates the Application. Empty means kubectl.
+	// fieldManager is the manager that creates the Application. Empty means kubectl.
 	fieldManager string
 }
 

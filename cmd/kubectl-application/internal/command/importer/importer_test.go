@@ -29,7 +29,6 @@ func run(t *testing.T, input string, args ...string) (stdout, stderr string, err
 	return out.String(), errOut.String(), err
 }
 
-// TestEachDeploymentIsMatchedWithItsServices: each Deployment of a chart is matched with its Services.
 func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	all := manifests.All()
 	input := strings.Join([]string{
@@ -46,7 +45,6 @@ func TestEachDeploymentIsMatchedWithItsServices(t *testing.T) {
 	golden.Check(t, "several.yaml", stdout)
 }
 
-// TestNamespaceFlagFillsInAMissingNamespace: the flag sets the namespace of a manifest that has none, as in kubectl apply.
 func TestNamespaceFlagFillsInAMissingNamespace(t *testing.T) {
 	for namespace, args := range map[string][]string{"shop": {"--namespace=shop"}, "": nil} {
 		stdout, _, err := run(t, manifests.All()["web"], append(args, "--filename=-")...)
@@ -56,7 +54,8 @@ func TestNamespaceFlagFillsInAMissingNamespace(t *testing.T) {
 	}
 }
 
-// TestDeploymentInAnotherNamespaceIsRejected: a Deployment outside the flag's namespace is rejected, because --adopt would write to it.
+// TestDeploymentInAnotherNamespaceIsRejected guards against --adopt writing to a Deployment outside --namespace.
+// Objects of other kinds may be in any namespace.
 func TestDeploymentInAnotherNamespaceIsRejected(t *testing.T) {
 	const service = "\n---\napiVersion: v1\nkind: Service\nmetadata: {name: dns, namespace: kube-system}\nspec: {selector: {k8s-app: dns}}\n"
 	web := manifests.All()["web"] + service
@@ -97,7 +96,6 @@ func TestInvalidInputIsExplained(t *testing.T) {
 	}
 }
 
-// TestEachServiceIsImportedOrReportedAsSkipped: each Service of a file becomes part of an Application, or is reported as skipped.
 func TestEachServiceIsImportedOrReportedAsSkipped(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1
@@ -124,7 +122,7 @@ kind: Service
 	}
 }
 
-// TestExistingOwnerLabelIsNamedInAComment: a comment names the object's own owner label, even if the Application has no spec.deployment.
+// TestExistingOwnerLabelIsNamedInAComment covers an Application that has no spec.deployment.
 func TestExistingOwnerLabelIsNamedInAComment(t *testing.T) {
 	stdout, _, err := run(t, `
 apiVersion: apps/v1
@@ -137,7 +135,8 @@ spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, s
 	}
 }
 
-// TestAutoscaledReplicasAreOmitted: a count in the spec would conflict as soon as the autoscaler changes it.
+// TestAutoscaledReplicasAreOmitted guards against a count in the spec, which would conflict as soon as the autoscaler
+// changes it.
 func TestAutoscaledReplicasAreOmitted(t *testing.T) {
 	const deployment = `
 apiVersion: apps/v1

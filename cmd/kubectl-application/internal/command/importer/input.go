@@ -89,7 +89,8 @@ func (o *options) autoscalers(ctx context.Context, c *kube.Client) importing.Aut
 	}
 }
 
-// schema returns the cluster's CRD, or nil if the plugin's own counts. The client may be nil.
+// schema returns the schema of the cluster's CRD. It returns nil, which selects the plugin's embedded CRD, if the
+// client is nil or the schema cannot be read.
 func (o *options) schema(c *kube.Client) *crd.Schema {
 	if c == nil {
 		return nil

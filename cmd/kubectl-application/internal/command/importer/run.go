@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// batch is one run of the command.
+// batch holds the state of one run of the command.
 type batch struct {
 	*options
 	plans []*plan
@@ -24,10 +24,10 @@ type batch struct {
 	separator string
 }
 
-// plan is an import with the progress of this run.
+// plan is the import plan for one Deployment, with its progress in this run.
 type plan struct {
 	*importing.Plan
-	// unfinished is set if this run leaves steps for a later one.
+	// unfinished is set if the adoption has steps left, so that the user must run the command again.
 	unfinished bool
 }
 
@@ -102,7 +102,9 @@ func (b *batch) show(p *plan, n, total int) error {
 	if !b.brief && p.Refusal != nil && p.Err == nil {
 		b.printLine(p.Refusal.Error() + ".")
 	}
-	if !b.adopt && len(b.input.Names()) > 0 { // a file lacks the tools' marks, so the Application's comments cannot warn of them
+	// A file lacks the labels and annotations of deployment tools, so the comments in the printed Application cannot
+	// warn about those tools. The live objects have them.
+	if !b.adopt && len(b.input.Names()) > 0 {
 		for _, live := range p.Live {
 			for _, warning := range tools.Warnings(live) {
 				b.printLine(warning)

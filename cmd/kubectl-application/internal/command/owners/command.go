@@ -69,7 +69,7 @@ type options struct {
 	filter owners.Filter
 }
 
-// Outputs of the command, besides YAML with comments.
+// The values of --output. The default is YAML with the owners in comments.
 const (
 	outputHTML  = "html"
 	outputJSON  = "json"
@@ -77,7 +77,7 @@ const (
 	outputTable = "table"
 )
 
-// NewCommand returns the command.
+// NewCommand returns "kubectl application owners".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	return newCommand(&options{factory: f, now: time.Now})
 }
@@ -123,7 +123,7 @@ func newCommand(o *options) *cobra.Command {
 	return command
 }
 
-// complete checks the command line.
+// complete validates the command line, and sets the defaults that depend on other flags.
 func (o *options) complete(cmd *cobra.Command, args []string) error {
 	if o.output == outputHTML && !cmd.Flags().Changed("redact") {
 		o.filter.Redact = true

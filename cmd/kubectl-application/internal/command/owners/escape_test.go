@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// hostile is a file in which every text that a person chooses is this one.
+// hostile returns a manifest that contains text in every string that a user can choose.
 func hostile(t *testing.T, text string) string {
 	t.Helper()
 	fields, err := json.Marshal(map[string]any{"f:data": map[string]any{"f:key" + text: map[string]any{}, "f:gone" + text: map[string]any{}}})

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-// FuzzFile gives the command any file: it prints something or returns an error, and never panics.
+// FuzzFile checks that no input file makes the command panic.
 func FuzzFile(f *testing.F) {
 	seed, err := os.ReadFile("testdata/list.yaml")
 	if err != nil {
@@ -39,7 +39,7 @@ func FuzzFile(f *testing.F) {
 			command := NewCommand(cli.NewFactory(streams))
 			command.SilenceUsage, command.SilenceErrors = true, true
 			command.SetArgs([]string{"--filename=-", "--output=" + output})
-			_ = command.ExecuteContext(t.Context()) // an error is an answer, too
+			_ = command.ExecuteContext(t.Context()) // errors are expected; only a panic fails the test
 		}
 	})
 }

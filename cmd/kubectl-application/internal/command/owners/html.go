@@ -38,7 +38,8 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 	return page.Write(o.factory.Out, p)
 }
 
-// stateOf loads the subject's Application from the cluster or, if the subjects are from files, from them.
+// stateOf loads the state of the subject's Application from the cluster. With --filename, it builds the state from the
+// subjects instead.
 func (o *options) stateOf(ctx context.Context, s *owners.Subject, subjects []*owners.Subject) (*state.State, error) {
 	if len(o.input.Names()) > 0 {
 		objects := make([]*unstructured.Unstructured, 0, len(subjects))

@@ -35,7 +35,7 @@ func (o *options) eachType(list func(*kube.Client, schema.GroupVersionKind, ...c
 	return nil
 }
 
-// listTable reads only metadata, which keeps a page of large Secrets small.
+// listTable prints the table for --type. It lists only metadata, so that large Secrets need little memory.
 func (o *options) listTable(ctx context.Context) error {
 	var claims []owners.Claim
 	if err := o.eachType(func(c *kube.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
@@ -51,12 +51,13 @@ func (o *options) listTable(ctx context.Context) error {
 	return o.writeTable(claims)
 }
 
-// listData prints each object as soon as it is read, and keeps none.
+// listData prints JSON or YAML for --type. It prints each object as soon as it is read, so that memory stays bounded.
 func (o *options) listData(ctx context.Context) error {
 	return ownersview.Stream(o.factory.Out, o.output, func(add func(*owners.Subject) error) error {
 		return o.eachType(func(c *kube.Client, kind schema.GroupVersionKind, options ...client.ListOption) error {
 			return c.Each(ctx, kind, func(object *unstructured.Unstructured) error {
-				if left, _ := o.filter.Apply([]*owners.Subject{owners.New(object)}); len(left) > 0 { // the error says that nothing matches
+				// Apply fails only if nothing in the object matches the filter.
+				if left, _ := o.filter.Apply([]*owners.Subject{owners.New(object)}); len(left) > 0 {
 					return add(left[0])
 				}
 				return nil

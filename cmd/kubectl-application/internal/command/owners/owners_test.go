@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// run runs the command on what is given as the standard input.
+// run runs the command with input as its standard input.
 func run(t *testing.T, input string, args ...string) (stdout, stderr string, err error) {
 	t.Helper()
 	streams, in, out, errOut := genericiooptions.NewTestIOStreams()
@@ -27,14 +27,14 @@ func run(t *testing.T, input string, args ...string) (stdout, stderr string, err
 		now:     func() time.Time { return time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC) },
 	})
 	command.SilenceUsage, command.SilenceErrors = true, true
-	command.SetArgs(append([]string{}, args...)) // nil would be the test's own
+	command.SetArgs(append([]string{}, args...)) // with nil, cobra would use the arguments of the test binary
 	command.SetOut(out)
 	command.SetErr(errOut)
 	err = command.ExecuteContext(t.Context())
 	return out.String(), errOut.String(), err
 }
 
-// TestPageDistinguishesApplicationsWithoutUID: what a file has of two Applications is told of both, though neither has a uid.
+// TestPageDistinguishesApplicationsWithoutUID checks that the page shows each Application of a file exactly once.
 func TestPageDistinguishesApplicationsWithoutUID(t *testing.T) {
 	const application = `
 ---
@@ -72,7 +72,6 @@ func TestOutputFormatsMatchGoldenFiles(t *testing.T) {
 	}
 }
 
-// Pages hide secrets unless they are told not to; everything else shows them unless it is told to hide them.
 func TestOnlyHTMLIsRedactedByDefault(t *testing.T) {
 	const secret = "czNjcjN0"
 	for args, hidden := range map[string]bool{
@@ -95,7 +94,6 @@ func TestOnlyHTMLIsRedactedByDefault(t *testing.T) {
 	}
 }
 
-// FR-46: the answer is the same from YAML, JSON and a pipe.
 func TestOutputIsTheSameForYAMLJSONAndStdin(t *testing.T) {
 	file, err := os.ReadFile("testdata/list.yaml")
 	if err != nil {

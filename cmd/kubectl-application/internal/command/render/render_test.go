@@ -68,7 +68,8 @@ func TestRenderedOutputMatchesGoldenFiles(t *testing.T) {
 	}
 }
 
-// TestContradictorySpecPrintsNothing: what the operator refuses is not printed as if it applied it.
+// TestContradictorySpecPrintsNothing checks that a spec that the operator rejects is not rendered as if it were
+// applied.
 func TestContradictorySpecPrintsNothing(t *testing.T) {
 	stdout, _, err := run(t, `
 apiVersion: application.mycompany.io/v1alpha1

@@ -19,16 +19,17 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// decisions are the answers about each conflicting field.
+// decisions holds the user's choice, keep or take, for each conflicting field.
 type decisions struct {
 	*options
-	// keep and take are nil before the questions were put.
+	// keep and take are nil until the user has been asked.
 	keep, take *children.Selection
 }
 
 var errUnanswered = errors.New("nothing was changed, since not all questions were answered; without questions: kubectl application take, or keep")
 
-// plan asks once. When objects have changed, it is called again.
+// plan returns the changes that the user has chosen. It is called again if an object has changed, but prompts only the
+// first time.
 func (d *decisions) plan(ctx context.Context, c *kube.Client, s *state.State) ([]*claims.Change, error) {
 	if d.keep == nil {
 		if err := d.ask(ctx, s); err != nil {
@@ -72,10 +73,11 @@ func (d *decisions) ask(ctx context.Context, s *state.State) error {
 	return nil
 }
 
-// desiredField returns the field of the Application that a conflict is about.
+// desiredField returns the path of the field that the operator cannot apply because of the conflict.
 func desiredField(c *conflicts.Conflict) string { return cmp.Or(c.Excludes, c.Field) }
 
-// groupByDesiredField groups conflicts by desired field: live fields that exclude the same one can only be taken or kept together.
+// groupByDesiredField puts conflicts that block the same desired field into one group, because they can only be taken
+// or kept together.
 func groupByDesiredField(conflicting []conflicts.Conflict) [][]conflicts.Conflict {
 	var all [][]conflicts.Conflict
 	for i := range conflicting {
@@ -91,7 +93,7 @@ func groupByDesiredField(conflicting []conflicts.Conflict) [][]conflicts.Conflic
 	return all
 }
 
-// prompt puts a question until it is answered by one of the letters.
+// prompt shows a group of conflicts, and repeats the question until the user enters k, t or s, in either case.
 func (d *decisions) prompt(ctx context.Context, group []conflicts.Conflict, position string) (string, error) {
 	if d.redact {
 		conflicts.Redact(group)

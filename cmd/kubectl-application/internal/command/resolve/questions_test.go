@@ -27,7 +27,8 @@ func TestQuestionWarnsOfAutoscaler(t *testing.T) {
 	}
 }
 
-// TestFieldsThatBlockOneDesiredFieldShareAQuestion: fields that exclude one wanted field go or stay together, so there is one question about them.
+// TestFieldsThatBlockOneDesiredFieldShareAQuestion covers the two fields of an httpGet probe that exclude an exec
+// probe.
 func TestFieldsThatBlockOneDesiredFieldShareAQuestion(t *testing.T) {
 	child := childtest.New(t).Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
 		Child("{image: ours, replicas: 3, livenessProbe: {exec: {command: [x]}}}")

@@ -35,7 +35,7 @@ const example = `  # Is the Application web in sync, and what is there to do?
 
 type options struct{ cli.ReportOptions }
 
-// NewCommand returns the command.
+// NewCommand returns "kubectl application status".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{cli.ReportOptions{Factory: f, Formats: statusview.Formats, ShowsPods: func(args []string) bool { return len(args) > 0 }}}
 	return cli.UseDiffExitCodes(o.Bind(&cobra.Command{
@@ -73,7 +73,7 @@ func (o *options) reports(ctx context.Context, c *kube.Client, args []string) ([
 		return nil, err
 	}
 	if len(args) > 0 {
-		// Whether it is in sync can be told without these.
+		// The exit code does not depend on the details, so a failure to read them is only a warning.
 		if err := states[0].ReadDetails(ctx, c); err != nil {
 			fmt.Fprintf(o.Factory.ErrOut, "Warning: %v\n", err)
 		}

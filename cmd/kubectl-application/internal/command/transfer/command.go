@@ -123,7 +123,7 @@ func (o *options) preview(c *kube.Client, transfer *claims.Transfer, manifests [
 		return nil
 	}
 	omitted, err := transfer.OmittedBy(c, manifests[n].Unstructured)
-	if err != nil { // it may quote a secret
+	if err != nil { // the error may quote a secret value, so it is not wrapped
 		return fmt.Errorf("%s does not fit its kind: check it with kubectl apply --dry-run=server", manifests[n].Origin)
 	}
 	view.WarnOfOmitted(transfer, omitted)

@@ -29,7 +29,7 @@ const example = `  # The Application web and all its objects
   # All Applications of a namespace, with live updates
   kubectl application tree --namespace=shop --watch`
 
-// NewCommand returns the command.
+// NewCommand returns "kubectl application tree".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &cli.ReportOptions{Factory: f, ShowsPods: func([]string) bool { return true }}
 	return o.Bind(&cobra.Command{
@@ -40,7 +40,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	}, func(ctx context.Context, c *kube.Client, args []string) error { return show(ctx, o, c, args) })
 }
 
-// show prints a tree, or those of all Applications in the scope. What could be read is shown, whatever went wrong with the rest.
+// show prints the tree of the named Application, or of each Application in the scope. If some objects cannot be read,
+// it prints the rest and then returns the error.
 func show(ctx context.Context, o *cli.ReportOptions, c *kube.Client, args []string) error {
 	all, err := o.Find(ctx, c, args)
 	if err != nil {

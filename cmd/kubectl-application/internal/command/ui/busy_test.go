@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestPodChangesReloadOnlyPagesThatShowPods: a pod's change is looked at where pods are shown, and not in the list of Applications.
 func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 	for path, showsPods := range map[string]bool{"/SECRET/": false, "/SECRET/shop/web": true} {
 		t.Run(path, func(t *testing.T) {
@@ -44,7 +43,7 @@ func TestPodChangesReloadOnlyPagesThatShowPods(t *testing.T) {
 				request.Host = "127.0.0.1"
 				request.Header.Set("Accept", "text/event-stream")
 				go s.handler().ServeHTTP(httptest.NewRecorder(), request)
-				time.Sleep(time.Minute) // of the bubble's time: all is quiet after it
+				time.Sleep(time.Minute) // synctest's fake time: lets the initial reads finish
 				before := reads.Load()
 				if err := cluster.Create(t.Context(), &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "other", Namespace: "shop"}}); err != nil {
 					t.Fatal(err)

@@ -28,10 +28,10 @@ const example = `  # The Applications of a namespace
   # One of them
   kubectl application ui web`
 
-// headerTimeout bounds how long a browser takes to say what it wants.
+// headerTimeout bounds how long a browser may take to send the request headers.
 const headerTimeout = 10 * time.Second
 
-// NewCommand returns the command.
+// NewCommand returns "kubectl application ui".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	o := cli.ReportOptions{Factory: f}
 	cmd := &cobra.Command{
@@ -49,7 +49,8 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			// What is wrong with the cluster, the rights or the name is told here, and not only in the browser.
+			// Read once now, so that a wrong cluster or name, or a missing permission, is reported in the terminal and
+			// not only in the browser.
 			found, err := state.Find(cmd.Context(), c, args, o.Scope)
 			if err != nil {
 				return err
@@ -66,7 +67,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	return cmd
 }
 
-// serve prints where the page of a path is, and serves it until the user ends the command.
+// serve listens on a free loopback port, prints the URL of the page at path, and serves until the context ends.
 func serve(ctx context.Context, f *cli.Factory, s *server, path string) error {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {

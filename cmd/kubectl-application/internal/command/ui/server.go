@@ -20,14 +20,14 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 
-// server answers the user's browser.
+// server serves the list of Applications and a page for each Application to the user's browser.
 type server struct {
 	client  *kube.Client
 	target  func(namespace string) shell.Target
 	scope   kube.Scope
 	redact  bool
 	cluster string
-	// token is a part of each address: who does not know it gets nothing.
+	// token is the secret first segment of every URL path. A request without it gets 404.
 	token string
 	now   func() time.Time
 }
@@ -53,7 +53,7 @@ func (s *server) handler() http.Handler {
 		w.Header().Set("Cross-Origin-Resource-Policy", "same-origin")
 		w.Header().Set("Referrer-Policy", "no-referrer")
 		w.Header().Set("X-Content-Type-Options", "nosniff")
-		// A page of somebody else's can have its own name lead here, and would then read the answers.
+		// Guard against DNS rebinding: another site could resolve its own name to 127.0.0.1 and read the responses.
 		if host := hostOf(r); host != "127.0.0.1" && host != "localhost" {
 			http.Error(w, "this is served as 127.0.0.1 only", http.StatusForbidden)
 			return
@@ -69,10 +69,11 @@ func hostOf(r *http.Request) string {
 	return r.Host
 }
 
-// reader reads the content of a page, and adds the kinds that it shows.
+// reader reads the content of a page, and adds the kinds of the shown objects to the set of watched kinds.
 type reader func(context.Context, *state.Kinds) (page.Page, error)
 
-// respond sends a page, or keeps sending it anew to who asks for events. The kinds are those that can be seen in it.
+// respond checks the token and sends the page, or a stream of updates if the browser asks for server-sent events.
+// Changes to objects of the given kinds trigger the updates.
 func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	if subtle.ConstantTimeCompare([]byte(r.PathValue("token")), []byte(s.token)) != 1 {
 		http.NotFound(w, r)
@@ -90,10 +91,10 @@ func (s *server) respond(w http.ResponseWriter, r *http.Request, c *kube.Client,
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(codeOf(p, err))
-	_, _ = w.Write(content) // to a browser that may have gone
+	_, _ = w.Write(content) // fails only if the browser has disconnected
 }
 
-// codeOf returns the code for a page of which not all, or nothing, could be read.
+// codeOf returns the HTTP status code for a page and its read error. A partly read page, which has a title, gets 200.
 func codeOf(p page.Page, err error) int {
 	switch {
 	case err == nil || p.Title != "":
@@ -106,7 +107,8 @@ func codeOf(p page.Page, err error) int {
 	return http.StatusBadGateway
 }
 
-// streamUpdates sends the page after each change that can be seen in it. While it cannot be read, the last one is shown with the reason.
+// streamUpdates sends the page as a server-sent event whenever its content changes. While the cluster cannot be read,
+// it sends the last page with the error.
 func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.Client, kinds *state.Kinds, read reader) {
 	w.Header().Set("Content-Type", "text/event-stream")
 	var last page.Page
@@ -133,7 +135,7 @@ func (s *server) streamUpdates(w http.ResponseWriter, r *http.Request, c *kube.C
 	c.AfterChanges(r.Context(), kinds.List, send)
 }
 
-// render makes a page that says what could not be found out.
+// render returns the page as HTML, with a notice about err if that is not nil.
 func (s *server) render(p page.Page, err error) ([]byte, error) {
 	if p.Title == "" {
 		p.Title, p.Now = "Applications", s.now()

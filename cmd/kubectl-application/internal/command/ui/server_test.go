@@ -26,7 +26,7 @@ import (
 
 const token = "SECRET"
 
-// newServer serves a cluster that has the Application web. While down is true, the API server does not answer.
+// newServer returns a server for a fake cluster that has the Application web. While down is true, all reads fail.
 func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 	t.Helper()
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop"}, Spec: v1alpha1.ApplicationSpec{Image: "nginx:1.29"}}
@@ -55,7 +55,6 @@ func newServer(t *testing.T, down *atomic.Bool) (*server, client.WithWatch) {
 	}, cluster
 }
 
-// TestServerRejectsWrongTokensHostsAndMethods: who does not know the token, comes by another name, or wants to write, gets nothing.
 func TestServerRejectsWrongTokensHostsAndMethods(t *testing.T) {
 	s, _ := newServer(t, &atomic.Bool{})
 	for name, test := range map[string]struct {
@@ -93,7 +92,7 @@ func TestServerRejectsWrongTokensHostsAndMethods(t *testing.T) {
 	}
 }
 
-// TestEventStreamSendsChangesAndReadErrors: a change arrives as an event. While the API server is gone, the last page stays, with the reason.
+// TestEventStreamSendsChangesAndReadErrors also checks that the last page stays visible while the API server is down.
 func TestEventStreamSendsChangesAndReadErrors(t *testing.T) {
 	down := &atomic.Bool{}
 	s, cluster := newServer(t, down)

@@ -35,7 +35,7 @@ const example = `  # What would be deleted with the operator?
   # What would be lost with the operator of one namespace?
   kubectl application uninstall --namespace shop`
 
-// NewCommand returns the command.
+// NewCommand returns "kubectl application uninstall".
 func NewCommand(f *cli.Factory) *cobra.Command {
 	check := false
 	cmd := &cobra.Command{
@@ -61,15 +61,15 @@ func run(ctx context.Context, f *cli.Factory, check bool) error {
 	if err != nil {
 		return err
 	}
-	c = c.In(f.ChosenNamespace()) // without the flag, all: the definition is the cluster's
+	c = c.In(f.ChosenNamespace()) // default to all namespaces, because the CRD is cluster-wide
 	losses, err := uninstall.Find(ctx, c)
 	if err != nil && len(losses) == 0 {
-		return err // rather than to say that nothing is there
+		return err // an empty list would wrongly suggest that nothing can be lost
 	}
 	if err := errors.Join(uninstallview.Print(f.Out, f.Terminal(), f.DeletionTarget(c.Namespace), losses), err); err != nil {
 		return err
 	}
-	if check && len(losses) > 0 { // also for an Application without children: its spec may be nowhere else
+	if check && len(losses) > 0 { // an Application without children counts too: its spec may have no other copy
 		return cli.Found()
 	}
 	return nil

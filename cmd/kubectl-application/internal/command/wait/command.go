@@ -1,4 +1,4 @@
-// Package wait implements "kubectl application wait", which tells a pipeline whether a release has rolled out.
+// Package wait implements "kubectl application wait", which reports to a pipeline whether a release has rolled out.
 package wait
 
 import (
@@ -91,7 +91,8 @@ func (o *options) run(ctx context.Context, names []string) error {
 	return w.wait(ctx)
 }
 
-// addFile reads only names and images, so that fields of a newer operator are no error.
+// addFile adds a target for each Application in a file. It reads only names and images, so that the fields of a newer
+// operator cause no error.
 func (w *waiter) addFile(c *kube.Client, file string) error {
 	objects, err := w.input.Objects(file, w.factory.In)
 	if err != nil {
@@ -116,7 +117,8 @@ func (w *waiter) addFile(c *kube.Client, file string) error {
 	return nil
 }
 
-// add replaces an earlier target of the same name, because the last of several manifests is the one in effect after kubectl apply.
+// add adds a target. It replaces an earlier target of the same name, because kubectl apply leaves the last of several
+// manifests in effect.
 func (w *waiter) add(c *kube.Client, name, image string) {
 	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool { return t.Name == name && t.client.Namespace == c.Namespace })
 	w.targets = append(w.targets, &target{

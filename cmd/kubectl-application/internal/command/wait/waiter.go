@@ -28,7 +28,8 @@ const (
 	readTimeout = 15 * time.Second
 )
 
-// watchedKinds omits the other children, whose state reaches the verdict through the Application's status, or with the next resync.
+// watchedKinds returns the kinds whose changes trigger a check. Changes to the other children are noticed through the
+// Application's status, or at the next resync.
 func watchedKinds() []schema.GroupVersionKind {
 	return []schema.GroupVersionKind{
 		appobject.Application.GroupVersionKind(), appobject.Deployment.GroupVersionKind(), corev1.SchemeGroupVersion.WithKind("Pod"),
@@ -46,7 +47,7 @@ type target struct {
 type waiter struct {
 	*options
 	targets []*target
-	// printed has the keys of the warnings, each of which is printed once.
+	// printed holds the keys of the warnings that were printed, so that none is repeated.
 	printed map[string]bool
 }
 
@@ -85,7 +86,8 @@ func (w *waiter) watch(ctx context.Context) <-chan struct{} {
 	return changed
 }
 
-// checkAll removes the targets that have rolled out. An error ends the command; a known failure decides its exit code.
+// checkAll checks each target, and removes those that have rolled out. Any error that it returns ends the command: with
+// exit code 1 if a rollout has failed or timed out, and with 2 if a state is merely unknown.
 func (w *waiter) checkAll(ctx context.Context, timedOut bool) error {
 	var failures, unknown []error
 	w.targets = slices.DeleteFunc(w.targets, func(t *target) bool {
@@ -112,7 +114,8 @@ func (w *waiter) checkAll(ctx context.Context, timedOut bool) error {
 	return errors.Join(unknown...)
 }
 
-// check reads and judges an Application. The first read fixes the awaited release.
+// check reads an Application and returns the state of its rollout. The first read pins the UID and the image to wait
+// for.
 func (w *waiter) check(ctx context.Context, t *target) (rollout.Verdict, []rollout.PodFailure, error) {
 	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()

@@ -33,7 +33,7 @@ items:
     minReplicas: 1
 ---
 ---
-# A kind that is neither Kubernetes' nor ours, without managedFields.
+# An object of a third party's kind, without managedFields.
 apiVersion: example.com/v1
 kind: Gadget
 metadata:
