@@ -16,7 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// pageSize bounds the memory of a list.
+// pageSize is the number of objects per list request. It bounds the memory that a list needs.
 const pageSize = 100
 
 // Pages lists one page at a time, and calls visit after each.
@@ -41,7 +41,7 @@ func Pages[T any, L interface {
 // Each visits the objects of a kind, page by page.
 func (c *Client) Each(ctx context.Context, kind schema.GroupVersionKind, visit func(*unstructured.Unstructured) error, options ...client.ListOption) error {
 	return Pages(ctx, c, kind.GroupVersion().WithKind(kind.Kind+"List"), func(page *unstructured.UnstructuredList) error {
-		for _, item := range page.Items { // a copy, so that a kept item does not keep its page
+		for _, item := range page.Items { // item is a copy, so retaining it does not retain the whole page
 			if err := visit(&item); err != nil {
 				return err
 			}
@@ -50,10 +50,10 @@ func (c *Client) Each(ctx context.Context, kind schema.GroupVersionKind, visit f
 	}, options...)
 }
 
-// Labels returns the option that lists only the selected objects.
+// Labels returns the list option for the scope's label selector.
 func (s Scope) Labels() client.ListOption { return rawSelector(s.Selector) }
 
-// rawSelector leaves the parsing to the API server.
+// rawSelector is a label selector that is sent unparsed, so that the API server validates it.
 type rawSelector string
 
 // ApplyToList implements client.ListOption.
@@ -61,12 +61,13 @@ func (s rawSelector) ApplyToList(options *client.ListOptions) {
 	options.Raw = &metav1.ListOptions{LabelSelector: string(s)}
 }
 
-// Around returns the client for the namespace of a manifest, which may omit it.
+// Around returns a client for the manifest's namespace, or for the client's own if the manifest has none.
 func (c *Client) Around(manifest *unstructured.Unstructured) *Client {
 	return c.In(cmp.Or(manifest.GetNamespace(), c.Namespace))
 }
 
-// Reference returns TYPE/NAME for an object, with the group if the kind alone would resolve to another one.
+// Reference returns TYPE/NAME for an object. TYPE includes the API group if the bare kind would resolve to another
+// group.
 func (c *Client) Reference(object *unstructured.Unstructured) string {
 	kind := object.GroupVersionKind().GroupKind()
 	reference := strings.ToLower(kind.Kind) + "/" + object.GetName()
@@ -96,7 +97,7 @@ func (c *Client) Types(kind schema.GroupVersionKind) (apimanagedfields.TypeConve
 	return types, nil
 }
 
-// oneVersion hides the other API groups, whose schemas take seconds to load.
+// oneVersion is an OpenAPI client that exposes a single group version, because loading all schemas takes seconds.
 type oneVersion struct {
 	openapi.Client
 
@@ -114,7 +115,7 @@ func (o oneVersion) Paths() (map[string]openapi.GroupVersion, error) {
 	return paths, err
 }
 
-// AutoscalerKind is the kind of the objects by which Kubernetes scales.
+// AutoscalerKind is the kind HorizontalPodAutoscaler of autoscaling/v1.
 var AutoscalerKind = schema.GroupVersionKind{Group: "autoscaling", Version: "v1", Kind: "HorizontalPodAutoscaler"}
 
 // All returns the objects of a kind in the client's namespace.
@@ -134,9 +135,9 @@ func (c *Client) Names(ctx context.Context, gvk schema.GroupVersionKind) (names 
 	return names, err
 }
 
-// Scope says which Applications are meant where none is named.
+// Scope selects the Applications for a command that is given no name.
 type Scope struct {
 	AllNamespaces bool
-	// Selector is one of labels, as kubectl reads it. Empty means all.
+	// Selector is a label selector in kubectl's syntax. Empty selects all.
 	Selector string
 }

@@ -23,28 +23,28 @@ import (
 // KubectlManager is the field manager of "kubectl apply --server-side".
 const KubectlManager = "kubectl"
 
-// Client talks to the user's cluster with the user's rights. Objects are read as the API server sends them, since a Go type
-// would hide empty values and fields of other versions, all of which have owners.
+// Client accesses the cluster with the user's credentials. It reads objects as unstructured data, because a Go type
+// would drop empty values and unknown fields, which can have owners too.
 type Client struct {
 	client.WithWatch
-	// Namespace is the one that the flags or the context choose.
+	// Namespace is the namespace of the client's requests. Empty means all namespaces.
 	Namespace string
-	// flags choose the cluster and the user, for commands that are suggested.
+	// flags are the user's flags for cluster and identity. The commands that errors suggest repeat them.
 	flags []string
-	// discovery reads the schemas, and types has those that were read.
+	// discovery returns the client that reads OpenAPI schemas, and types caches those schemas.
 	discovery func() (discovery.CachedDiscoveryInterface, error)
 	types     map[schema.GroupVersion]apimanagedfields.TypeConverter
 }
 
-// In returns the client for another namespace, or for all if it is empty.
+// In returns a copy of the client for another namespace. Empty means all namespaces.
 func (c *Client) In(namespace string) *Client {
 	scoped := *c
 	scoped.Namespace = namespace
 	return &scoped
 }
 
-// Application reads the Application that NAME or TYPE/NAME means, and returns it as its Go type, and as the API server sent it. It
-// asks for our group by name: other kinds called Application may exist beside it.
+// Application reads the Application that NAME or TYPE/NAME refers to, and returns it both typed and unstructured. It
+// always requests this project's API group, because other groups, such as Argo CD's, also have a kind Application.
 func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Application, *unstructured.Unstructured, error) {
 	name, err := applicationName(arg)
 	if err != nil {
@@ -53,7 +53,8 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 	object, err := c.read(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind), name)
 	if err != nil {
 		if apierrors.IsNotFound(err) && !isAbsentKind(err) {
-			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)) // who may not list gets no suggestion
+			// A user who may not list Applications gets no suggestion.
+			known, _ := c.Names(ctx, v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind))
 			err = withSuggestion(err, words.DidYouMean(name, known))
 		}
 		return nil, nil, err
@@ -62,7 +63,7 @@ func (c *Client) Application(ctx context.Context, arg string) (*v1alpha1.Applica
 	return app, object, err
 }
 
-// AsApplication converts an object as the API server sent it.
+// AsApplication converts an unstructured object to a typed Application.
 func AsApplication(object *unstructured.Unstructured) (*v1alpha1.Application, error) {
 	app := &v1alpha1.Application{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, app); err != nil {
@@ -71,8 +72,8 @@ func AsApplication(object *unstructured.Unstructured) (*v1alpha1.Application, er
 	return app, nil
 }
 
-// Controls reports whether the Application controls the object. One of a child's name that it does not control is
-// somebody else's.
+// Controls reports whether the Application is the object's controller. An object that only has the name of a child does
+// not belong to the Application.
 func Controls(application, object *unstructured.Unstructured) bool {
 	return metav1.IsControlledBy(object, application)
 }
@@ -93,7 +94,7 @@ func NewClient(plain client.WithWatch, namespace string, flags []string, discove
 	return c
 }
 
-// Scheme knows the kinds of Kubernetes and ours.
+// Scheme returns a scheme with the built-in kinds, Application, and the kinds of its children.
 func Scheme() *runtime.Scheme {
 	scheme := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))

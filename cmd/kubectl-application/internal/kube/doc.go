@@ -1,3 +1,3 @@
-// Package kube is the plugin's client of the API server: it resolves references, reads, lists and watches objects, and adds the
-// next step to the errors.
+// Package kube is the plugin's client for the API server. It resolves references, reads, lists and watches objects, and
+// adds advice for the user to errors.
 package kube

@@ -23,7 +23,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// withExplainedErrors returns the client with errors that say what the user can do about them.
+// withExplainedErrors wraps a client so that its errors include advice for the user.
 func (c *Client) withExplainedErrors(plain client.WithWatch) client.WithWatch {
 	explain := func(err error, about any, namespace string) error {
 		object, is := about.(runtime.Object)
@@ -33,7 +33,7 @@ func (c *Client) withExplainedErrors(plain client.WithWatch) client.WithWatch {
 		if isNamespaced, scopeErr := plain.IsObjectNamespaced(object); scopeErr == nil && !isNamespaced {
 			namespace = ""
 		}
-		kind, _ := plain.GroupVersionKindFor(object) // the client knew it
+		kind, _ := plain.GroupVersionKindFor(object) // after an error, only the resource's name in the advice is missing
 		kind.Kind = strings.TrimSuffix(kind.Kind, "List")
 		resource, _ := meta.UnsafeGuessKindToResource(kind)
 		return c.explain(err, resource.GroupResource(), namespace)
@@ -56,13 +56,13 @@ func (c *Client) withExplainedErrors(plain client.WithWatch) client.WithWatch {
 			if configuration, is := config.(*wire.Configuration); is {
 				about = configuration.Object()
 			}
-			return explain(plain.Apply(ctx, config, options...), about, "") // an apply creates what is not there
+			return explain(plain.Apply(ctx, config, options...), about, "") // no namespace hint: an apply creates a missing object
 		},
 	})
 }
 
-// explain adds to an API server's error what the user can do about it. The resource is the one that was asked for, if the cluster may
-// not have it: all else is in the error, which stays in the chain.
+// explain adds advice for the user to an error from the API server, and keeps that error in the chain. The resource
+// argument is used only if the cluster does not serve it; all other details come from the error.
 func (c *Client) explain(err error, resource schema.GroupResource, namespace string) error {
 	command := func(namespace string, args ...string) string {
 		return shell.Target{Namespace: namespace, Flags: c.flags}.Kubectl(args...)
@@ -100,10 +100,11 @@ func (c *Client) explain(err error, resource schema.GroupResource, namespace str
 	return ExplainConfig(err)
 }
 
-// missingRight matches how the API server words that a role is missing. Quotas, policies and webhooks forbid as well, and say why.
+// missingRight matches the API server's message for a request that RBAC denies. Quotas, policies and webhooks also
+// return 403, but their messages need no further advice.
 var missingRight = regexp.MustCompile(`User ".*" cannot (\S+) resource "(\S+)" in API group "(\S*)"(?: in the namespace "(\S+)")?`)
 
-// explainedError says in its own words what the API server's error means.
+// explainedError replaces the message of an error, and keeps the error in the chain.
 type explainedError struct {
 	message string
 	err     error
@@ -117,20 +118,21 @@ func (e *explainedError) Error() string { return e.message }
 
 func (e *explainedError) Unwrap() error { return e.err }
 
-// isAbsentKind reports whether the cluster has no such kind at all. A mapper that has an old answer at hand is told by the
-// API server, which then answers in plain text.
+// isAbsentKind reports whether the cluster does not serve the requested kind. If the REST mapper's discovery data is
+// stale, the request is sent anyway, and the API server responds with a plain-text 404.
 func isAbsentKind(err error) bool {
 	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 }
 
-// ExplainConfig is about errors that have to do with no request in particular.
+// ExplainConfig adds advice to errors about a missing kubeconfig, or an unreachable API server or proxy. It returns
+// other errors unchanged.
 func ExplainConfig(err error) error {
 	if clientcmd.IsEmptyConfig(err) {
 		return fmt.Errorf("no cluster is configured: name a kubeconfig with --kubeconfig or KUBECONFIG: %w", err)
 	}
 	if request, ok := errors.AsType[*url.Error](err); ok && isUnreachable(request) {
 		if address, parseErr := url.Parse(request.URL); parseErr == nil {
-			if connection, ok := errors.AsType[*net.OpError](request.Err); ok && connection.Op == "proxyconnect" { // as net/http marks it
+			if connection, ok := errors.AsType[*net.OpError](request.Err); ok && connection.Op == "proxyconnect" { // net/http sets this Op
 				return fmt.Errorf("the proxy for the API server at %s does not work: check HTTPS_PROXY, NO_PROXY, and proxy-url in the kubeconfig: %w",
 					address.Host, err)
 			}
@@ -140,10 +142,11 @@ func ExplainConfig(err error) error {
 	return err
 }
 
-// isUnreachable reports whether a request failed on the network. A certificate, a login or the user can end one as well.
+// isUnreachable reports whether a request failed on the network, and not because of a certificate, a failed login or a
+// cancellation.
 func isUnreachable(request *url.Error) bool {
 	connection, isConnection := errors.AsType[*net.OpError](request.Err)
-	isTLSAlert := isConnection && strings.HasSuffix(connection.Op, " error") // by an alert of TLS, which is an answer
+	isTLSAlert := isConnection && strings.HasSuffix(connection.Op, " error") // a TLS alert, so the server was reached
 	return request.Timeout() || isConnection && !isTLSAlert || errors.Is(request.Err, io.EOF) || errors.Is(request.Err, io.ErrUnexpectedEOF)
 }
 
@@ -154,7 +157,7 @@ func inNamespace(namespace string) string {
 	return fmt.Sprintf(" in namespace %q", namespace)
 }
 
-// withSuggestion adds a suggestion to an error, if there is one.
+// withSuggestion appends a suggestion to the message of an error. An empty suggestion leaves the error unchanged.
 func withSuggestion(err error, suggestion string) error {
 	if suggestion == "" {
 		return err

@@ -16,14 +16,14 @@ import (
 type Reference struct {
 	Kind schema.GroupVersionKind
 	Name string
-	// Ambiguity is a note for the user if other kinds have that name too. It is empty as a rule.
+	// Ambiguity is a note for the user if TYPE also matches kinds of other groups. It is usually empty.
 	Ambiguity string
 }
 
-// applicationNames are the names by which kubectl knows our kind.
+// applicationNames are the resource names that kubectl accepts for an Application.
 var applicationNames = []string{v1alpha1.Resource, "application", "appl"}
 
-// isApplication reports whether a resource means our kind, with its group or without.
+// isApplication reports whether a resource name, with or without a group, refers to this project's Application.
 func isApplication(resource schema.GroupResource) bool {
 	return (resource.Group == "" || resource.Group == v1alpha1.GroupName) && slices.Contains(applicationNames, resource.Resource)
 }
@@ -41,8 +41,8 @@ func applicationName(arg string) (string, error) {
 	return name, nil
 }
 
-// Resolve finds the kind of TYPE/NAME, where TYPE is anything that kubectl get accepts. The bare names of our kind always mean
-// ours, whatever other kinds are called so.
+// Resolve finds the kind of TYPE/NAME, where TYPE is anything that kubectl get accepts. Without a group, "application"
+// and its other spellings always mean this project's kind, even if another group has a kind of that name.
 func (c *Client) Resolve(typeAndName string) (Reference, error) {
 	resource, name, _ := strings.Cut(typeAndName, "/")
 	if resource == "" || name == "" || strings.Contains(name, "/") {
@@ -68,11 +68,11 @@ func (c *Client) Resolve(typeAndName string) (Reference, error) {
 	return Reference{Kind: kind, Name: name}, nil
 }
 
-// ambiguity says which other kinds of the cluster the name could mean.
+// ambiguity returns a note that lists the resources of the same name in other API groups, or "" if there are none.
 func (c *Client) ambiguity(resource, name string) string {
 	found, err := c.RESTMapper().ResourcesFor(schema.GroupVersionResource{Resource: resource})
 	if err != nil {
-		return "" // not even ours is there, which the read will tell
+		return "" // no group serves the resource; the following read reports that
 	}
 	var others []string
 	for _, other := range found {
@@ -93,5 +93,5 @@ func (c *Client) Read(ctx context.Context, ref Reference) (*unstructured.Unstruc
 	return c.read(ctx, ref.Kind, ref.Name)
 }
 
-// ApplicationResource is the resource of Applications by its full name.
+// ApplicationResource is the group and resource name of Applications.
 var ApplicationResource = schema.GroupResource{Group: v1alpha1.GroupName, Resource: v1alpha1.Resource}

@@ -2,7 +2,7 @@ package kube
 
 import "testing"
 
-// TestApplicationNameAcceptsTypeAndName: what "kubectl get --output=name" prints is a name, too.
+// TestApplicationNameAcceptsTypeAndName includes the form that "kubectl get --output=name" prints.
 func TestApplicationNameAcceptsTypeAndName(t *testing.T) {
 	for arg, want := range map[string]string{
 		"web": "web",

@@ -12,27 +12,31 @@ import (
 )
 
 const (
-	// debouncePeriod is how long changes are gathered before they are shown.
+	// debouncePeriod is how long AfterChanges collects changes before it calls its callback.
 	debouncePeriod = 300 * time.Millisecond
-	// maxCooldown is how long nothing is read after a read that took long, unless that took even longer.
+	// maxCooldown caps the pause after a slow callback, unless the callback itself took longer.
 	maxCooldown = time.Minute
-	// reconnectDelay is the pause before a watch that has ended is begun again.
+	// reconnectDelay is the pause before a watch that has ended is restarted.
 	reconnectDelay = time.Second
-	// maxReconnectDelay is how long that pause becomes while the user may not watch. What is shown is read anew as often.
+	// maxReconnectDelay caps the back-off while a watch is forbidden or its kind is not served. For a user who may not
+	// watch, it is also the polling interval.
 	maxReconnectDelay = 15 * time.Second
 )
 
 // KindsFunc returns the kinds to watch. AfterChanges calls it again after each change, and begins to watch the new ones.
 type KindsFunc func() []schema.GroupVersionKind
 
-// AfterChanges calls do soon after changes of these kinds in the client's namespace, until the context ends. That the API server has
-// gone, or has come back, is a change as well. What do reads may be a whole cluster, where something always changes: it rests ten times
-// as long as do took. If do took long because nobody answered, a minute is enough. A single slow call tells nothing about the cluster's
-// size: an API server that starts lets its clients wait.
+// AfterChanges calls do soon after objects of the given kinds change in the client's namespace, until the context ends.
+// Losing or regaining the connection to the API server also counts as a change.
+//
+// The callback may read a whole cluster, in which something always changes, so each call is followed by a cooldown of
+// ten times its duration. The cooldown is capped at maxCooldown, because a call may be slow merely because the API
+// server is down. It is based on the faster of the last two calls, because one slow call does not indicate a large
+// cluster: a starting API server also delays its clients. It is never shorter than the last call.
 func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 	changed := make(chan struct{}, 1)
 	watched := map[schema.GroupVersionKind]bool{}
-	var previous time.Duration // how long do took the last time
+	var previous time.Duration // duration of the previous call of do
 	for cooldownEnd := time.Now(); ; {
 		for _, kind := range kinds() {
 			if !watched[kind] {
@@ -51,7 +55,7 @@ func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 		case <-time.After(max(debouncePeriod, time.Until(cooldownEnd))):
 		}
 		select {
-		case <-changed: // and shown by now
+		case <-changed: // the following call covers this change too
 		default:
 		}
 		began := time.Now()
@@ -62,12 +66,13 @@ func (c *Client) AfterChanges(ctx context.Context, kinds KindsFunc, do func()) {
 	}
 }
 
-// signal tells of each change of an object of the kind. If the user may not watch, it tells every now and then that there may be one.
+// signal sends on changed whenever an object of the kind changes, and whenever the watch starts or ends. If the user
+// may not watch, it sends periodically instead.
 func (c *Client) signal(ctx context.Context, kind schema.GroupVersionKind, changed chan<- struct{}) {
 	notify := func() {
 		select {
 		case changed <- struct{}{}:
-		default: // it is known already
+		default: // a signal is already pending
 		}
 	}
 	for pause := reconnectDelay; ctx.Err() == nil; {
@@ -77,7 +82,7 @@ func (c *Client) signal(ctx context.Context, kind schema.GroupVersionKind, chang
 		switch {
 		case apierrors.IsForbidden(err):
 			pause = min(2*pause, maxReconnectDelay)
-			notify() // there may be something new
+			notify() // poll, because changes cannot be observed
 		case meta.IsNoMatchError(err): // each attempt repeats the discovery
 			pause = min(2*pause, maxReconnectDelay)
 		case err == nil:

@@ -15,14 +15,13 @@ import (
 
 func oneKind() []schema.GroupVersionKind { return []schema.GroupVersionKind{AutoscalerKind} }
 
-// TestAfterChangesPausesBetweenSlowCalls: however much changes, what takes long is not done without a pause.
 func TestAfterChangesPausesBetweenSlowCalls(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		c := &Client{WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 			Watch: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
-				return watch.NewEmptyWatch(), nil // it ends at once, so that there is something new each second
+				return watch.NewEmptyWatch(), nil // ends at once, which signals a change every second
 			},
 		})}
 		var busy time.Duration
@@ -36,7 +35,7 @@ func TestAfterChangesPausesBetweenSlowCalls(t *testing.T) {
 	})
 }
 
-// TestAfterChangesReactsAtOnceAfterAQuietPeriod: after a rest, a change is shown at once, however long the reads take.
+// TestAfterChangesReactsAtOnceAfterAQuietPeriod checks that slow calls cause no delay once their cooldown has passed.
 func TestAfterChangesReactsAtOnceAfterAQuietPeriod(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -61,7 +60,7 @@ func TestAfterChangesReactsAtOnceAfterAQuietPeriod(t *testing.T) {
 	})
 }
 
-// TestAfterChangesRecoversQuicklyFromOneSlowCall: an API server that starts lets a client wait for some seconds. What changes then is shown soon.
+// TestAfterChangesRecoversQuicklyFromOneSlowCall imitates a starting API server, which delays one read by some seconds.
 func TestAfterChangesRecoversQuicklyFromOneSlowCall(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
@@ -89,7 +88,6 @@ func TestAfterChangesRecoversQuicklyFromOneSlowCall(t *testing.T) {
 	})
 }
 
-// TestAfterChangesPollsWithBackoffIfWatchIsForbidden: who may not watch sees what is new all the same, and does not ask each second.
 func TestAfterChangesPollsWithBackoffIfWatchIsForbidden(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Hour)
