@@ -1,6 +1,6 @@
-// Package encode writes data as JSON and YAML in which everything can be seen: what could not be stands there as an escape,
-// and means the same. The encoders escape a part of it only: neither marks that turn the direction of writing, nor, in JSON,
-// the control characters that are no ASCII.
+// Package encode writes JSON and YAML that contain only printable characters. Other characters are written as escapes,
+// so the data is unchanged. The standard encoders are not enough: they do not escape bidirectional marks or, in JSON,
+// control characters outside ASCII.
 package encode
 
 import (
@@ -28,7 +28,7 @@ func Write(out io.Writer, format string, content any) error {
 	return err
 }
 
-// JSON returns a document with indentation.
+// JSON returns content as indented JSON, with unprintable characters escaped.
 func JSON(content any) ([]byte, error) {
 	var b bytes.Buffer
 	encoder := json.NewEncoder(&b)
@@ -40,21 +40,23 @@ func JSON(content any) ([]byte, error) {
 	return []byte(EscapeJSON(b.String())), nil
 }
 
-// jsonString matches a string of JSON, and the colon after a key.
+// jsonString matches a JSON string, including the following colon if the string is a key.
 var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
 
-// NeedsQuotes reports whether the YAML encoder cannot be trusted with a text. It escapes only a part of what cannot be seen, and leaves
-// "<<" without quotes, which is read as a merge of maps.
+// NeedsQuotes reports whether the YAML encoder would write a string unsafely. The encoder escapes only some unprintable
+// characters. It also leaves "<<" unquoted, which is then read as a merge key:
+// https://github.com/go-yaml/yaml/issues/245
 func NeedsQuotes(s string) bool { return s == "<<" || Lines(s) != s }
 
-// YAML returns a document.
+// YAML returns content as YAML, with unprintable characters escaped.
 func YAML(content any) ([]byte, error) {
 	encoded, err := json.Marshal(content)
 	if err != nil {
 		return nil, err
 	}
-	// A stand-in takes the place of each text that the encoder would write as it is, or over several lines with what cannot
-	// be seen in it. As long as the text, and without a space, the encoder treats it like the quoted text.
+	// Each string that needs quotes is replaced by a placeholder before encoding, and by its quoted form afterwards.
+	// The placeholder has no spaces and is at least as long as the quoted form, so the encoder lays it out in the same
+	// way.
 	mark := "quoted"
 	for bytes.Contains(encoded, []byte(mark)) {
 		mark += "-quoted"

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/corpus"
 )
 
-// FuzzEncode: everything in the documents can be seen, and they say what they were made of.
+// FuzzEncode checks that the JSON and YAML documents are printable, and decode to the original content.
 func FuzzEncode(f *testing.F) {
 	corpus.Add(f)
 	for _, s := range []string{

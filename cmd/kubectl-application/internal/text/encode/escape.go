@@ -9,8 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// EscapeJSON escapes what cannot be seen within the strings of a JSON document, which means the same then. Line feeds and tabs
-// stay: encoders write them between strings only. The document is one that an encoder has written, so it is UTF-8.
+// EscapeJSON escapes the unprintable characters in the strings of a JSON document, without changing its data. The
+// document must come from an encoder: it is then valid UTF-8, and has line feeds and tabs only between strings, so
+// these are kept.
 func EscapeJSON(document string) string {
 	return escapeJSON(document, func(r rune) string {
 		high, low := utf16.EncodeRune(r)
@@ -18,7 +19,8 @@ func EscapeJSON(document string) string {
 	})
 }
 
-// EscapeYAML is EscapeJSON for a document that is read as YAML, as kubectl reads the value of --patch: YAML has no surrogates.
+// EscapeYAML is EscapeJSON for JSON that will be parsed as YAML, as kubectl parses the value of --patch. It writes \U
+// escapes, because YAML has no surrogate pairs.
 func EscapeYAML(document string) string {
 	return escapeJSON(document, func(r rune) string { return fmt.Sprintf(`\U%08x`, r) })
 }
@@ -41,7 +43,7 @@ func escapeJSON(document string, escapeSupplementary func(rune) string) string {
 	return b.String()
 }
 
-// Lines is printable.Text for text of several lines: line feeds stay, and so do tabs.
+// Lines escapes unprintable characters like printable.Text, but keeps line feeds and tabs.
 func Lines(s string) string {
 	var b strings.Builder
 	for {
@@ -54,5 +56,5 @@ func Lines(s string) string {
 	}
 }
 
-// IsText reports whether printable.Text leaves s as it is.
+// IsText reports whether s has only printable characters, so that printable.Text leaves it unchanged.
 func IsText(s string) bool { return printable.Text(s) == s }

@@ -27,7 +27,7 @@ func FuzzEscape(f *testing.F) {
 			}
 			var got []string
 			if as == "YAML" {
-				// Whatever is of one line is YAML, too.
+				// JSON on a single line is also valid YAML.
 				document = strings.NewReplacer("\n", "", "\t", "").Replace(document)
 				err = yaml.Unmarshal([]byte(document), &got)
 			} else {

@@ -1,5 +1,5 @@
-// Package redact hides what may be secret: values of environment variables, the data of Secrets, and the annotations in
-// which kubectl apply and others keep a copy of them.
+// Package redact hides values that may be secret: those of environment variables, the data of Secrets, and the
+// annotations in which kubectl apply and other tools keep a copy of the object.
 package redact
 
 import (
@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Hidden stands in place of what is hidden. Before and After tell apart values that differ.
+// Hidden replaces a secret value. Before and After replace the two sides of a secret value that changes.
 const (
 	Hidden = "***"
 	Before = "*** (before)"
@@ -26,8 +26,8 @@ const env = "env"
 // copies matches the annotations in which kubectl, operators made with kopf, kapp, k3s and RKE2 keep the whole object, or its last change.
 var copies = regexp.MustCompile(`/last-(applied|handled)-configuration$|^kapp\.k14s\.io/original|^objectset\.rio\.cattle\.io/applied$`)
 
-// Hides reports whether the scalar at this path is hidden, in whatever kind it is. Variables stand in a list called env, as
-// containers have it, wherever that is, or in a map called env, as custom resources may have it.
+// Hides reports whether the scalar at this path is secret in an object of any kind. It recognises environment variables
+// at any depth: in a list called env, as in containers, and in a map called env, as in some custom resources.
 func Hides(path fieldpath.Path) bool {
 	last := fieldName(path, 0)
 	switch {
@@ -40,7 +40,8 @@ func Hides(path fieldpath.Path) bool {
 	}
 }
 
-// HidesIn is Hides for an object of the kind, whose data may be secret as a whole. Any annotation of a Secret may be a copy of it.
+// HidesIn is Hides for an object of a known kind. In a Secret, it also hides the data and all annotations, because any
+// annotation may hold a copy of the data.
 func HidesIn(kind string, path fieldpath.Path) bool {
 	if kind == "Secret" && len(path) > 1 {
 		switch fieldName(path[:1], 0) {
@@ -53,7 +54,8 @@ func HidesIn(kind string, path fieldpath.Path) bool {
 	return Hides(path)
 }
 
-// fieldName returns the name of the field that many steps before the end, and nothing for the item of a list.
+// fieldName returns the name of the path element that is the given number of steps before the last one. It returns ""
+// if that element is a list item or does not exist.
 func fieldName(path fieldpath.Path, before int) string {
 	i := len(path) - 1 - before
 	if i < 0 || path[i].FieldName == nil {
@@ -62,7 +64,7 @@ func fieldName(path fieldpath.Path, before int) string {
 	return *path[i].FieldName
 }
 
-// Object returns a copy of the object with everything secret hidden. Nil stays nil.
+// Object returns a copy of the object with all secret values hidden, or nil for a nil object.
 func Object(object *unstructured.Unstructured) *unstructured.Unstructured {
 	if object == nil {
 		return nil
@@ -72,7 +74,8 @@ func Object(object *unstructured.Unstructured) *unstructured.Unstructured {
 	return hidden
 }
 
-// Value returns a copy of what a field holds with everything secret in it hidden.
+// Value returns a copy of the map or list at a path, with all secret values in it hidden. A scalar is returned
+// unchanged; check it with Hides.
 func Value(at fieldpath.Path, value any) any {
 	switch value.(type) {
 	case map[string]any, []any:
@@ -82,7 +85,8 @@ func Value(at fieldpath.Path, value any) any {
 	return value
 }
 
-// Text renders what a field holds as JSON on one line, and none as nothing. What is secret in it is hidden if that is asked for.
+// Text renders a field's value as one line of JSON, or returns ifNil for a nil value. If hide is set, secret values are
+// hidden.
 func Text(hide bool, at fieldpath.Path, value any, ifNil string) string {
 	if hide && value != nil && Hides(at) {
 		return Hidden
@@ -93,7 +97,8 @@ func Text(hide bool, at fieldpath.Path, value any, ifNil string) string {
 	return words.Value(value, ifNil)
 }
 
-// Pair is Object for two states of one object: what differs between them is marked.
+// Pair is Object for two versions of one object. Secret values that differ are replaced by Before and After, so that a
+// diff still shows the change.
 func Pair(before, after *unstructured.Unstructured) (*unstructured.Unstructured, *unstructured.Unstructured) {
 	if before == nil || after == nil {
 		return Object(before), Object(after)
@@ -111,7 +116,7 @@ func Pair(before, after *unstructured.Unstructured) (*unstructured.Unstructured,
 	return marked(before, Before), marked(after, After)
 }
 
-// walk puts something in place of every secret field.
+// walk replaces every secret scalar in content, in place, with the result of replacement.
 func walk(kind string, content any, at fieldpath.Path, replacement func(fieldpath.Path) string) {
 	switch content := content.(type) {
 	case map[string]any:
@@ -127,7 +132,7 @@ func walk(kind string, content any, at fieldpath.Path, replacement func(fieldpat
 		for n, child := range content {
 			element := fieldpath.IndexElement(n)
 			if fields, isMap := child.(map[string]any); isMap {
-				// Items with a name may have moved.
+				// Identify items by name where possible, because their index may differ between two versions.
 				if name, named := fields["name"].(string); named {
 					element = fieldpath.PathElement{Key: fieldpath.KeyByFields("name", name)}
 				}

@@ -52,7 +52,7 @@ func TestObjectHidesOnlySecretValues(t *testing.T) {
 
 func TestPairMarksOnlyChangedSecrets(t *testing.T) {
 	before := parse(t, deployment)
-	// Another order, and one value changed.
+	// Reorder the variables, and change one value.
 	after := parse(t, strings.Replace(strings.Replace(deployment, "{name: A, value: secret-1}, ", "", 1), "same-secret}", "same-secret}, {name: A, value: secret-2}", 1))
 	b, a := Pair(before, after)
 	hidden := show(t, b) + show(t, a)
@@ -94,7 +94,7 @@ func TestHidesRecognisesSecretPaths(t *testing.T) {
 	}
 }
 
-// FuzzPair: any object is shown, and none changes.
+// FuzzPair checks that Pair returns both objects and does not panic, whatever their content.
 func FuzzPair(f *testing.F) {
 	f.Add(deployment, deployment)
 	f.Add("env: [{value: x}, 3, {name: 1, value: y}]", "env: {value: 1}")

@@ -9,16 +9,16 @@ import (
 // flagName matches the name of a flag.
 var flagName = regexp.MustCompile(`^--[a-z-]+$`)
 
-// Target is what commands are about: which cluster, and which namespace of it.
+// Target is the cluster and the namespace that printed commands address.
 type Target struct {
 	Namespace string
-	// Flags choose the cluster and the user, as --name=value. Without any, the kubeconfig does.
+	// Flags select the cluster and the user, each as --name=value. Without flags, the kubeconfig decides.
 	Flags []string
-	// Kubeconfig is the value of KUBECONFIG that commands bring along. Without one, they go by that of the shell.
+	// Kubeconfig, if not empty, is set as KUBECONFIG in front of each command.
 	Kubeconfig string
 }
 
-// Kubectl returns a command line of kubectl. Of a flag with a value only the value is quoted.
+// Kubectl returns a shell-quoted kubectl command line for the target. In --name=value, only the value is quoted.
 func (t Target) Kubectl(args ...string) string {
 	words := []string{"kubectl"}
 	if t.Kubeconfig != "" {

@@ -9,10 +9,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// shells are tried as far as they are installed. Some sh always is.
+// shells lists the shells to test with. Those that are not installed are skipped; sh is always present.
 var shells = []string{"sh", "bash", "dash", "zsh", "ksh"}
 
-// read returns the words that a shell reads.
+// read passes quoted words to a shell, and returns the arguments that the shell has parsed.
 func read(t *testing.T, shell string, words []string) []string {
 	t.Helper()
 	script := `for word in ` + strings.Join(words, " ") + `; do printf '%s\0' "$word"; done`
@@ -52,7 +52,7 @@ var hostile = []string{
 
 func TestShellsReadQuotedWordsLiterally(t *testing.T) { expectRead(t, hostile) }
 
-// FuzzWord lets the shells read what was quoted.
+// FuzzWord checks that real shells parse each quoted word back to the escaped text.
 func FuzzWord(f *testing.F) {
 	for _, text := range hostile {
 		f.Add(text, "x"+text, text+"'")

@@ -7,10 +7,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// maxTyped bounds the words that something is suggested for.
+// maxTyped is the length in bytes of the longest word for which DidYouMean looks for a suggestion.
 const maxTyped = 512
 
-// DidYouMean continues an error about a word that is none of those known, or is empty where none is near.
+// DidYouMean returns "; did you mean X?", to append to an error about an unknown word. It returns "" if no known word
+// is similar.
 func DidYouMean(word string, known []string) string {
 	if len(word) > maxTyped {
 		return ""

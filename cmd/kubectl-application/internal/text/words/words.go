@@ -1,4 +1,4 @@
-// Package words puts managers and values into sentences.
+// Package words formats managers, paths, values and counts for messages.
 package words
 
 import (
@@ -15,15 +15,15 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// Scaler names ownership.ScaledToZero.
+// Scaler describes the pseudo-manager managedfields.ScaledToZero in messages.
 const Scaler = "no recorded owner (left by a scale to zero)"
 
-// Rescales says what managedfields.Autoscaler does about a count that is taken from it.
+// Rescales is the warning for a user who takes the replica count from managedfields.Autoscaler.
 const Rescales = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
 	`which removes replicas from the spec`
 
-// Managers names managers: "kubectl" (Update, subresource scale) and "helm" (Apply). A manager's name may hold anything:
-// quoted, it cannot be taken for a part of the sentence.
+// Managers formats a list of managers, for example: "kubectl" (Update, subresource scale) and "helm" (Apply). The names
+// are quoted, because they may contain any text and must not read as part of the sentence.
 func Managers(managers []managedfields.Manager) string {
 	names := make([]string, 0, len(managers))
 	for _, m := range managers {
@@ -40,7 +40,7 @@ func Managers(managers []managedfields.Manager) string {
 	return strings.Join(names, " and ")
 }
 
-// Owners names the owners of a contested field, as Managers does.
+// Owners formats the owners of a conflicting field, as Managers does.
 func Owners(field ownership.FieldConflict) string {
 	managers := make([]managedfields.Manager, 0, len(field.Conflicts))
 	for _, c := range field.Conflicts {
@@ -49,7 +49,7 @@ func Owners(field ownership.FieldConflict) string {
 	return Managers(managers)
 }
 
-// Count returns a number with its noun.
+// Count returns n followed by the noun, with an "s" unless n is 1.
 func Count(n int, noun string) string {
 	if n == 1 {
 		return "1 " + noun
@@ -57,10 +57,10 @@ func Count(n int, noun string) string {
 	return fmt.Sprintf("%d %ss", n, noun)
 }
 
-// Path renders the path of a field on one line. Keys of maps may hold anything.
+// Path renders the path of a field on one line. It escapes the path, because map keys may contain any character.
 func Path(path fieldpath.Path) string { return printable.Text(path.String()) }
 
-// Value renders a value as JSON on one line, and none as nothing.
+// Value renders a value as one line of JSON, or returns ifNil for a nil value.
 func Value(value any, ifNil string) string {
 	if value == nil {
 		return ifNil
@@ -69,12 +69,12 @@ func Value(value any, ifNil string) string {
 	encoder := json.NewEncoder(&b)
 	encoder.SetEscapeHTML(false)
 	if err := encoder.Encode(value); err != nil {
-		return fmt.Sprintf("%q", fmt.Sprint(value)) // no value of an object is so
+		return fmt.Sprintf("%q", fmt.Sprint(value)) // unreachable for values that were decoded from JSON
 	}
 	return encode.EscapeJSON(strings.TrimSuffix(b.String(), "\n"))
 }
 
-// Policy returns the conflict policy of an Application, its default included.
+// Policy returns the conflict policy of an Application, or the default, Abort, if none is set.
 func Policy(app *v1alpha1.Application) v1alpha1.ConflictPolicy {
 	if app.Spec.ConflictPolicy == "" {
 		return v1alpha1.ConflictAbort
