@@ -12,7 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// remainingObstacles names the conflicts or the pause that remain after the whole plan, if there are any.
+// remainingObstacles describes the pause or the conflicts that will still affect the child after the whole plan. It
+// returns "" if there are none.
 func (p Printer) remainingObstacles(plan *claims.Plan, change *claims.Change) string {
 	app := change.Child.App
 	if app.Spec.Paused {
@@ -50,7 +51,8 @@ func (p Printer) previewUnblocked(unblocked claims.Unblocked) {
 	}
 }
 
-// warnOfControllers precedes the question. Keeping the value of a manager that goes on writing ends the conflict only until its next write.
+// warnOfControllers warns, before the confirmation, if kept fields stay shared with other managers. If such a manager
+// keeps writing, the conflict returns with its next write.
 func (p Printer) warnOfControllers(plan *claims.Plan) {
 	app, managers := plan.State.App, plan.StillSharing()
 	if len(managers) == 0 {
@@ -64,10 +66,10 @@ func (p Printer) warnOfControllers(plan *claims.Plan) {
 	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n", claims.TakeSharedCommand(target, app.Name, managers))
 }
 
-// maxNamedValues is how many changed values a summary names.
+// maxNamedValues is the number of changed fields that a summary lists by path.
 const maxNamedValues = 3
 
-// Summary returns the plan of a take in one line.
+// Summary describes the plan of the command take in one line.
 func (Printer) Summary(plan *claims.Plan) string {
 	if plan.IsEmpty() {
 		return "nothing to take"

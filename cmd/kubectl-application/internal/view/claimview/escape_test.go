@@ -18,7 +18,7 @@ import (
 
 const attributes = ".spec.template.spec.volumes[name=\"data\"].csi.volumeAttributes"
 
-// specWithAttribute is the spec of a Deployment with a key and a value that may be anything.
+// specWithAttribute returns a Deployment spec with one CSI volume attribute, whose key and value accept any text.
 func specWithAttribute(t *testing.T, key, value string) string {
 	t.Helper()
 	encoded, err := json.Marshal(map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
@@ -70,7 +70,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 	if lines := strings.Count(out.String(), "\n"); lines != 4 {
 		t.Errorf("%q: %d lines:\n%s", text, lines, out.String())
 	}
-	// The operator shares it, and the spec holds it: a command would let go of it.
+	// Make the operator share the field, and keep it in the spec, so that give prints a follow-up command.
 	w.Reconcile(strings.Replace(spec, "ours", "theirs", 2))
 	release, err := claims.Release(w.Child(spec), []string{".spec.template.spec.containers[name=\"app\"].image"}, &claims.Recipient{Name: "new"})
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// NextSteps follows the changes, and prints the commands without which a later release would not go out as written.
+// NextSteps prints the commands that the user must run after the changes, so that a later release rolls out as written.
 func (p Printer) NextSteps(plan *claims.Plan) {
 	out, app := p.Factory.Out, plan.State.App
 	target, tool := p.Factory.Target(app.Namespace), tools.GitOps(plan.State.Application)

@@ -59,7 +59,7 @@ func (p Printer) PreviewChange(plan *claims.Plan, change *claims.Change) {
 	fmt.Fprint(p.Factory.Out, b.String())
 }
 
-// previewMove lists the fields that change their owner. The defaults that go with them are not listed.
+// previewMove lists the fields that change their owner. It omits the defaulted fields that move along with them.
 func (p Printer) previewMove(change *claims.Change, to managedfields.Manager) {
 	out := p.Factory.Out
 	fmt.Fprintf(out, "These fields of %s in namespace %s go from %s to %s. No value changes:\n", change.Child.Reference(), change.Child.App.Namespace,
@@ -114,7 +114,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 	}
 }
 
-// previewBeside names the fields outside the spec that a former manager loses.
+// previewBeside lists the fields that a former manager loses although the spec does not set them.
 func previewBeside(b *strings.Builder, change *claims.Change, fields []claims.FieldChange) {
 	if len(fields) == 0 {
 		return

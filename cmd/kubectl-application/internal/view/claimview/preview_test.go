@@ -36,7 +36,7 @@ func printerTo(out *bytes.Buffer, redact bool) Printer {
 	return Printer{Factory: cli.NewFactory(genericiooptions.IOStreams{Out: out, ErrOut: out}), Redact: redact}
 }
 
-// planOf returns the plan with one change of a child.
+// planOf returns a plan that consists of a single change.
 func planOf(t *testing.T, change *claims.Change) *claims.Plan {
 	t.Helper()
 	return &claims.Plan{State: childtest.StateOf(t, change.Child), Changes: []*claims.Change{change}}
@@ -111,7 +111,8 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 
 const ourSpecRest = "image: ours, replicas: 3, env: [{name: A, value: ours}], args: [ours]}"
 
-// TestTakeWarnsOfAutoscaler: taking the count from an autoscaler scales down under load, and lasts only until its next write.
+// TestTakeWarnsOfAutoscaler checks for a warning, because taking the replica count from an autoscaler can scale down
+// under load, and lasts only until the autoscaler's next write.
 func TestTakeWarnsOfAutoscaler(t *testing.T) {
 	for manager, wantsWarning := range map[string]bool{managedfields.Autoscaler.Name: true, "kubectl": false} {
 		change, err := claims.Take(childtest.Scaled(t, manager), childtest.Select(replicas))
@@ -126,7 +127,7 @@ func TestTakeWarnsOfAutoscaler(t *testing.T) {
 	}
 }
 
-// TestKeepLeavesAStatusConflictAndSuggestsTake: no spec follows the status, so the conflict stays. That is no success.
+// TestKeepLeavesAStatusConflictAndSuggestsTake covers a status field, whose value cannot be copied into the spec.
 func TestKeepLeavesAStatusConflictAndSuggestsTake(t *testing.T) {
 	app := childtest.New(t).Application("{image: ours}")
 	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web", Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}

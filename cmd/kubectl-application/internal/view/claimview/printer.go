@@ -15,7 +15,7 @@ type Printer struct {
 	Redact bool
 }
 
-// maxShown is how many fields are shown of a change.
+// maxShown is the number of fields that a preview lists for one change.
 const maxShown = 30
 
 func (p Printer) value(path fieldpath.Path, value any) string {

@@ -15,13 +15,14 @@ func (p Printer) PreviewTransfer(reference string, t *claims.Transfer) {
 	p.list(fmt.Sprintf("These fields of %s go from %q to %q. No value changes:", reference, t.From, t.To.Name), t.Fields()...)
 }
 
-// WarnWithoutManifest follows the preview of a transfer whose recipient's manifest is unknown.
+// WarnWithoutManifest warns that the recipient's next apply may delete transferred fields. Call it after
+// PreviewTransfer if the recipient's manifest is unknown.
 func (p Printer) WarnWithoutManifest(t *claims.Transfer) {
 	p.list(fmt.Sprintf("Warning: the next apply of %q deletes each of them that it omits. "+
 		"With the object's manifest in --filename, they are named.", t.To.Name))
 }
 
-// WarnOfOmitted follows the preview of a transfer, and lists the fields that the recipient's manifest omits.
+// WarnOfOmitted lists the transferred fields that the recipient's manifest omits. Call it after PreviewTransfer.
 func (p Printer) WarnOfOmitted(t *claims.Transfer, omitted []string) {
 	if len(omitted) == 0 {
 		p.list("The manifest has all of them, so its next apply deletes none.")

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/spec"
 )
 
-// TestPreviewListsEditsThatAConflictHasBlocked: since somebody has scaled the Deployment, the spec got another image, a port and another variable. Whoever settles the
-// count lets all of that out.
+// TestPreviewListsEditsThatAConflictHasBlocked starts from a Deployment that another manager has scaled. The spec has
+// since got a new image, port and variable, which all roll out once the conflict over the replica count ends.
 func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
 	const (
 		edited = "image: new, replicas: 3, port: 80, env: [{name: B, value: secret}], args: [ours]}"

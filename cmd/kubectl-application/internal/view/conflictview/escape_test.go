@@ -14,7 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// attributeConflict is a Deployment in which the value of a key of a map is contested.
+// attributeConflict returns a scenario with a conflict over one CSI volume attribute, whose key and value accept any
+// text.
 func attributeConflict(key, ours, theirs, manager string) conflictstest.Scenario {
 	config := func(value string) string {
 		encoded, _ := encode.YAML(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{"volumes": []any{
@@ -29,7 +30,7 @@ func attributeConflict(key, ours, theirs, manager string) conflictstest.Scenario
 	}
 }
 
-// commandBlock returns what is to be pasted of the text that is printed: all between a title and the next empty line.
+// commandBlock returns the commands in the printed text: all lines between a "To ..." title and the next empty line.
 func commandBlock(t *testing.T, printed string) string {
 	t.Helper()
 	var lines []string
@@ -50,7 +51,7 @@ func commandBlock(t *testing.T, printed string) string {
 	return strings.Join(lines, "")
 }
 
-// paste runs a block in a shell that has no command but kubectl, and returns the arguments of each call.
+// paste runs a block of commands in a shell whose PATH has only a stub kubectl, and returns the arguments of each call.
 func paste(t *testing.T, commandBlock string) [][]string {
 	t.Helper()
 	sh, err := exec.LookPath("sh")
@@ -122,7 +123,7 @@ func TestConflictOutputIsEscaped(t *testing.T) {
 	}
 }
 
-// FuzzPrinted: everything that is printed can be seen, and a block that is pasted runs kubectl alone.
+// FuzzPrinted checks that the output is printable, and that the printed commands run nothing but kubectl.
 func FuzzPrinted(f *testing.F) {
 	for _, seed := range []string{"plain", "a\nb", "\x1b[31m", "\u202e", "it's $(id)", "\u0085\u2028\ufeff", "\U000e0041", "nul\x00", "a.b[c=\"d\"]"} {
 		f.Add("key"+seed, seed, seed+"s", "m"+seed)

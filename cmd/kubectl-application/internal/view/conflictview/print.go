@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// The formats. Wide is the table with, for each conflict, the commands that end it.
+// The output formats. Wide prints the table, followed by the commands that end each conflict.
 const (
 	Wide  = "wide"
 	Table = "table"
@@ -26,14 +26,14 @@ const (
 // Formats are the values of --output.
 var Formats = []string{Wide, Table, JSON, YAML}
 
-// list is the document that JSON and YAML show. Items is never null.
+// list is the document that --output=json and yaml print. Items is never null.
 //
 //apisurface:json conflicts
 type list struct {
 	Items []conflicts.Conflict `json:"items"`
 }
 
-// Printer prints conflicts.
+// Printer prints conflicts in one of the Formats.
 type Printer struct {
 	Out    io.Writer
 	Format string
@@ -83,10 +83,10 @@ func (p *Printer) table(all []conflicts.Conflict) error {
 	return table.Write(p.Out, p.Terminal, rows...)
 }
 
-// Column is the first column of a table. The columns before it would have the same value in every row.
+// Column selects the first column to print. Callers skip leading columns that would have the same value in every row.
 type Column int
 
-// The first columns of a table.
+// The columns at which a table can start.
 const (
 	FromNamespace Column = iota
 	FromApplication

@@ -24,7 +24,7 @@ func TestConflictOutputMatchesGoldenFiles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			found := conflictstest.Find(t, name, scenario)
 			formats := []string{Wide, JSON}
-			if name == "many" { // YAML is the same data as JSON, and the table the first part of what is wide
+			if name == "many" { // one scenario is enough: YAML has JSON's data, and Table is the first part of Wide
 				formats = append(formats, Table, YAML)
 			}
 			for _, format := range formats {
@@ -39,7 +39,6 @@ func TestConflictOutputMatchesGoldenFiles(t *testing.T) {
 	}
 }
 
-// TestNotesNameTheNamespaceOfSameNamedApplications: of two Applications of one name it is told which one a note is about.
 func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	here, there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"]), conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
 	there.Conflicts[0].Namespace = "den"
@@ -55,7 +54,6 @@ func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	}
 }
 
-// TestRedactHidesValuesInEveryFormat searches for the values in everything that may be printed.
 func TestRedactHidesValuesInEveryFormat(t *testing.T) {
 	for _, name := range []string{"env", "partial", "source-for-value"} {
 		t.Run(name, func(t *testing.T) { expectRedacted(t, conflictstest.Find(t, name, conflictstest.Scenarios[name])) })
@@ -93,7 +91,7 @@ status:
 	golden.Check(t, "status.json", render(t, found, JSON))
 }
 
-// FuzzFind: whatever stands in managedFields, the answer is an answer or an error.
+// FuzzFind checks that no managedFields entry causes a panic, or gets an escape character into the output.
 func FuzzFind(f *testing.F) {
 	for _, fields := range []string{
 		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:image":{}}}}}}}`,
@@ -107,7 +105,7 @@ func FuzzFind(f *testing.F) {
 	f.Fuzz(func(t *testing.T, manager, operation, subresource, version, fields string) {
 		once.Do(func() { scaled = conflictstest.Child(t, "scaled", conflictstest.Scenarios["scaled"]) })
 		if !json.Valid([]byte(fields)) {
-			return // an object has come as JSON
+			return // objects arrive as JSON, so their fields are always valid JSON
 		}
 		child := scaled.WithRecord(scaled.Live.GetManagedFields())
 		child.Live.SetManagedFields(append(child.Live.GetManagedFields(), metav1.ManagedFieldsEntry{

@@ -42,10 +42,10 @@ func formatDesired(c *conflicts.Conflict) string {
 	return formatValue(c.Wanted)
 }
 
-// maxValue is how much of a value a table shows.
+// maxValue is the number of characters of a value that a table shows.
 const maxValue = 40
 
-// formatValue renders a value for people: text as it is, all else as JSON.
+// formatValue renders a string as plain text where that is unambiguous, and any other value as JSON.
 func formatValue(value any) string {
 	if text, isText := value.(string); isText {
 		return quoteIfAmbiguous(text)
@@ -66,7 +66,7 @@ func cut(text string, from int) string {
 	return lead + string(runes)
 }
 
-// Owner names an owner and how it writes: kubectl (Update, scale).
+// Owner formats a manager with its operation and subresource, for example: kubectl (Update, scale).
 func Owner(o conflicts.Owner) string {
 	if o.Identity() == managedfields.ScaledToZero {
 		return "<nobody> (scaled to zero)"

@@ -7,7 +7,6 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conflicts"
 )
 
-// TestLongValuesAreCutAroundTheirDifference: two long lists with a common beginning are cut around what differs.
 func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 	same := make([]any, 30)
 	for i := range same {

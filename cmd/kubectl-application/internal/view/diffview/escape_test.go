@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// hostile is what a diff would show of a contested field if this text were wherever a person can put one.
+// hostile returns the report for a conflicting field, with text in every string that a user can choose.
 func hostile(t *testing.T, text string) *report {
 	t.Helper()
 	spec := func(value string) string {
@@ -103,7 +103,8 @@ func FuzzDiff(f *testing.F) {
 	})
 }
 
-// TestExternalProgramWritesDirectlyToTheTerminal: it draws by itself, of documents in which everything can be seen.
+// TestExternalProgramWritesDirectlyToTheTerminal checks that the program's own escape sequences pass, and that the
+// documents it receives are already escaped.
 func TestExternalProgramWritesDirectlyToTheTerminal(t *testing.T) {
 	program := filepath.Join(t.TempDir(), "differ")
 	if err := os.WriteFile(program, []byte("#!/bin/sh\nprintf '\\033[2J'\ncat \"$2\"/*\nexit 1\n"), 0o755); err != nil {

@@ -16,7 +16,7 @@ import (
 // Printer prints the predicted changes of children.
 type Printer struct {
 	Streams genericiooptions.IOStreams
-	// External is the value of ExternalVariable.
+	// External is the user's diff program from KUBECTL_EXTERNAL_DIFF, or empty.
 	External string
 	// Target selects the cluster in suggested commands.
 	Target func(namespace string) shell.Target
@@ -26,7 +26,7 @@ type Printer struct {
 	Redact bool
 }
 
-// Warn prints the assumptions of the prediction for an Application.
+// Warn prints the caveats of the prediction for an Application, for example that it is paused or being deleted.
 func (p *Printer) Warn(subject *fileapply.Result) {
 	app, errOut := subject.App, p.Streams.ErrOut
 	name := printable.Text(fmt.Sprintf("Application %s in namespace %s", app.Name, app.Namespace))

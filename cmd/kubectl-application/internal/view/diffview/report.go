@@ -26,7 +26,7 @@ type report struct {
 	fromFile, isNew bool
 }
 
-// comments says in lines that diff tools pass over what a diff cannot show.
+// comments returns the details that a diff cannot show, such as conflicts, as # lines that diff tools ignore.
 func (o *report) comments(target shell.Target, hide bool) string {
 	var b strings.Builder
 	because := ""
@@ -51,12 +51,12 @@ func (o *report) comments(target shell.Target, hide bool) string {
 	return b.String()
 }
 
-// comment writes one line, whatever is in the names and values.
+// comment writes one line. It escapes any line breaks and control characters in the arguments.
 func comment(b *strings.Builder, format string, args ...any) {
 	b.WriteString(printable.Text(fmt.Sprintf(format, args...)) + "\n")
 }
 
-// yieldNote says what becomes of a contested field while the rest is applied.
+// yieldNote returns the remark that a conflicting field is yielded, or "" if it is not.
 func (o *report) yieldNote() string {
 	if o.Effect != prediction.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
 		return ", and is left to that, under conflictPolicy Yield"
@@ -64,7 +64,7 @@ func (o *report) yieldNote() string {
 	return ""
 }
 
-// values tells what a contested field is and is wanted to be.
+// values describes the live and the desired value of a conflicting field. It returns "" for a redacted field.
 func (o *report) values(path fieldpath.Path, hide bool) string {
 	if hide && redact.Hides(path) {
 		return ""
@@ -72,7 +72,8 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 	return fmt.Sprintf(" is %s, wanted %s", redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.WantedAt(path), "absent"))
 }
 
-// value tells what a field that is given up will be.
+// value describes the value that a field will have after the operator releases it. It returns "" if the field will be
+// absent or is redacted.
 func (o *report) value(path fieldpath.Path, hide bool) string {
 	value, exists, err := o.Child.Intent.LiveValue(o.After, path)
 	if err != nil || !exists || hide && redact.Hides(path) {
@@ -81,7 +82,7 @@ func (o *report) value(path fieldpath.Path, hide bool) string {
 	return ": " + redact.Text(hide, path, value, "absent")
 }
 
-// documents returns both sides as YAML, without what is not the Application's to change.
+// documents returns both sides of the diff as YAML, without the fields that the API server maintains.
 func (o *report) documents(hide bool) (before, after []byte, err error) {
 	b, a := o.Before, o.After
 	if hide {
@@ -108,8 +109,8 @@ func document(object *unstructured.Unstructured) ([]byte, error) {
 	return encoded, nil
 }
 
-// withoutAllocations leaves out of a child that is yet to be created what another value is allocated for then: the uid of an
-// Application that is to be created as well, and the addresses of a Service.
+// withoutAllocations removes the values from a dry-run creation that the real creation will allocate anew: the UID of
+// an Application that does not exist yet, and the cluster IPs and node ports of a Service.
 func (o *report) withoutAllocations(created *unstructured.Unstructured) *unstructured.Unstructured {
 	bare := created.DeepCopy()
 	if o.isNew {
@@ -134,5 +135,5 @@ func withoutEach(object *unstructured.Unstructured, field string, list ...string
 			delete(fields, field)
 		}
 	}
-	_ = unstructured.SetNestedSlice(object.Object, items, list...) // the list is where it was
+	_ = unstructured.SetNestedSlice(object.Object, items, list...) // cannot fail: the list was just read from this path
 }

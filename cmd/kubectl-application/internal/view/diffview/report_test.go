@@ -34,7 +34,7 @@ const (
 	newSpec = "{image: ours, env: [{name: A, value: new-secret}]}"
 )
 
-// TestDiffsMatchGoldenFiles shows outcomes as the in-memory server makes them, in place of the API server's dry run.
+// TestDiffsMatchGoldenFiles uses an in-memory server in place of the API server's dry run.
 func TestDiffsMatchGoldenFiles(t *testing.T) {
 	for name, tc := range map[string]struct {
 		object        appobject.ID
@@ -81,7 +81,7 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 				t.Fatalf("unexpected effect %q with reason %q", outcome.Effect, outcome.Reason)
 			}
 			if tc.object == appobject.Service {
-				// As the API server allocates them.
+				// Add the values that a real API server would allocate.
 				spec := outcome.After.Object["spec"].(map[string]any)
 				spec["clusterIP"], spec["clusterIPs"] = "10.0.0.1", []any{"10.0.0.1"}
 				spec["ports"].([]any)[0].(map[string]any)["nodePort"] = int64(30000)
@@ -98,7 +98,6 @@ func TestDiffsMatchGoldenFiles(t *testing.T) {
 	}
 }
 
-// TestSecretsInAConflictingListAreRedacted: a contested list is a value as well, with secrets in it.
 func TestSecretsInAConflictingListAreRedacted(t *testing.T) {
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
 	apply(t, server, appobject.Deployment, application(t, oldSpec))
@@ -134,7 +133,8 @@ func TestExternalProgramGetsBothSidesAndMayExitWith1(t *testing.T) {
 	}
 }
 
-// predict lets the in-memory server answer the dry run. The patch for several steps already has their result.
+// predict returns the outcome for a child, with the in-memory server handling the dry-run apply. The dry-run patch is a
+// no-op here, because a prediction of several steps sends an object that already has their result.
 func predict(t *testing.T, server *fieldserver.Server, child *children.Child) *prediction.Outcome {
 	t.Helper()
 	c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{

@@ -21,7 +21,8 @@ const ExternalVariable = "KUBECTL_EXTERNAL_DIFF"
 // differ writes the differences between two states of objects.
 type differ struct {
 	streams genericiooptions.IOStreams
-	// external is a command that takes two folders, as for kubectl diff. Without it, unified diffs are written.
+	// external is a command that compares two directories, as for kubectl diff. If it is empty, unified diffs are
+	// written.
 	external string
 }
 
@@ -34,7 +35,7 @@ func (d *differ) write(ctx context.Context, name string, before, after []byte) e
 	return err
 }
 
-// run calls the external program for two folders with one file each.
+// run calls the external program with two directories that hold one file each.
 func (d *differ) run(ctx context.Context, name string, before, after []byte) error {
 	folder, err := os.MkdirTemp("", "kubectl-application-")
 	if err != nil {
@@ -57,12 +58,13 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 		words = append(words, side.folder)
 	}
 	command := exec.CommandContext(ctx, words[0], words[1:]...)
-	// It may be made for a terminal. What it reads has everything in escapes already. Like kubectl diff, it gets no stdin: Run would wait until
-	// a stdin that is no file ends, on a terminal until Enter is pressed.
+	// The program may draw on the terminal, so its output is not escaped; its input files are already escaped. As in
+	// kubectl diff, it gets no stdin: if stdin is not a file, Run waits for the copy to end, which on a terminal takes
+	// until Enter is pressed.
 	command.Stdout, command.Stderr = cli.RawWriter(d.streams.Out), cli.RawWriter(d.streams.ErrOut)
 	err = command.Run()
 	if exit, failed := errors.AsType[*exec.ExitError](err); failed && exit.ExitCode() == 1 {
-		return nil // as diff says that there are differences
+		return nil // as for diff(1), exit code 1 only means that the files differ
 	}
 	if err != nil {
 		return fmt.Errorf("running %q, as %s says: %w", d.external, ExternalVariable, err)

@@ -13,12 +13,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
 
-// withoutOwner explains why children stand alone. The uid of an Application is known only to the API server.
+// withoutOwner is the comment that explains a missing owner reference: only the API server knows an Application's UID.
 const withoutOwner = `# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see that, render what
 # "kubectl get applications.application.mycompany.io %s --output=yaml" prints.
 `
 
-// The formats.
+// The output formats.
 const (
 	YAML = "yaml"
 	JSON = "json"

@@ -27,11 +27,11 @@ type item struct {
 	Kind       string `json:"kind"`
 	Namespace  string `json:"namespace,omitempty"`
 	Name       string `json:"name"`
-	// Fields are all fields that can have owners, in the order of the YAML.
+	// Fields lists every field that can have owners, in the order of the YAML output.
 	Fields []field `json:"fields"`
-	// Absent are fields that somebody owns and the object does not have.
+	// Absent lists the fields that a manager owns but that the object does not have.
 	Absent []field `json:"absent,omitempty"`
-	// Problems are what is wrong with managedFields.
+	// Problems lists the errors from reading managedFields.
 	Problems []string `json:"problems,omitempty"`
 }
 
@@ -39,9 +39,9 @@ type field struct {
 	Path string `json:"path"`
 	// Value is absent for maps, lists and items that have fields of their own.
 	Value *any `json:"value,omitempty"`
-	// Redacted says that the value, or a part of it, is hidden.
+	// Redacted is set if the value, or a part of it, is hidden.
 	Redacted bool `json:"redacted,omitempty"`
-	// Owners is absent if nobody owns the field.
+	// Owners is absent if no manager owns the field.
 	Owners []owner `json:"owners,omitempty"`
 }
 
@@ -62,8 +62,8 @@ func Data(out io.Writer, subjects []*owners.Subject, format string) error {
 	return encode.Write(out, format, l)
 }
 
-// Stream prints the same document as Data, item by item, so that a long list needs little memory. It calls each with the function that
-// prints an item. If each fails, the document has the items so far.
+// Stream prints the same document as Data, item by item, so that a long list needs little memory. The callback each
+// must call add for every item. If the callback fails, the document is closed after the items printed so far.
 func Stream(out io.Writer, format string, each func(add func(*owners.Subject) error) error) error {
 	open, separator, end := "items:\n", "", ""
 	if format == "json" {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Application is one Application, as status, conflicts and tree show it.
+// Application holds the data of the commands status, conflicts and tree for one Application.
 type Application struct {
 	*status.Report
 
@@ -22,7 +22,7 @@ type Application struct {
 	Tree            tree.Row
 }
 
-// Of returns what there is to tell of an Application.
+// Of builds the page's data for an Application. If redact is set, the values of environment variables are hidden.
 func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
 	details, err := conflicts.Settle(target, s)
 	if redact {
@@ -31,15 +31,16 @@ func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
 	found := details.Conflicts
 	report := status.New(target, s, found)
 	if next := report.Next; next != nil && next.Command == target.Kubectl("application", "resolve", s.App.Name) {
-		report.Next = nil // the page has commands for what is contested
+		report.Next = nil // the page prints its own commands for the conflicts
 		if report.Synced == v1alpha1.ReasonFieldConflict {
-			report.Message = "" // and a table that says the same
+			report.Message = "" // the table of conflicts has the same information
 		}
 	}
 	return Application{Report: report, ConflictDetails: details, Tree: tree.Of(s, found)}, err
 }
 
-// Detail returns the page about an Application with its children. After an error, it has the parts that are known.
+// Detail returns the page for an Application and its children. If it returns an error, the page still has the parts
+// that could be read.
 func Detail(target shell.Target, s *state.State, redact bool, now time.Time) (Page, error) {
 	app, err := Of(target, s, redact)
 	p := Page{Title: app.Name + " in " + app.Namespace, Applications: []Application{app}, Redacted: redact, Now: now}

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestConflictsDoNotHideOtherProblems: contested fields do not hide what else is wrong, and are not told twice.
+// TestConflictsDoNotHideOtherProblems also checks that the page does not describe the conflicts twice.
 func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 	const message, diff, resolve = "This is why", "kubectl application diff web", "kubectl application resolve web"
 	for _, tc := range []struct {
@@ -42,7 +42,7 @@ func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		// Of children that cannot be read, the status tells what is contested.
+		// The children cannot be read, so the conflicts come from the Application's status.
 		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(appobject.ID) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
 		if err != nil {
 			t.Fatal(err)

@@ -12,18 +12,18 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
 )
 
-// builder makes the lines of all objects, which share their filters.
+// builder builds the lines of all objects on a page, and the filters that these objects share.
 type builder struct {
 	page     Page
 	managers []managedfields.Manager
 	ids      map[managedfields.Manager]int
-	// counts are the numbers of lines that the filters show for their own sake, by filter.
+	// counts maps a filter's ID to the number of lines that match it, not counting their parent lines.
 	counts map[int]int
 	indent int
 
 	conflicts map[fieldKey]*conflicts.Conflict
 	anchors   map[fieldKey]string
-	// current is the object at work, with an empty path.
+	// current identifies the object that is being built. Its path is empty.
 	current fieldKey
 }
 
@@ -143,7 +143,7 @@ func (b *builder) field(n *fieldtree.Node) fieldKey {
 	return fieldKey{b.current.namespace, b.current.reference, words.Path(n.Path)}
 }
 
-// idsOf returns the filters that the field itself belongs to.
+// idsOf returns the IDs of the filters that match the field itself.
 func (b *builder) idsOf(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 	var ids []int
 	if len(b.conflicts) > 0 && b.conflicts[b.field(n)] != nil {
@@ -162,7 +162,7 @@ func (b *builder) idsOf(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 	return slices.Compact(ids)
 }
 
-// idsWithin returns the filters that something in the field belongs to.
+// idsWithin returns the IDs of the filters that match any descendant of the field.
 func (b *builder) idsWithin(tree *fieldtree.Tree, n *fieldtree.Node) []int {
 	var ids []int
 	for _, child := range n.Children {
@@ -190,10 +190,10 @@ func (b *builder) owner(tree *fieldtree.Tree, index int) owner {
 
 func colour(id int) string { return fmt.Sprintf("c%d", (id-firstManager)%len(hues)) }
 
-// folded are the fields of an object that few look for.
+// folded lists the top-level fields that are collapsed at first, because few readers need them.
 var folded = []string{"metadata:", "status:"}
 
-// partsOf folds the lines of some fields, unless one of them is contested.
+// partsOf splits the lines into parts. Each field in folded becomes a collapsed part, unless it contains a conflict.
 func partsOf(lines []line) []part {
 	var parts []part
 	for from := 0; from < len(lines); {
@@ -215,7 +215,7 @@ func partsOf(lines []line) []part {
 	return parts
 }
 
-// summary says how much is folded, and whose it is.
+// summary returns the label of a collapsed part: its number of lines and their managers.
 func (p part) summary() string {
 	var names []string
 	for _, l := range p.Lines {

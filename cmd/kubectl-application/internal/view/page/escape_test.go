@@ -18,7 +18,7 @@ func TestPageEscapesUnprintableCharacters(t *testing.T) {
 			t.Errorf("%q is not in the heading", odd)
 		}
 	}
-	// A line break in a name cannot make a line of its own.
+	// A line break in a name must not start a new line of YAML.
 	source := render(t, hostile("a\nspec: {}"))
 	for _, code := range all(parse(t, source), "code") {
 		if strings.Contains(text(code), "\nspec:") {

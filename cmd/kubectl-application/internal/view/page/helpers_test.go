@@ -25,7 +25,7 @@ import (
 
 var now = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
-// fields reads the object that the tests of the YAML are about.
+// fields returns the field tree of the Deployment in package yamlview's test data.
 func fields(t testing.TB) *fieldtree.Tree {
 	t.Helper()
 	encoded, err := os.ReadFile("../yamlview/testdata/deployment.input.yaml")
@@ -52,7 +52,7 @@ func example(t testing.TB) page.Page {
 	}
 }
 
-// application is one of which a field is contested.
+// application returns an Application with one conflicting field.
 func application(name, kind, field, manager, subresource string) page.Application {
 	return page.Application{
 		Report: &status.Report{
@@ -89,7 +89,7 @@ func parse(t testing.TB, text string) *html.Node {
 	return document
 }
 
-// all returns the elements of this name, in the order of the document; all elements if there is no name.
+// all returns the elements with the given tag name, in document order. An empty name matches every element.
 func all(document *html.Node, name string) []*html.Node {
 	var found []*html.Node
 	for n := range document.Descendants() {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/page"
 )
 
-// attacks are what somebody could write into an object who wants to be run in the reader's browser.
+// attacks are strings that an attacker could store in an object to inject script or style into the page.
 var attacks = []string{
 	`</script><img src=x onerror="document.body.dataset.pwned=1">`,
 	`</style><script>document.body.dataset.pwned=1</script>`,
@@ -26,7 +26,7 @@ var attacks = []string{
 	`}body{display:none}.x{`,
 }
 
-// hostile is a page in which everything that stems from an object is an attack.
+// hostile returns a page in which every string that comes from an object is the attack.
 func hostile(attack string) page.Page {
 	quoted := strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(attack)
 	content := map[string]any{
@@ -50,7 +50,7 @@ func hostile(attack string) page.Page {
 	}
 }
 
-// Whatever objects hold, the page has the same elements with the same attributes as one of harmless words.
+// TestObjectsCannotInjectMarkup checks that a hostile page has the same elements and attributes as a harmless one.
 func TestObjectsCannotInjectMarkup(t *testing.T) {
 	harmless := outline(t, render(t, hostile("harmless")))
 	for _, attack := range attacks {
@@ -68,7 +68,7 @@ func TestObjectsCannotInjectMarkup(t *testing.T) {
 	}
 }
 
-// outline counts elements with the names of their attributes.
+// outline summarizes a page's structure: how often each combination of tag name and attribute names occurs.
 func outline(t *testing.T, source string) []string {
 	t.Helper()
 	counts := map[string]int{}

@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
-// filter is one choice of what to show. The first one is everything.
+// filter is a radio button that limits the shown lines, for example to one manager's. The first filter shows all lines.
 type filter struct {
 	ID     int
 	Colour string
@@ -15,7 +15,7 @@ type filter struct {
 	Count  int
 }
 
-// object is an Object, line by line.
+// object is an Object that has been split into lines for the template.
 type object struct {
 	Object
 
@@ -23,13 +23,13 @@ type object struct {
 	Absent []claim
 }
 
-// claim is a field that an entry owns, and that the object does not have.
+// claim is a manager's claim on a field that the object does not have.
 type claim struct {
 	Path  string
 	Owner owner
 }
 
-// part is a run of lines. One with a name is folded.
+// part is a group of consecutive lines. If Folded is not empty, the part is collapsed, with Folded as its label.
 type part struct {
 	Folded string
 	Lines  []line
@@ -43,17 +43,18 @@ type line struct {
 	// Nobody marks a field without owners.
 	Nobody bool
 	Path   string
-	// Conflict is what others than the Application have written there, and Anchor the line's name then.
+	// Conflict is the conflict over this field, if any. Anchor is then the line's HTML ID.
 	Conflict *conflicts.Conflict
 	Anchor   string
-	// Labels says that the owners are named: once for each run of lines that have the same.
+	// Labels is set if the owners are shown beside the line. Consecutive lines with the same owners show them only
+	// once.
 	Labels bool
 }
 
-// Labelled reports whether something is to be said about the line's owners.
+// Labelled reports whether the line has owners, or is marked as unowned.
 func (l line) Labelled() bool { return l.Nobody || len(l.Owners) > 0 }
 
-// Desired is the value that the Application wants there.
+// Desired returns the Application's value for the line's conflicting field.
 func (l line) Desired() string {
 	desired, _ := conflictview.Values(l.Conflict)
 	return desired
@@ -61,13 +62,13 @@ func (l line) Desired() string {
 
 type owner struct {
 	Colour string
-	// Label names the owner, and Details how and when it wrote.
+	// Label is the manager's name, and Details describes how and when it wrote.
 	Label, Details string
-	// All that is on record.
+	// The remaining data of the managedFields entry, for the pop-up.
 	Operation, Subresource, APIVersion, Time string
 }
 
-// The filters that are no manager's. Managers come after them.
+// The IDs of the fixed filters. The filters for managers are numbered from firstManager.
 const (
 	everything = iota
 	inConflict
@@ -75,7 +76,7 @@ const (
 	firstManager
 )
 
-// fieldKey is where a conflict is to be seen.
+// fieldKey identifies a field among all objects on the page.
 type fieldKey struct{ namespace, reference, path string }
 
 func fieldOf(c *conflicts.Conflict) fieldKey {

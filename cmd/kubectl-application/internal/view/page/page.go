@@ -1,5 +1,5 @@
-// Package page shows Applications and who owns which of their fields as one HTML page that loads nothing and works offline.
-// Managers are filtered, and details shown, by CSS alone. Only a live page has a script, which keeps it up to date.
+// Package page renders Applications and the owners of their fields as one self-contained HTML page that works offline.
+// The filters and the pop-ups use only CSS. Only a live page has a script, which keeps it up to date.
 package page
 
 import (
@@ -20,35 +20,35 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// Page is what to show: a list, or Applications and objects.
+// Page is the content of a page: either a list of Applications, or Applications with their objects.
 type Page struct {
 	Title string
 	// Cluster names the cluster, if it is known.
 	Cluster string
-	// Up names the page above this one, if there is one.
+	// Up is the text of the link to the parent page. Empty means no link.
 	Up string
-	// List has a line for each Application.
+	// List holds one report for each row of the list of Applications.
 	List []*status.Report
-	// Applications are those that the objects belong to, as far as that is known. They come before the objects.
+	// Applications holds the known Applications that the objects belong to. They are shown above the objects.
 	Applications []Application
 	Objects      []Object
-	// Redacted says that values were hidden.
+	// Redacted is set if secret values were hidden.
 	Redacted bool
-	// Now is when all this was read. Times are told in its time zone.
+	// Now is the time at which the data was read. All times are shown in its time zone.
 	Now time.Time
 	// Live adds a script that keeps the page up to date, and buttons that copy commands.
 	Live bool
-	// Trouble says why the page is not up to date, or not complete.
+	// Trouble is a notice that explains why the page is outdated or incomplete.
 	Trouble string
 }
 
 // Object is one object to show with the owners of its fields.
 type Object struct {
-	// Name has the kind as well: Deployment web.
+	// Name includes the kind, as in "Deployment web".
 	Name, Namespace string
-	// Reference is how conflicts name the object: deployment/web.
+	// Reference is the name by which conflicts refer to the object, as in "deployment/web".
 	Reference string
-	// Notes tell what is odd about it.
+	// Notes are remarks about the object, which are shown under its heading.
 	Notes []string
 	Tree  *fieldtree.Tree
 }
@@ -64,7 +64,7 @@ var (
 
 var parsed = template.Must(template.New("page").Funcs(template.FuncMap{"text": printable.Text, "tone": tone, "severity": state.SeverityOf}).Parse(source))
 
-// Write renders the page. Everything in it that stems from objects is escaped, and can be seen.
+// Write renders the page. It escapes both HTML and unprintable characters in all text that comes from objects.
 func Write(out io.Writer, page Page) error {
 	var b bytes.Buffer
 	if err := parsed.Execute(&b, newView(page)); err != nil {
@@ -74,11 +74,11 @@ func Write(out io.Writer, page Page) error {
 	return err
 }
 
-// Hues of managers, those that are told apart best first.
+// hues are the colours of the managers, with the most distinguishable ones first.
 var hues = []int{255, 55, 305, 155, 350, 200, 100, 280, 20, 230}
 
-// styleFor returns the style with the rules for as many filters and for indentations up to that of indent spaces. The rules
-// are made of numbers alone.
+// styleFor returns the style sheet, with generated rules for the given number of filters and for indentations of up to
+// indent spaces. Only numbers are interpolated into these rules.
 func styleFor(filters, indent int) template.CSS {
 	var b strings.Builder
 	b.WriteString(style)
@@ -92,10 +92,11 @@ func styleFor(filters, indent int) template.CSS {
 	for i := 0; i <= indent; i += 2 {
 		fmt.Fprintf(&b, ".i%d{padding-left:%[2]dch;text-indent:-%[2]dch}\n", i, i+4)
 	}
-	return template.CSS(b.String()) //nolint:gosec // nothing of an object is in it
+	return template.CSS(b.String()) //nolint:gosec // contains no text from objects
 }
 
-// policy allows the page its own style and script and, if it is live, to ask where it came from for what is new.
+// policy returns the Content-Security-Policy. It allows only the page's own style and, for a live page, its own script
+// and requests to its own origin.
 func policy(style template.CSS, live bool) string {
 	allowed := "default-src 'none'; style-src " + hashOf(string(style)) + "; base-uri 'none'; form-action 'none'"
 	if live {

@@ -1,6 +1,6 @@
 
-// The command sends the page anew after each change. Only what differs is replaced: so the focus, what is unfolded and chosen, and
-// the place in the page stay.
+// The server sends the whole page again after each change. Only the nodes that differ are replaced, which preserves the
+// focus, the expanded sections, the chosen filter and the scroll position.
 "use strict";
 const userState = ["open", "checked", "hidden"];
 const patchNode = (now, next) => {
@@ -18,14 +18,14 @@ const patchNode = (now, next) => {
   old.slice(fresh.length).forEach((node) => node.remove());
 };
 
-// A row of the list stays if it has each word of the filter.
+// A row of the list stays visible if it contains every word of the search text.
 const filter = () => {
   const words = document.getElementById("search")?.value.toLowerCase().split(/\s+/) ?? [];
   for (const row of document.querySelectorAll("#list tbody tr")) row.hidden = !words.every((word) => row.textContent.toLowerCase().includes(word));
 };
 document.addEventListener("input", filter);
 
-const sheet = new CSSStyleSheet(); // more managers need more rules
+const sheet = new CSSStyleSheet(); // updated with the page, because new managers need new rules
 document.adoptedStyleSheets = [sheet];
 const show = (text) => {
   const next = new DOMParser().parseFromString(text, "text/html");
@@ -36,7 +36,7 @@ const show = (text) => {
   filter();
 };
 
-// A page that nobody looks at needs no news.
+// A hidden tab closes its event stream, and reconnects when it becomes visible.
 let events;
 const listen = () => {
   events?.close();

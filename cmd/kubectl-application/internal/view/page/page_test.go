@@ -15,7 +15,8 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// What the page says. The style is a file of its own.
+// TestPageMatchesGoldenFile leaves out the style sheet and the policy with its hash, because page.css is a separate
+// file.
 func TestPageMatchesGoldenFile(t *testing.T) {
 	source := render(t, example(t))
 	document := parse(t, source)
@@ -26,7 +27,7 @@ func TestPageMatchesGoldenFile(t *testing.T) {
 	golden.Check(t, "deployment.html", source)
 }
 
-// The page loads nothing and runs nothing, and its policy lets a browser see to that.
+// TestStaticPageLoadsAndRunsNothing also checks that the Content-Security-Policy makes the browser enforce this.
 func TestStaticPageLoadsAndRunsNothing(t *testing.T) {
 	source := render(t, example(t))
 	document := parse(t, source)
@@ -71,7 +72,7 @@ func policyOf(document *html.Node) string {
 	return ""
 }
 
-// A live page has one script, which its policy knows, and which may ask the page's own origin only.
+// TestLivePageAllowsOnlyItsOwnScript also checks that the script may connect only to the page's origin.
 func TestLivePageAllowsOnlyItsOwnScript(t *testing.T) {
 	p := example(t)
 	p.Live = true
@@ -88,7 +89,7 @@ func TestLivePageAllowsOnlyItsOwnScript(t *testing.T) {
 
 func TestPageShowsEachLineWithItsOwners(t *testing.T) {
 	p := example(t)
-	p.Applications = nil // so that nothing is contested
+	p.Applications = nil // so that no line has a conflict
 	document := parse(t, render(t, p))
 
 	var want, got []string
@@ -122,7 +123,7 @@ func TestPageShowsEachLineWithItsOwners(t *testing.T) {
 	}
 }
 
-// Conflicts come before everything else, and there is a word if there are none.
+// TestConflictsAreShownAboveTheObjects also checks that "No conflicts." appears only if the Application is known.
 func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 	p := example(t)
 	source := render(t, p)
@@ -149,11 +150,10 @@ func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 	}
 }
 
-// Each filter is a button that a label presses, and has its rules in the style.
 func TestEachFilterHasALabelledButtonAndStyleRules(t *testing.T) {
 	withConflicts, withoutConflicts := example(t), example(t)
 	withoutConflicts.Applications = nil
-	checkFilters(t, withConflicts, 7) // everything, contested, four managers, nobody
+	checkFilters(t, withConflicts, 7) // everything, in conflict, four managers, nobody
 	checkFilters(t, withoutConflicts, 6)
 }
 
@@ -193,7 +193,7 @@ func lines(document *html.Node) []*html.Node {
 	return found
 }
 
-// codeOf returns what a line has of the object, without what is remarked about it.
+// codeOf returns the YAML text of a line, without the remark about a conflict.
 func codeOf(li *html.Node) string { return all(li, "code")[0].FirstChild.Data }
 
 func lineOf(t *testing.T, document *html.Node, code string) *html.Node {

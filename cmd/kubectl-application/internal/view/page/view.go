@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/conflictview"
 )
 
-// view is what the template shows.
+// view is the data that the template is executed with.
 type view struct {
 	Page
 
@@ -19,9 +19,9 @@ type view struct {
 	Style   template.CSS
 	Script  template.JS
 	Filters []filter
-	// Shown are the objects, line by line.
+	// Shown holds the page's objects, split into lines.
 	Shown []object
-	// anchors are the names of the lines that show contested fields.
+	// anchors maps each conflicting field to the HTML ID of its line.
 	anchors map[fieldKey]string
 }
 
@@ -35,12 +35,12 @@ func newView(page Page) view {
 	v.Style = styleFor(firstManager+len(b.managers), b.indent)
 	v.Policy = policy(v.Style, page.Live)
 	if page.Live {
-		v.Script = template.JS(script) //nolint:gosec // nothing of an object is in it
+		v.Script = template.JS(script) //nolint:gosec // contains no text from objects
 	}
 	return v
 }
 
-// Clock tells a moment as people do who look at the page at its time.
+// Clock formats a time relative to the page's time: it omits the date for the same day, and the year for the same year.
 func (v view) Clock(t time.Time) string { return clock(t, v.Now) }
 
 func clock(t, now time.Time) string {
@@ -56,13 +56,13 @@ func clock(t, now time.Time) string {
 	return t.Format("2 Jan 2006")
 }
 
-// Taken tells the page's own time.
+// Taken formats the time at which the page's data was read.
 func (v view) Taken() string { return v.Now.Format("2 January 2006, 15:04 MST") }
 
-// row is one owner of a contested field.
+// row is a row in the table of conflicts: one owner of one conflicting field.
 type row struct{ Field, Object, Wanted, Live, Owner, Since, Anchor string }
 
-// Rows lists what is contested, each field once for each owner.
+// Rows returns the table of conflicts, with a row for each owner of each field.
 func (v view) Rows(of conflicts.Contested) []row {
 	var rows []row
 	for i := range of.Conflicts {
@@ -79,7 +79,7 @@ func (v view) Rows(of conflicts.Contested) []row {
 	return rows
 }
 
-// Next returns what is to be done, with a title, or nothing.
+// Next returns the title and the command of the Application's next step, or nil if there is none.
 func (view) Next(a Application) []string {
 	if a.Report.Next == nil {
 		return nil
@@ -93,17 +93,17 @@ func tone(severity state.Severity) string {
 	return map[state.Severity]string{state.Healthy: "good", state.Notice: "passing", state.Failing: "bad"}[severity]
 }
 
-// TreeRow is one line of a tree, and how deep it is in it.
+// TreeRow is a row in the table of children, with its depth in the tree.
 type TreeRow struct {
 	tree.Row
 	Kind, Rest string
 	Depth      int
 }
 
-// HasConflicts reports whether a field of the object is.
+// HasConflicts reports whether any field of the row's object conflicts.
 func (l TreeRow) HasConflicts() bool { return l.Contested != "" && l.Contested != "0" }
 
-// TreeRows returns all that came of the Application.
+// TreeRows returns all descendants of the Application, in depth-first order.
 func (a Application) TreeRows() []TreeRow { return appendTreeRows(nil, a.Tree.Children, 0) }
 
 func appendTreeRows(all []TreeRow, rows []tree.Row, depth int) []TreeRow {

@@ -76,7 +76,7 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 	}
 	take, repeat := []string{"application", "take", name, "--object=deployment"}, ""
 	for _, field := range conflicts {
-		if !field.LiveDiffers { // the revision does not say which value is right
+		if !field.LiveDiffers { // the revision does not determine which value is right
 			step, command = "resolve the conflicts", v.Target.Kubectl("application", "resolve", name)
 			break
 		}

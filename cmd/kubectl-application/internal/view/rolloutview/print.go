@@ -17,12 +17,12 @@ type Progress struct {
 	Out             io.Writer
 	Namespace, Name string
 
-	// last is the last progress message, and printed has the keys of the pod failures.
+	// last is the previous progress message, and printed holds the keys of the pod failures that were printed.
 	last    string
 	printed []string
 }
 
-// String names the Application.
+// String returns "Application NAMESPACE/NAME", escaped for messages.
 func (p *Progress) String() string {
 	return printable.Text(fmt.Sprintf("Application %s/%s", p.Namespace, p.Name))
 }
@@ -41,7 +41,7 @@ func (p *Progress) Print(v rollout.Verdict, pods []rollout.PodFailure) {
 	}
 }
 
-// Failure returns an error with the cause, the current pod failures, and one command.
+// Failure returns the error for a failed rollout: the cause, the current pod failures, and the command to run next.
 func (p *Progress) Failure(target shell.Target, v rollout.Verdict, pods []rollout.PodFailure) error {
 	lines := []string{fmt.Sprintf("%s has not rolled out: %s", p, printable.Text(v.Message))}
 	for _, pod := range pods {

@@ -31,7 +31,7 @@ type list struct {
 	Items []*status.Report `json:"items"`
 }
 
-// Printer prints reports.
+// Printer prints status reports as text, JSON or YAML.
 type Printer struct {
 	Out      io.Writer
 	Terminal cli.Terminal
@@ -39,7 +39,7 @@ type Printer struct {
 	Format string
 	// Namespaces adds a column for the namespace to a list.
 	Namespaces bool
-	// Target returns the target of the commands for a namespace.
+	// Target selects the cluster and the namespace in suggested commands.
 	Target func(namespace string) shell.Target
 	Now    time.Time
 }
@@ -59,7 +59,7 @@ func (p *Printer) Print(reports []*status.Report, details bool) error {
 	return writeList(p.Out, p.Terminal, reports, listColumns{namespaces: p.Namespaces, wide: p.Format == wide}, look, p.Now)
 }
 
-// writeOne prints one Application as a screen.
+// writeOne prints the full report of one Application.
 func writeOne(out io.Writer, terminal cli.Terminal, r *status.Report, now time.Time) error {
 	fmt.Fprint(out, table.Wrap(terminal, 0, fmt.Sprintf("Application %s in namespace %s", r.Name, r.Namespace)))
 	synced := r.Synced
@@ -147,7 +147,8 @@ func writeNext(out io.Writer, terminal cli.Terminal, next *status.Next) error {
 // listColumns are the optional columns of a list.
 type listColumns struct{ namespaces, wide bool }
 
-// writeList prints a line for each Application, and how to look at the first one if that needs somebody.
+// writeList prints a row for each Application. If the first one needs attention, it also prints look, the command that
+// shows its details.
 func writeList(out io.Writer, terminal cli.Terminal, reports []*status.Report, columns listColumns, look *status.Next, now time.Time) error {
 	row := func(namespace string, cells []table.Cell, image, message string) []table.Cell {
 		if columns.namespaces {

@@ -65,7 +65,6 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 	}
 }
 
-// TestStatusOutputIsEscaped: whatever objects say, each text is what it looks like.
 func TestStatusOutputIsEscaped(t *testing.T) {
 	for _, odd := range []string{"\x1b[2J", "a\nb", "\u202e", "\u009b31m"} {
 		r := status.New(shell.Target{}, statustest.State(statustest.NotSynced(odd, odd)), statustest.Conflicts(2))

@@ -1,4 +1,4 @@
-// Package table prints rows that are aligned, coloured where the terminal shows colours, and no wider than it.
+// Package table prints aligned tables that fit the terminal's width, in colour if the terminal supports it.
 package table
 
 import (
@@ -16,18 +16,18 @@ import (
 )
 
 const (
-	// gap is between two columns.
+	// gap is the number of spaces between two columns.
 	gap = 3
-	// minWidth is how far a column gives way to a narrow terminal.
+	// minWidth is the width below which a column is not shrunk, however narrow the terminal is.
 	minWidth = 12
 )
 
-// Cell is one cell: one line, whatever is in the text.
+// Cell is one cell of a table. It always takes one line, because line breaks in its text are escaped.
 type Cell struct {
 	Text string
-	// Colour is one of cli's. 0 is the terminal's own.
+	// Colour is one of the colours of package cli, or 0 for the terminal's default.
 	Colour int
-	// Tail: where there is no room, the end of the text tells more than its beginning, as that of a path does.
+	// Tail keeps the end of a text that must be cut, instead of its beginning. That suits field paths.
 	Tail bool
 }
 
@@ -45,7 +45,7 @@ func Row(texts ...string) []Cell {
 	return row
 }
 
-// Write prints rows, of which the first may be a header. All have the same number of cells.
+// Write prints a table, whose first row may be a header. All rows must have the same number of cells.
 func Write(out io.Writer, terminal cli.Terminal, rows ...[]Cell) error {
 	var widths []int
 	for _, row := range rows {
@@ -74,8 +74,8 @@ func Write(out io.Writer, terminal cli.Terminal, rows ...[]Cell) error {
 	return nil
 }
 
-// fit takes what is too much from the widest columns, and at first half as much from those whose end tells most. A width of 0
-// means that there is room for all.
+// fit shrinks the widest columns until the table fits into width; 0 means unlimited. In a first pass, columns whose
+// cell in sample has Tail set count as half as wide, so that they keep more of their text.
 func fit(widths []int, sample []Cell, width int) {
 	total := (len(widths) - 1) * gap
 	for _, w := range widths {
@@ -113,7 +113,7 @@ func (c Cell) cut(width int) string {
 	}
 }
 
-// Wrap returns a text in lines of the terminal's width, each after this many spaces.
+// Wrap breaks a text into lines of the terminal's width, and indents each line by indent spaces.
 func Wrap(terminal cli.Terminal, indent int, text string) string {
 	lead := strings.Repeat(" ", indent)
 	available := max(terminal.Width-indent, 2*minWidth)
@@ -138,7 +138,7 @@ func Wrap(terminal cli.Terminal, indent int, text string) string {
 	return b.String() + "\n"
 }
 
-// Age returns how long ago a moment was, and nothing if it is not known.
+// Age formats the time from then until now, as kubectl does. It returns "" if then is zero.
 func Age(now, then time.Time) string {
 	if then.IsZero() {
 		return ""

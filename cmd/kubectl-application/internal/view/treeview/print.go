@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// Print prints the rows as a table, of which the first column is a tree.
+// Print prints the trees as one table, and draws their branches in the first column.
 func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Row) error {
 	lines := [][]table.Cell{table.Row("NAME", "READY", "STATUS", "CONFLICTS", "AGE")}
 	for _, root := range roots {
@@ -19,7 +19,8 @@ func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Ro
 	return table.Write(out, terminal, lines...)
 }
 
-// flatten adds the row, whose name follows lead, and those beneath it, whose names follow indent and a branch.
+// flatten appends a row and its descendants to lines. Lead is the prefix of the row's own name, and indent is the
+// prefix of its children's branches.
 func flatten(lines [][]table.Cell, now time.Time, r tree.Row, lead, indent string) [][]table.Cell {
 	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Contested, table.Age(now, r.Created))
 	cells[2].Colour = table.Colour(r.Severity)

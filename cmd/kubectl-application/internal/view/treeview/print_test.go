@@ -22,7 +22,7 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// clusterFile is a file of testdata: the objects that a cluster has.
+// clusterFile is the format of the input files in testdata, which list the objects of a cluster.
 type clusterFile struct {
 	Application *v1alpha1.Application
 	Deployment  *appsv1.Deployment

@@ -1,4 +1,4 @@
-// Package uninstallview prints the losses of package uninstall, and the commands that keep or delete the children.
+// Package uninstallview prints the objects that an uninstall would delete, and the commands that keep or delete them.
 package uninstallview
 
 import (
@@ -13,7 +13,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/table"
 )
 
-// Print prints the losses in the namespace of the target, or in all.
+// Print prints the Applications and children that an uninstall would affect, and the commands to run first. An empty
+// namespace in the target means all namespaces.
 func Print(out io.Writer, terminal cli.Terminal, target shell.Target, losses []uninstall.Loss) error {
 	if len(losses) == 0 {
 		found := "No Applications or leftover children found."

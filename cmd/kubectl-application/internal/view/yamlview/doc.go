@@ -1,3 +1,3 @@
-// Package yamlview shows a tree of fields as YAML with the owners beside each line. The YAML is a document of its own: the
-// owners are comments.
+// Package yamlview prints a tree of fields as YAML with the owners beside each line. The owners are comments, so the
+// output is a valid YAML document.
 package yamlview

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/yamlview"
 )
 
-// entries returns the managedFields of an object of which this manager owns the field .data.a.
+// entries returns managedFields in which the manager owns the field .data.a.
 func entries(manager string) []metav1.ManagedFieldsEntry {
 	return []metav1.ManagedFieldsEntry{{
 		Manager:    manager,
@@ -28,11 +28,11 @@ func entries(manager string) []metav1.ManagedFieldsEntry {
 	}}
 }
 
-// maxKey bounds the names of fields. YAML has another syntax for those of more than 1024 characters, and nobody has such
-// names.
+// maxKey bounds the length of the fuzzed field names. YAML needs another syntax for keys of more than 1024 characters,
+// which real objects do not have.
 const maxKey = 200
 
-// FuzzWrite prints any content with any manager: it is always YAML, and always the content.
+// FuzzWrite checks that the output is valid YAML and decodes to the original content, for any content and manager name.
 func FuzzWrite(f *testing.F) {
 	for _, text := range []string{"a", "<<", "a\nb\n", "a\n\n b\n\n", " x\ny", "\n", "tab\t\nb", "é\x01", strings.Repeat("long ", 60), "a # b", "true", "1e3", "", "\u2028a\nb", "a\r\nb", "\u0085", "---\nx", "key: value", "- item", "*a", "? b", "%x", "\ufeffbom"} {
 		encoded, err := json.Marshal(map[string]any{"data": map[string]any{"a": text, text: []any{text, map[string]any{"b": text, "c": text}}}})
@@ -58,7 +58,7 @@ func FuzzWrite(f *testing.F) {
 		if err := yamlview.Write(&out, tree, yamlview.Title{Heading: manager}, cli.Terminal{Width: width % 200}, now); err != nil {
 			t.Fatal(err)
 		}
-		// The content as JSON, since YAML encoders do not keep every character.
+		// Normalize the expected content through JSON, because YAML encoders do not preserve every character.
 		again, err := json.Marshal(tree.Root.Content())
 		if err != nil {
 			t.Skip()

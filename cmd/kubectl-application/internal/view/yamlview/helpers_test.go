@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 )
 
-// now is when the tests take place: a while after the entries in testdata.
+// now is the tests' current time, shortly after the times of the managedFields entries in testdata.
 var now = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
 func read(t testing.TB, path string) *fieldtree.Tree {

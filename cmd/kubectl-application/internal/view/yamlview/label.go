@@ -16,15 +16,15 @@ import (
 // Nobody is shown as the owner of fields that have none.
 const Nobody = "nobody"
 
-// Labels name the owners of one object's fields.
+// Labels formats the owners of one object's fields.
 type Labels struct {
-	// Now is what ages are reckoned from.
+	// Now is the time from which ages are computed.
 	Now time.Time
-	// APIVersion is the object's own. Entries that were written at another one say so.
+	// APIVersion is the object's version. A label shows an entry's version only if it differs from this one.
 	APIVersion string
 }
 
-// LabelsFor returns the labels for a tree.
+// LabelsFor returns Labels for the API version of the tree's object.
 func LabelsFor(tree *fieldtree.Tree, now time.Time) Labels {
 	return Labels{Now: now, APIVersion: tree.APIVersion}
 }
@@ -34,7 +34,7 @@ func (l Labels) Owner(entry managedfields.Entry) string {
 	return Name(entry.Name) + " " + l.Details(entry)
 }
 
-// Details is the part of Owner in parentheses.
+// Details returns the parenthesized part of the label that Owner returns.
 func (l Labels) Details(entry managedfields.Entry) string {
 	details := l.How(entry)
 	if age := l.Age(entry); age != "" {
@@ -43,7 +43,8 @@ func (l Labels) Details(entry managedfields.Entry) string {
 	return "(" + details + ")"
 }
 
-// How tells by which operation an owner wrote, through which subresource, and at which version if not the object's own.
+// How returns an entry's operation, followed by its subresource, if any, and by its API version if that differs from
+// the object's.
 func (l Labels) How(entry managedfields.Entry) string {
 	words := []string{printable.Text(string(entry.Operation))}
 	if entry.Subresource != "" {
@@ -55,7 +56,7 @@ func (l Labels) How(entry managedfields.Entry) string {
 	return strings.Join(words, " ")
 }
 
-// Age returns how long ago the entry changed, and nothing if that is not on record.
+// Age returns how long ago the entry changed, or "" if the entry has no time.
 func (l Labels) Age(entry managedfields.Entry) string {
 	if entry.Time == nil || entry.Time.IsZero() {
 		return ""
@@ -63,7 +64,8 @@ func (l Labels) Age(entry managedfields.Entry) string {
 	return duration.HumanDuration(max(0, l.Now.Sub(entry.Time.Time)))
 }
 
-// Name returns the name of a manager, quoted if it could be taken for anything else: the API server accepts any text.
+// Name returns the name of a manager, quoted if it is empty, equals Nobody or has unusual characters. The API server
+// accepts almost any text as a name.
 func Name(name string) string {
 	isOdd := func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_./:@+", r)

@@ -16,11 +16,12 @@ import (
 type Line struct {
 	// Text is the line with its indentation.
 	Text string
-	// Node is the field whose owners belong beside the line. It is nil for the further lines of a text.
+	// Node is the field whose owners belong beside the line. It is nil for the continuation lines of a block scalar.
 	Node *fieldtree.Node
-	// Item is the item of a list whose first field is on the line, beside its dash.
+	// Item is set if the line begins with the dash of a list item, followed by that item's first field.
 	Item *fieldtree.Node
-	// Opens is true for the line that a text of several lines follows. The next line cannot be a comment.
+	// Opens is set for the header line of a block scalar. The next line must not be a comment, which would become part
+	// of the value.
 	Opens bool
 }
 
@@ -47,7 +48,8 @@ func (w *writer) children(node *fieldtree.Node, indent string) {
 	}
 }
 
-// field writes a field of a map. The first line begins with lead, which may hold the dash of the item that the field is in.
+// field writes a field of a map. Its first line begins with lead, which may include the dash of the enclosing list
+// item.
 func (w *writer) field(node *fieldtree.Node, lead, indent string) {
 	lead += key(node.Name) + ":"
 	if len(node.Children) == 0 {
@@ -56,14 +58,14 @@ func (w *writer) field(node *fieldtree.Node, lead, indent string) {
 	}
 	w.add(lead, node)
 	if node.Shape == fieldtree.List {
-		w.children(node, indent) // as kubectl prints it, without a deeper indentation
+		w.children(node, indent) // kubectl does not indent list items either
 		return
 	}
 	w.children(node, indent+"  ")
 }
 
-// item writes an item of a list. Its first field is on the line of its dash if both have the same owners, else a dash stands
-// alone, since who owns the item is one thing and who owns what is in it another.
+// item writes an item of a list. Its first field shares the line of the dash if both have the same owners. Otherwise
+// the dash gets its own line, so that the owners of both can be shown.
 func (w *writer) item(node *fieldtree.Node, indent string) {
 	inner := indent + "  "
 	switch {
@@ -90,7 +92,7 @@ func mayShareLine(item *fieldtree.Node) bool {
 	return slices.Equal(item.Owners, first.Owners) && first.State == item.State
 }
 
-// value writes what ownership goes no deeper into: a scalar, or an empty map or list.
+// value writes a leaf: a scalar, or an empty map or list.
 func (w *writer) value(node *fieldtree.Node, lead, indent string) {
 	switch {
 	case node.Shape == fieldtree.Map:
@@ -117,10 +119,10 @@ func (w *writer) value(node *fieldtree.Node, lead, indent string) {
 	}
 }
 
-// blockIndent is how the encoder indents the lines of a text.
+// blockIndent is the indentation that the encoder gives to the lines of a block scalar.
 const blockIndent = "  "
 
-// scalar returns a scalar as YAML: on one line, or as a block of which all lines but the first are indented.
+// scalar returns a scalar as YAML: either on one line, or as a block scalar with a header line and indented content.
 func scalar(v any) string {
 	s, isText := v.(string)
 	if isText && encode.NeedsQuotes(s) {
@@ -136,12 +138,12 @@ func scalar(v any) string {
 	}
 	header, _, _ := strings.Cut(text, "\n")
 	if header != "|" && header != "|-" && header != "|+" {
-		return quoted(v) // a long line that was folded, or a block that has to say how deep it is indented
+		return quoted(v) // a folded long line, or a block scalar with an indentation indicator
 	}
 	return text
 }
 
-// key returns the name of a field as YAML, which is one line whatever it is.
+// key returns the name of a field as YAML, always on one line.
 func key(name string) string {
 	text := scalar(name)
 	if strings.Contains(text, "\n") {
@@ -150,13 +152,13 @@ func key(name string) string {
 	return text
 }
 
-// quoted returns a scalar in quotes, or as JSON writes it, on one line.
+// quoted returns a scalar as one line of JSON, which is also valid YAML.
 func quoted(v any) string {
 	var encoded strings.Builder
 	encoder := json.NewEncoder(&encoded)
 	encoder.SetEscapeHTML(false)
 	if err := encoder.Encode(v); err != nil {
-		return "null" // infinite numbers, which no JSON holds
+		return "null" // infinity or NaN, which JSON cannot represent
 	}
 	return encode.EscapeYAML(strings.TrimSuffix(encoded.String(), "\n"))
 }

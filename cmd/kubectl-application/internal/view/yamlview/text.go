@@ -18,25 +18,25 @@ import (
 const (
 	// gap separates a line from its owners.
 	gap = "  # "
-	// underneath is the gap of owners that are on the line after theirs.
+	// underneath replaces gap if the owners are printed on the line below their field.
 	underneath = "  # ↑ "
-	// ownersWidth is how many columns owners get on a terminal; lines that leave less have them underneath.
+	// ownersWidth is the number of columns that the owners need. If a line leaves fewer, they are printed below it.
 	ownersWidth = 28
-	// maxColumn is where owners begin at the latest if lines may have any length.
+	// maxColumn is the rightmost column at which owners are aligned if the width is unlimited.
 	maxColumn = 72
 	// maxAbsent bounds how many claims on absent fields are listed for each manager.
 	maxAbsent = 10
 )
 
-// Title says which object is shown, and where it is from.
+// Title holds the comment lines above an object.
 type Title struct {
-	// Heading is the first line, a comment.
+	// Heading is the first line, which names the object.
 	Heading string
-	// Notes follow it.
+	// Notes are printed below the heading, one per line.
 	Notes []string
 }
 
-// Write prints one object. The colours are those of the terminal, the ages are reckoned from now.
+// Write prints one object with its owners. The terminal determines colours and width, and ages are relative to now.
 func Write(out io.Writer, tree *fieldtree.Tree, title Title, terminal cli.Terminal, now time.Time) error {
 	p := &printer{
 		out:    bufio.NewWriter(out),
@@ -60,13 +60,13 @@ type printer struct {
 	tree   *fieldtree.Tree
 	labels Labels
 	paint  paint
-	// width of the terminal, 0 if lines may have any length.
+	// width is the terminal's width, or 0 if it is unlimited.
 	width int
-	// column is where owners begin.
+	// column is the column at which the owners are aligned.
 	column int
 }
 
-// comment prints a line. Whatever a file holds cannot break out of it.
+// comment prints a comment line. It escapes line breaks, so that text from an object cannot end the comment.
 func (p *printer) comment(format string, args ...any) {
 	fmt.Fprintln(p.out, p.paint.faint("# "+printable.Text(fmt.Sprintf(format, args...))))
 }
@@ -87,7 +87,8 @@ func (p *printer) title(title Title, lines []Line) {
 	}
 }
 
-// chooseColumn finds the column that suits most lines. Longer ones push their owners to the right, or to the next line.
+// chooseColumn returns the column at which to align the owners: after the longest owned line within a limit. Longer
+// lines push their owners to the right, or to the next line.
 func (p *printer) chooseColumn(lines []Line) int {
 	limit := maxColumn
 	if p.width > 0 {
@@ -128,8 +129,8 @@ func (p *printer) line(line Line) {
 	fmt.Fprintln(p.out, text+strings.Repeat(" ", begin-n)+p.paint.faint(mark)+p.owners(line.Node, maxWidth))
 }
 
-// owners renders the owners in no more than room columns, if room is not 0: at first without their ages, then by their names
-// alone, then as many as there is room for.
+// owners renders a field's owners in at most maxWidth columns; 0 means unlimited. To make them fit, it drops the ages
+// first, then everything but the names, and finally some of the names.
 func (p *printer) owners(node *fieldtree.Node, maxWidth int) string {
 	if node.State == fieldtree.Unowned {
 		return p.paint.faint(truncate(Nobody, maxWidth))
@@ -169,7 +170,7 @@ func (p *printer) join(owners []int, format func(managedfields.Entry) string) (p
 	return strings.Join(plains, ", "), strings.Join(painteds, p.paint.faint(", "))
 }
 
-// absent lists what is owned but not there.
+// absent lists the fields that a manager owns but that the object does not have.
 func (p *printer) absent() {
 	for i, entry := range p.tree.Entries {
 		var paths []string

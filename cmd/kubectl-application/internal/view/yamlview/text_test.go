@@ -55,7 +55,6 @@ func TestAnnotatedYAMLMatchesGoldenFiles(t *testing.T) {
 	})
 }
 
-// The output is YAML, and the object's own, on terminals of any width.
 func TestOutputDecodesToTheObjectAtAnyWidth(t *testing.T) {
 	for width := range 140 {
 		tree := read(t, "testdata/deployment.input.yaml")
@@ -69,7 +68,7 @@ func TestOutputDecodesToTheObjectAtAnyWidth(t *testing.T) {
 	}
 }
 
-// Owners never make a line longer than the terminal, unless it is too narrow for anything.
+// TestOwnersFitTheTerminalWidth starts at 40 columns, because a narrower terminal cannot fit the YAML itself.
 func TestOwnersFitTheTerminalWidth(t *testing.T) {
 	tree := read(t, "testdata/deployment.input.yaml")
 	longest := 0
@@ -86,7 +85,8 @@ func TestOwnersFitTheTerminalWidth(t *testing.T) {
 	}
 }
 
-// What a file says its managers are called can neither end the comment nor reach the terminal.
+// TestManagerNamesAreEscapedInComments checks that a name can neither end its comment nor send control characters to
+// the terminal.
 func TestManagerNamesAreEscapedInComments(t *testing.T) {
 	content := map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"a": "x\x1b[31m"}}
 	for _, odd := range []string{"line\nbreak: true", "esc\x1b[31m", "nobody", "", "a, b (Apply)", "\u202eright to left"} {
@@ -121,7 +121,6 @@ func normalize(t *testing.T, content any) map[string]any {
 	return result
 }
 
-// Who owns an item is one thing, and who owns its first field another: they share a line only if that says the same.
 func TestDashGetsItsOwnLineIfItsFirstFieldHasOtherOwners(t *testing.T) {
 	content := map[string]any{"list": []any{map[string]any{"name": "a", "x": "1"}, map[string]any{"name": "b"}}}
 	managed := append(entries("item"), entries("field")...)
