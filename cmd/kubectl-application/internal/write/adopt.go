@@ -25,8 +25,8 @@ import (
 
 const pollInterval = 200 * time.Millisecond
 
-// PendingError is the cause of an adoption that somebody else has to unblock: the operator has not adopted a child, or the API server
-// denies one of the user's requests.
+// PendingError means that an adoption is blocked by something outside the command: the operator has not adopted a
+// child, or the API server denies one of the user's requests.
 type PendingError struct{ error }
 
 func (e *PendingError) Unwrap() error { return e.error }
@@ -124,7 +124,8 @@ func (w *Writer) annotate(ctx context.Context, live *unstructured.Unstructured, 
 	return annotated, w.sender.Patch(ctx, annotated, client.RawPatch(types.MergePatchType, body), client.FieldOwner(kube.PluginManager))
 }
 
-// await returns the desired children once the Application controls them all. It polls, because a watch needs further permissions.
+// await waits until the Application controls all its desired children, and returns them. It polls, because a watch
+// needs additional permissions.
 func await(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, deadline time.Time) ([]*children.Child, error) {
 	for {
 		// A user who may not read the Application can still see the adoption on the children.

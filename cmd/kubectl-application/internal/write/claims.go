@@ -22,10 +22,10 @@ type ClaimsView interface {
 	Summary(*claims.Plan) string
 }
 
-// Claims carries out take, keep, resolve or release.
+// Claims carries out the commands take, keep, resolve and give.
 type Claims struct {
-	// IsInteractive is set if the request asks about each field. The answers replace the confirmation, unless the plan also releases edits
-	// that a conflict has blocked.
+	// IsInteractive is set if the request prompts for each field. These prompts replace the confirmation, unless the
+	// plan also unblocks spec edits that a conflict has held back.
 	IsInteractive bool
 
 	writer  *Writer
@@ -47,20 +47,20 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	}
 	c.view.Preview(plan)
 	var result error
-	if plan.LeavesConflicts() { // the preview has named them
+	if plan.LeavesConflicts() { // the preview has listed the conflicts
 		result = cli.Found()
 	}
 	err = w.Run(ctx, Flow{Jobs: []*Job{c.job(name, plan)}, IsConfirmed: c.IsInteractive && len(plan.Unblocked()) == 0})
 	switch isCancelled := errors.Is(err, ErrCancelled); {
-	case isCancelled && plan.OnlyFollowsKeep(): // the spec has the live values already, so keep succeeds without the claims
+	case isCancelled && plan.OnlyFollowsKeep(): // the spec already has the live values, so keep succeeds without moving claims
 		fmt.Fprintln(w.factory.Out, "\nNothing was changed; --yes skips the question.")
 		return result
-	case isCancelled && c.IsInteractive: // it has no --yes
+	case isCancelled && c.IsInteractive: // resolve has no --yes to suggest
 		return ErrCancelled
 	case err != nil:
 		return err
 	case plan.IsEmpty():
-		err = c.sendAll(ctx, plan) // it finishes an interrupted run
+		err = c.sendAll(ctx, plan) // finishes an interrupted run
 		if result == nil {
 			w.Println("Nothing needs to be changed.")
 		}
@@ -76,7 +76,7 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	return cmp.Or(err, result)
 }
 
-// read plans the request for one Application, after checking the manager that it names.
+// read plans the request for one Application, and checks the manager that --manager names.
 func (c *Claims) read(ctx context.Context, name string) (*claims.Plan, error) {
 	plan, err := c.request.Read(ctx, c.writer.client, name)
 	if err != nil {
@@ -181,7 +181,8 @@ func patchOf(change *claims.Change) *patch {
 	return p
 }
 
-// replanner plans a confirmed change again. A move of claims changes no value, so its confirmation holds for any version of the child.
+// replanner returns the planner that recomputes a confirmed change after its object has changed. The planner fails if
+// the new change differs from the confirmed one. A move of claims is exempt, because it changes no value.
 func (c *Claims) replanner(plan *claims.Plan, confirmed *claims.Change) planner {
 	if _, isMove := confirmed.MovesTo(); isMove {
 		return func(ctx context.Context) (*patch, error) {

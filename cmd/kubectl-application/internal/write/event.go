@@ -25,15 +25,16 @@ import (
 // maxNote is the API server's limit on the note of an Event, in bytes.
 const maxNote = 1024
 
-// event records who has run a command.
+// event describes the Event that records which user has made a change.
 type event struct {
 	// regarding is the Application or, for a transfer, the object itself.
 	regarding      client.Object
 	action, reason string
-	// note is a sentence without its subject, which is the user. It has no values.
+	// note is the Event's message without its subject, the user's name. It must not contain field values.
 	note   string
 	fields []fieldpath.Path
-	// isOptional is set for the commands whose documented rights do not include Events. Their users get no warning about that.
+	// isOptional is set for commands whose documented permissions do not include creating Events. It suppresses the
+	// warning if the Event is forbidden.
 	isOptional bool
 }
 

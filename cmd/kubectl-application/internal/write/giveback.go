@@ -13,14 +13,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// author is the managedFields entry that a patch of the spec creates.
+// author identifies the managedFields entry that the plugin's patch of a spec creates.
 var author = managedfields.Manager{Name: kube.PluginManager, Operation: metav1.ManagedFieldsOperationUpdate}
 
-// recipients chooses, among the former entries, the owners of a field that the plugin has added.
+// recipients returns the entries that should own a field that the plugin has added. It chooses among the entries from
+// before the patch.
 type recipients func(former managedfields.Entries, path fieldpath.Path) managedfields.Entries
 
-// giveBack gives each field of an Application that the plugin owns to its owners before the change, or else to the recipients. Otherwise
-// the plugin would conflict with each later apply of another value.
+// giveBack moves the plugin's claims on an Application back to the managers that owned the fields before the patch. New
+// fields go to the managers that recipientsOf chooses. Otherwise every later apply of another value would conflict with
+// the plugin.
 func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured, recipientsOf recipients) {
 	if w.options.IsDryRun() {
 		return
@@ -36,7 +38,8 @@ func (w *Writer) giveBack(ctx context.Context, before *unstructured.Unstructured
 	}
 }
 
-// planGiveBack plans the rewrite for giveBack. It returns nil if the plugin owns no field, as after a patch that only removes fields.
+// planGiveBack plans the rewrite for giveBack. It returns nil if the plugin owns no field, as after a patch that only
+// removes fields.
 func planGiveBack(before, live *unstructured.Unstructured, recipientsOf recipients) (*ownership.Rewrite, error) {
 	former, formerErr := managedfields.Parse(before.GetManagedFields())
 	managed, err := managedfields.Parse(live.GetManagedFields())
@@ -66,8 +69,9 @@ func planGiveBack(before, live *unstructured.Unstructured, recipientsOf recipien
 	return rewrite, nil
 }
 
-// nearestAppliers returns the appliers of the fields nearest to a new field, within one field of the spec. The new field may exclude
-// theirs, as a variable's valueFrom excludes its value, and then their next apply must remove it.
+// nearestAppliers returns the appliers that own fields under the closest ancestor of a new field, not counting the spec
+// itself. The new field may exclude their fields, as a variable's valueFrom excludes its value, so their next apply
+// must be able to remove it.
 func nearestAppliers(former managedfields.Entries, path fieldpath.Path) managedfields.Entries {
 	for ; len(path) > 1; path = path[:len(path)-1] {
 		appliers := former.Filter(func(e managedfields.Entry) bool {

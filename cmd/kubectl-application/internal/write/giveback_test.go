@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestApplierCanOverwriteFieldsAfterGiveBack: whoever applies the Application can change afterwards what the plugin has changed for them, and their old file
-// replaces it.
+// TestApplierCanOverwriteFieldsAfterGiveBack checks that the Application's applier can change the fields that the
+// plugin has patched without a conflict, and that applying the old file restores the old values.
 func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
 	const old = "{image: a, args: [b], env: [{name: A, value: x}], livenessProbe: {httpGet: {port: 80}}}"
 	for name, c := range map[string]struct {
@@ -57,7 +57,7 @@ func TestApplierCanOverwriteFieldsAfterGiveBack(t *testing.T) {
 	}
 }
 
-// editLikeKeep changes values, adds a field, and puts others in the place of those that they exclude.
+// editLikeKeep changes a value, adds a field, and replaces two fields with mutually exclusive alternatives.
 func editLikeKeep(content map[string]any) {
 	spec := content["spec"].(map[string]any)
 	spec["image"], spec["replicas"] = "kept", int64(3)

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/claims"
 )
 
-// finishKeep moves the claims on kept fields. The keep succeeds without that, so a failure is a warning, and the view prints the remaining
-// step.
+// finishKeep moves the claims on kept fields. The command keep succeeds without that, so a failure is only a warning,
+// and the view prints the remaining step.
 func (c *Claims) finishKeep(ctx context.Context, plan *claims.Plan, change *claims.Change) error {
 	err := c.moveKeptClaims(ctx, plan, change)
 	if err == nil || ctx.Err() != nil {
@@ -40,11 +40,11 @@ func (c *Claims) moveKeptClaims(ctx context.Context, plan *claims.Plan, change *
 // operatorTimeout is how long a command waits for the operator to observe a spec.
 const operatorTimeout = 10 * time.Second
 
-// awaitOperator waits until the operator has observed the current spec. Until then only the claim protects a kept value: an operator that
-// sees the claim go first would restore the value of the old spec.
+// awaitOperator waits until the operator has observed the current spec. Until then, only the other manager's claim
+// protects a kept value: if that claim went first, the operator would restore the value of the old spec.
 func awaitOperator(ctx context.Context, c *kube.Client, name string) error {
 	var generation int64
-	//nolint:forbidigo // a watch would need a further right
+	//nolint:forbidigo // a watch would need an additional permission
 	err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, operatorTimeout, true, func(context.Context) (bool, error) {
 		app, _, err := c.Application(ctx, name)
 		if err != nil {

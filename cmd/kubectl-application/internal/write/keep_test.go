@@ -26,8 +26,9 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// applicationOnServer returns the state of an Application that kubectl has applied, with a Deployment whose image is contested, and a
-// client for it. Store does what the API server makes of a patch of the spec.
+// applicationOnServer returns the state of an Application that kubectl has applied, with a conflict over its
+// Deployment's image. It also returns a client, and the in-memory server behind it. The client calls store to handle
+// each patch of the spec.
 func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error) (*state.State, *kube.Client, *fieldserver.Server) {
 	t.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
@@ -76,7 +77,8 @@ func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, op
 	return &state.State{App: child.App, Application: live, Children: []*children.Child{child}}, c, server
 }
 
-// TestKeepReportsAConflictIfTheServerDropsTheChange: the API server may accept a change and yet drop it, as a policy or an older CustomResourceDefinition does.
+// TestKeepReportsAConflictIfTheServerDropsTheChange imitates a policy or an older CustomResourceDefinition, which makes
+// the API server accept a change without storing it.
 func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(_ *fieldserver.Server, options *client.PatchOptions) error {
 		if len(options.DryRun) == 0 {
@@ -93,7 +95,8 @@ func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	}
 }
 
-// TestInterruptedKeepStillGivesFieldsBack: what has begun is ended. The plugin would own the changed fields else, and each later apply would conflict.
+// TestInterruptedKeepStillGivesFieldsBack guards against the plugin remaining an owner of the changed fields, which
+// would make every later apply conflict.
 func TestInterruptedKeepStillGivesFieldsBack(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	s, c, server := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
@@ -114,7 +117,8 @@ func TestInterruptedKeepStillGivesFieldsBack(t *testing.T) {
 	}
 }
 
-// TestPartlyDiscardedPatchFinishesTheJobAndThenFails: the steps after the patch must run, because the rest of the spec has changed, but the command must not succeed.
+// TestPartlyDiscardedPatchFinishesTheJobAndThenFails checks that the steps after the patch still run, because the rest
+// of the spec has changed.
 func TestPartlyDiscardedPatchFinishesTheJobAndThenFails(t *testing.T) {
 	s, c, _ := applicationOnServer(t, func(server *fieldserver.Server, _ *client.PatchOptions) error {
 		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })

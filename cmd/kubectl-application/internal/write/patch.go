@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// maxAttempts bounds the patches of an object that keeps changing, for example during a rollout.
+// maxAttempts bounds the attempts to patch an object that keeps changing, for example during a rollout.
 const maxAttempts = 10
 
 var errKeepsChanging = errors.New("it keeps changing")
@@ -26,12 +26,13 @@ var errKeepsChanging = errors.New("it keeps changing")
 // patch is the change of one object. It is valid only for the version on which it was planned.
 type patch struct {
 	live *unstructured.Unstructured
-	// managedFields replace those of the object, unless edited is set.
+	// managedFields replaces the object's managedFields. It is ignored if edited is set.
 	managedFields []metav1.ManagedFieldsEntry
-	// edited is an Application with a changed spec. Its recipients get the fields that the patch adds; nil means nearestAppliers.
+	// edited is the Application with a changed spec. The function recipients chooses the owners of the fields that the
+	// patch adds; nil means nearestAppliers.
 	edited     *unstructured.Unstructured
 	recipients recipients
-	// event is recorded at the end of the job, if it is set.
+	// event, if not nil, is recorded at the end of the job.
 	event *event
 }
 
@@ -39,7 +40,8 @@ type patch struct {
 // differ from the confirmed one.
 type planner func(context.Context) (*patch, error)
 
-// send sends a patch, which may be nil, and plans it again whenever another write came first.
+// send sends a patch; a nil patch is a no-op. If another client has changed the object first, it calls replan and tries
+// again.
 func (w *Writer) send(ctx context.Context, p *patch, replan planner) error {
 	for attempt := 1; p != nil; attempt++ {
 		if err := ctx.Err(); err != nil {
@@ -57,7 +59,7 @@ func (w *Writer) send(ctx context.Context, p *patch, replan planner) error {
 		case next.live.GetUID() != p.live.GetUID():
 			return fmt.Errorf("%s was re-created after the preview, so it was not patched: repeat the command", nameOf(p.live))
 		case next.live.GetResourceVersion() == p.live.GetResourceVersion():
-			return rejection // no write came first
+			return rejection // the object is unchanged, so the rejection was no lost race
 		case attempt == maxAttempts:
 			return fmt.Errorf("%s was not changed: %w; try again later", nameOf(p.live), errKeepsChanging)
 		}
@@ -66,7 +68,7 @@ func (w *Writer) send(ctx context.Context, p *patch, replan planner) error {
 	return nil
 }
 
-// planAndSend is send for a patch that has no earlier plan.
+// planAndSend plans a patch and sends it, with the same planner for any retries.
 func (w *Writer) planAndSend(ctx context.Context, plan planner) error {
 	p, err := plan(ctx)
 	if err != nil {
@@ -75,7 +77,8 @@ func (w *Writer) planAndSend(ctx context.Context, plan planner) error {
 	return w.send(ctx, p, plan)
 }
 
-// sendOnce also reports whether its error may mean that the optimistic lock was lost.
+// sendOnce sends a patch and verifies the response. The result isStale is set if the error may mean that the object has
+// changed since the plan.
 func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err error) {
 	request, err := p.request()
 	if err != nil {
@@ -83,7 +86,7 @@ func (w *Writer) sendOnce(ctx context.Context, p *patch) (isStale bool, err erro
 	}
 	response := p.live.DeepCopy()
 	if err := w.sender.Patch(ctx, response, request, client.FieldOwner(kube.PluginManager)); err != nil {
-		// The API server answers a failed test operation of a JSON patch with 422.
+		// The API server returns 422 if the test operation of a JSON patch fails.
 		return apierrors.IsConflict(err) || apierrors.IsInvalid(err) && request.Type() == types.JSONPatchType, err
 	}
 	if p.edited != nil {
@@ -117,7 +120,7 @@ func (p *patch) request() (client.Patch, error) {
 	return client.RawPatch(types.JSONPatchType, body), err
 }
 
-// rewrite reads an object again, and patches its managedFields. A nil rewrite sends no patch.
+// rewrite reads an object again, and patches its managedFields as plan specifies. If plan returns nil, nothing is sent.
 func (w *Writer) rewrite(
 	ctx context.Context, object *unstructured.Unstructured, plan func(live *unstructured.Unstructured) (*ownership.Rewrite, error),
 ) error {

@@ -9,7 +9,7 @@ import (
 
 // Rollback restores the spec, and then drops the one-time claims that would block it. It reports whether these claims are gone.
 func (w *Writer) Rollback(ctx context.Context, p *rollback.Plan) (claimsDropped bool, err error) {
-	ctx = context.WithoutCancel(ctx) // the spec alone might not roll out
+	ctx = context.WithoutCancel(ctx) // an interruption after the spec patch could leave the rollout blocked
 	err = w.planAndSend(ctx, func(ctx context.Context) (*patch, error) {
 		live, err := w.reread(ctx, p.State.Application)
 		if err != nil {

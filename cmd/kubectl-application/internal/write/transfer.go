@@ -9,7 +9,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// TransferJob returns the job for a previewed transfer. Replan plans it for the current version of the object.
+// TransferJob returns the job for a previewed transfer. If the object has changed since, the job calls replan, and
+// continues only if the new transfer is the same.
 func (w *Writer) TransferJob(previewed *claims.Transfer, replan func(context.Context) (*claims.Transfer, error)) *Job {
 	job := &Job{Name: w.client.Reference(previewed.Live)}
 	if previewed.ManagedFields == nil {

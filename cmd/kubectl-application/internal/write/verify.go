@@ -32,7 +32,7 @@ func (p *patch) verify(response *unstructured.Unstructured) error {
 	return nil
 }
 
-// verifyClaims checks that each dropped claim is gone, and that each added claim is there.
+// verifyClaims checks that the response lacks each dropped claim, and has each added claim.
 func (p *patch) verifyClaims(response *unstructured.Unstructured) error {
 	stored, err := managedfields.Parse(response.GetManagedFields())
 	if err != nil {
@@ -52,13 +52,14 @@ func (p *patch) verifyClaims(response *unstructured.Unstructured) error {
 	return nil
 }
 
-// firstPath returns the path of one of the fields.
+// firstPath returns the path of the first leaf in a non-empty set, as an example for a message.
 func firstPath(fields *fieldpath.Set) string {
 	return words.Path(managedfields.LeavesWithin(fields, nil)[0])
 }
 
-// discardedField returns the path of a changed field that has kept its former value, or nothing. Admission may store a third value, such
-// as a pinned image. A removed field may come back as a default, so it counts only if its parent is unchanged, too.
+// discardedField returns the path of a field that the patch changed but that has kept its former value, or "" if there
+// is none. A third value is accepted, because admission may store one, such as a pinned image. A removed field may come
+// back as a default, so it counts only if its whole parent is unchanged.
 func discardedField(path string, before, planned, stored any) string {
 	if planned == nil || reflect.DeepEqual(planned, before) {
 		return ""

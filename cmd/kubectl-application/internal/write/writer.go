@@ -20,14 +20,15 @@ import (
 type Writer struct {
 	factory *cli.Factory
 	client  *kube.Client
-	// sender sends the changes. In a dry run, it sends them as dry runs.
+	// sender sends the writes. With --dry-run, it is a dry-run client.
 	sender  client.Writer
 	options cli.WriteOptions
-	// patched are the stored patches of the running job, whose Events are yet to be recorded.
+	// patched holds the running job's successful patches, whose Events are recorded when the job ends.
 	patched []*patch
-	// incomplete names a field of a patched spec that admission has restored. The running job finishes, and then fails with it.
+	// incomplete is set if admission has reverted part of a spec patch. The running job continues, and returns this
+	// error at its end.
 	incomplete error
-	// user is the name for Events, once it has been read.
+	// user caches the user's name for Events.
 	user string
 }
 
@@ -55,7 +56,7 @@ type Job struct {
 // Flow is the work of a command whose preview has been printed.
 type Flow struct {
 	Jobs []*Job
-	// IsConfirmed is set if the user has agreed to the jobs in another way.
+	// IsConfirmed skips the confirmation, because the user has already agreed, for example in the prompts of resolve.
 	IsConfirmed bool
 	// Begin, if set, runs between the confirmation and the first job.
 	Begin func(context.Context)
@@ -63,8 +64,8 @@ type Flow struct {
 	Progress func(label string, job *Job)
 }
 
-// Run asks once for confirmation, and sends the jobs in order. It asks nothing if no job has work or in a dry run, and sends nothing in a
-// client dry run.
+// Run asks once for confirmation, and sends the jobs in order. It does not ask if no job has work, or in a dry run. In
+// a client dry run, it sends nothing.
 func (w *Writer) Run(ctx context.Context, flow Flow) error {
 	pending := slices.DeleteFunc(slices.Clone(flow.Jobs), func(job *Job) bool { return job.Send == nil || job.Err != nil })
 	if len(pending) == 0 || w.options.DryRun == cli.DryRunClient {
@@ -92,7 +93,8 @@ func (w *Writer) Run(ctx context.Context, flow Flow) error {
 	return nil
 }
 
-// runJob records the Events last, so that they do not delay the patches of an interrupted command.
+// runJob sends a job and then records its Events. The Events come last, so that they do not delay the patches of an
+// interrupted command.
 func (w *Writer) runJob(ctx context.Context, job *Job) error {
 	err := job.Send(ctx)
 	err = errors.Join(err, w.incomplete)
@@ -103,8 +105,9 @@ func (w *Writer) runJob(ctx context.Context, job *Job) error {
 	return err
 }
 
-// RunBatch is Run for many Applications. It prints a line for each job that it sends and a total, and fails if any job has failed. Done
-// is the result of a successful job, and changed the word for these jobs in the total.
+// RunBatch is Run for many Applications. It prints a line for each job that it sends and a total, and returns an error
+// if any job has failed. The word done is printed for each successful job, and the word changed labels their count in
+// the total.
 func (w *Writer) RunBatch(ctx context.Context, jobs []*Job, done, changed string) error {
 	progress := func(label string, job *Job) {
 		result := done
