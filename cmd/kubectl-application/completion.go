@@ -10,8 +10,8 @@ import (
 // completer is the name under which kubectl looks for a program that completes the plugin's command line.
 const completer = "kubectl_complete-application"
 
-// arguments returns what the plugin was asked. Under the completer's name, a link to the plugin, that is to complete the
-// rest of the line.
+// arguments returns the arguments for the root command. If the plugin was started through a link named after the
+// completer, they are prefixed with cobra's request for completions.
 func arguments(args []string) []string {
 	name := strings.TrimSuffix(filepath.Base(args[0]), ".exe")
 	if name == completer {

@@ -9,7 +9,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// TestErrorsAreEscaped: neither the API server's words nor the user's reach a terminal as they are.
+// TestErrorsAreEscaped checks that control characters from the API server's responses and from the user's arguments are
+// escaped before they reach the terminal.
 func TestErrorsAreEscaped(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")

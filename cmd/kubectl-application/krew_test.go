@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// krewManifest is what krew reads of a plugin.
+// krewManifest is the format of a krew plugin manifest.
 type krewManifest struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -37,7 +37,7 @@ type krewManifest struct {
 	} `json:"spec"`
 }
 
-// The manifest is one that krew takes, once package.sh has filled it in.
+// TestKrewManifestIsValid checks the template, including the placeholders that package.sh fills in.
 func TestKrewManifestIsValid(t *testing.T) {
 	path := filepath.Join("..", "..", "deploy", "krew", "application.yaml")
 	encoded, err := os.ReadFile(path)
@@ -51,7 +51,7 @@ func TestKrewManifestIsValid(t *testing.T) {
 	if manifest.APIVersion != "krew.googlecontainertools.github.com/v1alpha2" || manifest.Kind != "Plugin" {
 		t.Errorf("unexpected kind %s of %s", manifest.Kind, manifest.APIVersion)
 	}
-	// kubectl makes a command's name of the plugin's, and krew that of the file.
+	// kubectl derives the command's name from the plugin's name, and krew requires the file to have that name too.
 	if name := manifest.Metadata.Name; name != "application" || name+".yaml" != filepath.Base(path) {
 		t.Errorf("%s names the plugin %q", path, name)
 	}

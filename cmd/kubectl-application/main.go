@@ -1,5 +1,5 @@
-// Command kubectl-application is a plugin of kubectl: "kubectl application" shows who owns which field of an Application
-// and its children, and what an apply would change, before and after.
+// Command kubectl-application is the kubectl plugin "kubectl application". It shows and releases Applications, shows
+// which manager owns each field of an object, and predicts and resolves the conflicts of Server-Side Apply.
 package main
 
 import (
@@ -12,7 +12,7 @@ import (
 
 	"github.com/go-logr/logr"
 	"k8s.io/cli-runtime/pkg/genericiooptions"
-	_ "k8s.io/client-go/plugin/pkg/client/auth" // kubeconfigs may name what kubectl knows, such as oidc
+	_ "k8s.io/client-go/plugin/pkg/client/auth" // registers the auth providers that kubectl supports, such as oidc
 	"k8s.io/klog/v2"
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -20,15 +20,15 @@ import (
 )
 
 const (
-	// shutdownGracePeriod is how long a command may take to end once it is interrupted. Some never would: those that read the standard input, or ask
-	// the API server what it serves.
+	// shutdownGracePeriod is how long a command may take to return after a signal, before the process exits anyway.
+	// Reads of the standard input and discovery requests cannot be cancelled.
 	shutdownGracePeriod = time.Second
-	// exitInterrupted is the exit code that a shell gives a command which a signal has ended.
+	// exitInterrupted is the exit code that shells report for a command that SIGINT has ended.
 	exitInterrupted = 130
 )
 
 func main() {
-	// What goes wrong is told as an error, in words for people: the libraries would log it, too.
+	// Commands return their failures as readable errors, so the libraries' logs would only repeat them.
 	klog.SetLogger(logr.Discard())
 	ctrllog.SetLogger(logr.Discard())
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -40,7 +40,7 @@ func main() {
 	os.Exit(run(ctx, streams, os.Args))
 }
 
-// run returns the exit code. The first argument is the name that the plugin was started by.
+// run executes the plugin and returns its exit code. As in os.Args, args[0] is the program's name.
 func run(ctx context.Context, streams genericiooptions.IOStreams, args []string) int {
 	factory := cli.NewFactory(streams)
 	defer factory.Flush()

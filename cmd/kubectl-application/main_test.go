@@ -31,7 +31,7 @@ func TestVersionCommandAndFlagsPrintTheVersion(t *testing.T) {
 	}
 }
 
-// Wrong use ends with 1, and with 2 for the commands that answer by their exit code, where 1 means something else.
+// TestUsageErrorsSetTheExitCode expects 1, or 2 from the commands for which 1 means that something was found.
 func TestUsageErrorsSetTheExitCode(t *testing.T) {
 	for _, test := range []struct {
 		args []string
@@ -57,7 +57,8 @@ func TestUsageErrorsSetTheExitCode(t *testing.T) {
 	}
 }
 
-// Clusters with a login of their own often have kubeconfigs that name a provider, and no program.
+// TestKubeconfigMayUseTheOIDCAuthProvider covers clusters with single sign-on, whose kubeconfigs often name an
+// auth-provider instead of an exec plugin.
 func TestKubeconfigMayUseTheOIDCAuthProvider(t *testing.T) {
 	kubeconfig := filepath.Join(t.TempDir(), "config")
 	err := os.WriteFile(kubeconfig, []byte(`{apiVersion: v1, kind: Config, current-context: a,
@@ -72,7 +73,7 @@ users: [{name: a, user: {auth-provider: {name: oidc, config: {idp-issuer-url: "h
 	}
 }
 
-// kubectl starts the completer with what is to be completed.
+// TestCompleterNameRequestsCompletions imitates kubectl, which starts the completer with the words to complete.
 func TestCompleterNameRequestsCompletions(t *testing.T) {
 	for name, want := range map[string]bool{
 		"/usr/bin/kubectl_complete-application":   true,
@@ -90,7 +91,6 @@ func TestCompleterNameRequestsCompletions(t *testing.T) {
 	}
 }
 
-// Every command says what it does, how it is called and what for, and completes what it can.
 func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 	root := newRootCommand(cli.NewFactory(genericiooptions.NewTestIOStreamsDiscard()))
 	for _, command := range root.Commands() {
@@ -120,7 +120,7 @@ func TestEveryCommandHasHelpExamplesAndCompletion(t *testing.T) {
 	}
 }
 
-// The help of these commands is what the README and people quote.
+// TestHelpGolden pins the help texts that the README and users quote.
 func TestHelpGolden(t *testing.T) {
 	for _, name := range []string{"status", "owners", "tree", "version", "options"} {
 		help, _, _ := runPlugin(t, "kubectl-application", name, "--help")
@@ -128,7 +128,6 @@ func TestHelpGolden(t *testing.T) {
 	}
 }
 
-// The flags are kubectl's own.
 func TestOptionsListsTheGlobalFlags(t *testing.T) {
 	out, _, code := runPlugin(t, "kubectl-application", "options")
 	if code != 0 {

@@ -7,7 +7,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// usageTemplate shows a command's own flags. Those for choosing a cluster are many, and kubectl's: "options" lists them.
+// usageTemplate lists only a command's own flags. The many flags that are shared with kubectl are listed by the command
+// "options".
 const usageTemplate = `Usage:{{if .Runnable}}
   {{.UseLine}}{{end}}{{if .HasAvailableSubCommands}}
   {{.CommandPath}} COMMAND{{end}}
@@ -29,7 +30,8 @@ Options:
 "{{.Root.CommandPath}} options" lists the options that choose a cluster, a namespace and a user, as in kubectl.
 `
 
-// flagUsages lists the flags with a long list of choices last, so that they do not widen the column of the others.
+// flagUsages formats the help of the flags. Flags with a long list of choices come last, so that they do not widen the
+// first column for the rest.
 func flagUsages(flags *pflag.FlagSet) string {
 	const maxType = 30
 	short, long := &pflag.FlagSet{SortFlags: true}, &pflag.FlagSet{SortFlags: true}

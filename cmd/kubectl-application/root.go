@@ -28,7 +28,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// newRootCommand puts the plugin together. Each command has a package of its own.
+// newRootCommand returns "kubectl application" with all its subcommands, in the groups that the help shows.
 func newRootCommand(f *cli.Factory) *cobra.Command {
 	root := &cobra.Command{
 		Use:         "kubectl-application",
@@ -71,7 +71,7 @@ record with your own rights.`,
 	return root
 }
 
-// knownCommand refuses a command that there is none of, and says what was probably meant.
+// knownCommand rejects an unknown subcommand, and suggests the most similar one.
 func knownCommand(root *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/cli"
 )
 
-// version and commit are set when the command is linked.
+// version and commit are set at build time, with -ldflags.
 var (
 	version = buildinfo.NoVersion
 	commit  = buildinfo.NoCommit
