@@ -50,7 +50,9 @@ func CompleteObjects(*cobra.Command, []string, string) ([]string, cobra.ShellCom
 	return appobject.Names(appobject.All...), cobra.ShellCompDirectiveNoFileComp
 }
 
-func (f *Factory) complete(cmd *cobra.Command, toComplete string, candidates func(context.Context, *kube.Client) ([]string, error)) ([]string, cobra.ShellCompDirective) {
+func (f *Factory) complete(
+	cmd *cobra.Command, toComplete string, candidates func(context.Context, *kube.Client) ([]string, error),
+) ([]string, cobra.ShellCompDirective) {
 	parent := cmd.Context()
 	if parent == nil {
 		parent = context.Background()

@@ -39,7 +39,9 @@ func Pages[T any, L interface {
 }
 
 // Each visits the objects of a kind, page by page.
-func (c *Client) Each(ctx context.Context, kind schema.GroupVersionKind, visit func(*unstructured.Unstructured) error, options ...client.ListOption) error {
+func (c *Client) Each(
+	ctx context.Context, kind schema.GroupVersionKind, visit func(*unstructured.Unstructured) error, options ...client.ListOption,
+) error {
 	return Pages(ctx, c, kind.GroupVersion().WithKind(kind.Kind+"List"), func(page *unstructured.UnstructuredList) error {
 		for _, item := range page.Items { // item is a copy, so retaining it does not retain the whole page
 			if err := visit(&item); err != nil {

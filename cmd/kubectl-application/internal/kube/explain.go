@@ -136,7 +136,8 @@ func ExplainConfig(err error) error {
 				return fmt.Errorf("the proxy for the API server at %s does not work: check HTTPS_PROXY, NO_PROXY, and proxy-url in the kubeconfig: %w",
 					address.Host, err)
 			}
-			return fmt.Errorf("the API server at %s does not answer: check that it runs and that --context chooses the right cluster: %w", address.Host, err)
+			return fmt.Errorf("the API server at %s does not answer: check that it runs and that --context chooses the right cluster: %w",
+				address.Host, err)
 		}
 	}
 	return err

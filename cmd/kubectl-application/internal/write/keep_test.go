@@ -29,7 +29,9 @@ import (
 // applicationOnServer returns the state of an Application that kubectl has applied, with a conflict over its
 // Deployment's image. It also returns a client, and the in-memory server behind it. The client calls store to handle
 // each patch of the spec.
-func applicationOnServer(t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error) (*state.State, *kube.Client, *fieldserver.Server) {
+func applicationOnServer(
+	t *testing.T, store func(server *fieldserver.Server, options *client.PatchOptions) error,
+) (*state.State, *kube.Client, *fieldserver.Server) {
 	t.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Application), appobject.Application.GroupVersionKind())
 	if err := server.Apply("kubectl", "{metadata: {name: web, namespace: shop, uid: u-1}, spec: {image: ours}}"); err != nil {

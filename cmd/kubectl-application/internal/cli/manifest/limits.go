@@ -50,7 +50,8 @@ func checkLimits(document []byte, budget *int) error {
 	if len(document) > maxDocument {
 		return exceeds("it is larger than the limit of %d MiB for a document: split it", maxDocument>>20)
 	}
-	values := bytes.Count(document, []byte("\n")) + bytes.Count(document, []byte(",")) + bytes.Count(document, []byte("[")) + bytes.Count(document, []byte("{"))
+	values := bytes.Count(document, []byte("\n")) + bytes.Count(document, []byte(",")) +
+		bytes.Count(document, []byte("[")) + bytes.Count(document, []byte("{"))
 	switch {
 	case values > maxValues:
 		return exceeds("it has more than %d lines and values, which is the limit: split it", maxValues)

@@ -82,7 +82,8 @@ func (i *Input) Read(file string, in io.Reader, chosen string) (*Result, error) 
 		}
 	}
 	if len(result.Applications) == 0 {
-		return nil, fmt.Errorf("%s: there is no Application of %s in it%s", nameOf(file), v1alpha1.SchemeGroupVersion, describeSkipped(result.Skipped))
+		return nil, fmt.Errorf("%s: there is no Application of %s in it%s",
+			nameOf(file), v1alpha1.SchemeGroupVersion, describeSkipped(result.Skipped))
 	}
 	return result, nil
 }

@@ -121,7 +121,8 @@ func TestDirectoryIsReadLikeKubectl(t *testing.T) {
 }
 
 func TestSetNamespaceKeepsTheNamespaceOfTheFile(t *testing.T) {
-	read, err := new(Input).Read(Stdin, strings.NewReader(head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b, namespace: own}\nspec: {image: x}\n"), "")
+	read, err := new(Input).Read(Stdin,
+		strings.NewReader(head+"metadata: {name: a}\nspec: {image: x}\n---\n"+head+"metadata: {name: b, namespace: own}\nspec: {image: x}\n"), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -57,7 +57,8 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 		PreRunE: o.validate,
 	}, o.show)
 	o.input.AddFlags(cmd, "the manifests to apply")
-	cmd.Flags().StringVar(&o.manager, "field-manager", "", "The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
+	cmd.Flags().StringVar(&o.manager, "field-manager", "",
+		"The field manager that applies the manifests, such as helm, argocd-controller, kustomize-controller or kubectl.")
 	cli.CompleteNothing(cmd, "field-manager")
 	return cli.UseDiffExitCodes(cmd)
 }

@@ -26,7 +26,8 @@ func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflict
 		return nil, errors.New("the input has no object")
 	}
 	estimates, missing := 0, 0
-	for _, object := range slices.DeleteFunc(objects, func(object manifest.Object) bool { return tools.ByManager(o.manager).IsHook(object.Unstructured) }) {
+	isHook := func(object manifest.Object) bool { return tools.ByManager(o.manager).IsHook(object.Unstructured) }
+	for _, object := range slices.DeleteFunc(objects, isHook) {
 		f, err := forecast.Of(ctx, c, object.Unstructured, o.manager)
 		if errors.Is(err, ownership.ErrInvalid) && object.GetKind() == "Secret" {
 			err = errors.New("it does not fit the schema of a Secret") // the error would quote the value
@@ -46,12 +47,14 @@ func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflict
 		found = append(found, conflicts.OfForecast(o.Factory.Target(f.Live.GetNamespace()), c.Reference(f.Live), o.manager, f))
 	}
 	if missing > 0 && len(found) == 0 {
-		fmt.Fprintf(o.Factory.ErrOut, "Warning: none of the objects exists. Those without a namespace were looked up in %q: set --namespace if that is wrong.\n", c.Namespace)
+		fmt.Fprintf(o.Factory.ErrOut,
+			"Warning: none of the objects exists. Those without a namespace were looked up in %q: set --namespace if that is wrong.\n", c.Namespace)
 	} else if missing > 0 {
 		fmt.Fprintf(o.Factory.ErrOut, "Checked %s; %d more would be created.\n", words.Count(len(found), "object"), missing)
 	}
 	if estimates > 0 {
-		fmt.Fprintf(o.Factory.ErrOut, "Warning: the result is an estimate for %s that you may not patch, because the dry run needs that right.\n", words.Count(estimates, "object"))
+		fmt.Fprintf(o.Factory.ErrOut, "Warning: the result is an estimate for %s that you may not patch, because the dry run needs that right.\n",
+			words.Count(estimates, "object"))
 	}
 	return found, failed
 }

@@ -71,8 +71,10 @@ not be found out.`,
 	}
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
-	flags.StringVar(&o.chosen.Manager, fieldManagerFlag, "", "The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
-	flags.BoolVar(&o.serverSide, serverSideFlag, false, "Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
+	flags.StringVar(&o.chosen.Manager, fieldManagerFlag, "",
+		"The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
+	flags.BoolVar(&o.serverSide, serverSideFlag, false,
+		"Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
 	cli.AddRedact(cmd, &o.redact)
 	cli.CompleteNothing(cmd, fieldManagerFlag)
 	return cli.UseDiffExitCodes(cmd)

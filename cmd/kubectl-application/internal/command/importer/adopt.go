@@ -164,7 +164,8 @@ func (b *batch) printToolSteps() {
 		if len(plans) == 0 {
 			continue
 		}
-		b.printLine(tool.Name + " keeps track of " + strings.Join(tracked, ", ") + ", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
+		b.printLine(tool.Name + " keeps track of " + strings.Join(tracked, ", ") +
+			", and deletes objects that leave its source. To remove the manifests safely, before the next release:")
 		b.printLine(fmt.Sprintf("1. Add the annotation %q to them in the source, and deploy that change.", tool.KeepAnnotation))
 		b.printLine("2. Replace them with the Application, and deploy again.")
 		b.printLine("3. Take the fields that " + tool.Name + " has claimed again in the meantime:")

@@ -59,7 +59,8 @@ func TestFailedCreationPrintsHowToWithdrawConsent(t *testing.T) {
 			}}
 			b := &batch{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{Out: &out, ErrOut: &out})}}
 
-			if err := b.start(t.Context(), write.New(b.factory, p.Client, cli.WriteOptions{}), p); err == nil || !strings.Contains(err.Error(), tc.want) {
+			err := b.start(t.Context(), write.New(b.factory, p.Client, cli.WriteOptions{}), p)
+			if err == nil || !strings.Contains(err.Error(), tc.want) {
 				t.Errorf("got %v, want %s", err, tc.want)
 			}
 			if command := "\n  kubectl annotate deployment/web " + v1alpha1.AnnotationAdopt + "- --namespace=shop\n"; !strings.Contains(out.String(), command) {

@@ -73,9 +73,13 @@ fields: a changed value may conflict, and a removed field stays.`,
 	flags.BoolVar(&o.all, "all", false, "Import all Deployments of the namespace.")
 	flags.StringVar(&o.dryRun, "dry-run", "",
 		"Whether to check the adoption in a dry run: server or none. Default: server for objects in the cluster, none for files.")
-	flags.BoolVar(&o.adopt, "adopt", false, "Create the Application, wait until it has adopted the live objects, and take their fields from the former owners.")
-	flags.DurationVar(&o.timeout, "timeout", defaultTimeout, "With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
-	flags.StringVar(&o.fieldManager, fieldManagerFlag, "", "With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
+	flags.BoolVar(&o.adopt, "adopt", false,
+		"Create the Application, wait until it has adopted the live objects, and take their fields from the former owners.")
+	flags.DurationVar(&o.timeout, "timeout", defaultTimeout,
+		"With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
+	flags.StringVar(&o.fieldManager, fieldManagerFlag, "",
+		"With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, "+
+			"or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
 	o.AddYes(cmd)
 	cli.CompleteChoices(cmd, "dry-run", []string{cli.DryRunServer, cli.DryRunNone})
 	cli.CompleteNothing(cmd, fieldManagerFlag, "timeout")

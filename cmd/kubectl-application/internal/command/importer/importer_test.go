@@ -63,7 +63,8 @@ func TestDeploymentInAnotherNamespaceIsRejected(t *testing.T) {
 		t.Error(err)
 	}
 	elsewhere := strings.Replace(web, "metadata:\n", "metadata:\n  namespace: store\n", 1)
-	if stdout, _, err := run(t, elsewhere, "--namespace=shop", "--filename=-"); err == nil || !strings.Contains(err.Error(), `is in namespace "store"`) || stdout != "" {
+	stdout, _, err := run(t, elsewhere, "--namespace=shop", "--filename=-")
+	if err == nil || !strings.Contains(err.Error(), `is in namespace "store"`) || stdout != "" {
 		t.Errorf("%v\n%s", err, stdout)
 	}
 }

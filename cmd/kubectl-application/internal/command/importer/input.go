@@ -65,7 +65,8 @@ func (o *options) add(manifests *importing.Manifests, object manifest.Object) er
 	case kind == deployment && misplaced != nil: // other kinds may be in any namespace: charts also have Services and roles for kube-system
 		return misplaced
 	case kind != deployment && kind.Kind == deployment.Kind && slices.Contains([]string{"apps", "extensions"}, kind.Group):
-		return fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector", object.Origin, object)
+		return fmt.Errorf("%s: %s has an API version that Kubernetes no longer serves: use apps/v1, which also needs spec.selector",
+			object.Origin, object)
 	}
 	if !manifests.Add(object.Unstructured) {
 		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s is neither a Deployment nor a Service.\n", object)
@@ -97,7 +98,8 @@ func (o *options) schema(c *kube.Client) *crd.Schema {
 	}
 	schema, err := crd.Read(c)
 	if err != nil {
-		fmt.Fprintf(o.factory.ErrOut, "Warning: the Application may have fields that the cluster's CRD lacks, because its OpenAPI schema cannot be read: %v\n", err)
+		fmt.Fprintf(o.factory.ErrOut,
+			"Warning: the Application may have fields that the cluster's CRD lacks, because its OpenAPI schema cannot be read: %v\n", err)
 	}
 	return schema
 }

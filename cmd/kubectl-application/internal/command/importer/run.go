@@ -112,7 +112,8 @@ func (b *batch) show(p *plan, n, total int) error {
 		}
 	}
 	if !b.adopt && !b.brief && p.Err == nil && p.Refusal == nil && len(p.FormerOwners) > 0 {
-		b.printLine("The fields are also owned by " + words.Managers(p.FormerOwners) + ", which would block the next release. To adopt the objects and take the fields, run:")
+		b.printLine("The fields are also owned by " + words.Managers(p.FormerOwners) +
+			", which would block the next release. To adopt the objects and take the fields, run:")
 		b.printCommands(b.plans)
 	}
 	return nil
@@ -130,7 +131,8 @@ func (b *batch) printCommands(plans []*plan) {
 		names[namespace] = append(names[namespace], p.Reference())
 	}
 	for _, namespace := range namespaces {
-		b.printLine("  " + b.factory.Target(namespace).Kubectl(slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})...))
+		args := slices.Concat([]string{"application", "import"}, names[namespace], []string{"--adopt"})
+		b.printLine("  " + b.factory.Target(namespace).Kubectl(args...))
 	}
 }
 

@@ -40,7 +40,8 @@ func TestPageDistinguishesApplicationsWithoutUID(t *testing.T) {
 ---
 {apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: shop}, spec: {image: a},
  status: {conflicts: [{kind: Deployment, name: %[1]s, field: .spec.replicas, manager: kubectl, operation: Update}]}}`
-	out, _, err := run(t, fmt.Sprintf(application, "web")+fmt.Sprintf(application, "api")+fmt.Sprintf(application, "api"), "--output=html", "--filename=-")
+	out, _, err := run(t, fmt.Sprintf(application, "web")+fmt.Sprintf(application, "api")+fmt.Sprintf(application, "api"),
+		"--output=html", "--filename=-")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -30,10 +30,12 @@ func TestQuestionWarnsOfAutoscaler(t *testing.T) {
 // TestFieldsThatBlockOneDesiredFieldShareAQuestion covers the two fields of an httpGet probe that exclude an exec
 // probe.
 func TestFieldsThatBlockOneDesiredFieldShareAQuestion(t *testing.T) {
-	child := childtest.New(t).Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
+	child := childtest.New(t).Overwrite("mesh",
+		"spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: {path: /, port: 80}}}]}}}").
 		Child("{image: ours, replicas: 3, livenessProbe: {exec: {command: [x]}}}")
 	var prompts bytes.Buffer
-	d := &decisions{options: &options{factory: cli.NewFactory(genericiooptions.IOStreams{In: strings.NewReader("t\ns\n"), Out: &prompts, ErrOut: &prompts})}}
+	streams := genericiooptions.IOStreams{In: strings.NewReader("t\ns\n"), Out: &prompts, ErrOut: &prompts}
+	d := &decisions{options: &options{factory: cli.NewFactory(streams)}}
 	if err := d.ask(t.Context(), childtest.StateOf(t, child)); err != nil {
 		t.Fatalf("%v:\n%s", err, prompts.String())
 	}

@@ -59,7 +59,9 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 			if len(args) > 0 {
 				path = c.Namespace + "/" + found[0].App.Name
 			}
-			return serve(cmd.Context(), f, &server{cluster: f.Cluster(), client: c, target: f.Target, scope: o.Scope, redact: o.Redact, token: rand.Text(), now: time.Now}, path)
+			return serve(cmd.Context(), f, &server{
+				cluster: f.Cluster(), client: c, target: f.Target, scope: o.Scope, redact: o.Redact, token: rand.Text(), now: time.Now,
+			}, path)
 		},
 	}
 	o.AddScope(cmd)

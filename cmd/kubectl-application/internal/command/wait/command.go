@@ -61,7 +61,8 @@ the current generation is ignored.`,
 	o.input.AddFlags(cmd, "the Applications; other objects are ignored")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", defaultTimeout, "How long to wait for all Applications. 0 checks once.")
 	cmd.Flags().BoolVar(&o.allowYielded, "allow-yielded", false, "Accept an image that conflictPolicy Yield leaves to another field manager.")
-	cmd.Flags().BoolVar(&o.allowUnreachable, "allow-unreachable", false, "Do not wait for the condition Reachable, for instance for the address of a load balancer.")
+	cmd.Flags().BoolVar(&o.allowUnreachable, "allow-unreachable", false,
+		"Do not wait for the condition Reachable, for instance for the address of a load balancer.")
 	return cli.UseDiffExitCodes(cmd)
 }
 

@@ -38,10 +38,12 @@ func TestObjectHidesOnlySecretValues(t *testing.T) {
 	if show(t, object) != show(t, parse(t, deployment)) {
 		t.Error("the object itself was changed")
 	}
-	if secret := show(t, Object(parse(t, "{kind: Secret, metadata: {name: public, annotations: {copy: secret}}, data: {a: secret}, stringData: {b: secret}, type: x}"))); strings.Contains(secret, "secret\n") || !strings.Contains(secret, "public") {
+	secret := show(t, Object(parse(t, "{kind: Secret, metadata: {name: public, annotations: {copy: secret}}, data: {a: secret}, stringData: {b: secret}, type: x}")))
+	if strings.Contains(secret, "secret\n") || !strings.Contains(secret, "public") {
 		t.Errorf("the redacted Secret is wrong:\n%s", secret)
 	}
-	application := show(t, Object(parse(t, "{kind: Application, spec: {image: public, env: [{name: A, value: secret-1}], deployment: "+toJSON(t, deployment)+"}}")))
+	application := show(t,
+		Object(parse(t, "{kind: Application, spec: {image: public, env: [{name: A, value: secret-1}], deployment: "+toJSON(t, deployment)+"}}")))
 	if strings.Contains(application, "secret-") || strings.Count(application, "'***'") != 5 {
 		t.Errorf("the redacted Application with a partial object is wrong:\n%s", application)
 	}
@@ -53,7 +55,8 @@ func TestObjectHidesOnlySecretValues(t *testing.T) {
 func TestPairMarksOnlyChangedSecrets(t *testing.T) {
 	before := parse(t, deployment)
 	// Reorder the variables, and change one value.
-	after := parse(t, strings.Replace(strings.Replace(deployment, "{name: A, value: secret-1}, ", "", 1), "same-secret}", "same-secret}, {name: A, value: secret-2}", 1))
+	after := parse(t, strings.Replace(strings.Replace(deployment, "{name: A, value: secret-1}, ", "", 1),
+		"same-secret}", "same-secret}, {name: A, value: secret-2}", 1))
 	b, a := Pair(before, after)
 	hidden := show(t, b) + show(t, a)
 	if strings.Contains(hidden, "secret-") || strings.Count(hidden, Before) != 1 || strings.Count(hidden, After) != 1 {

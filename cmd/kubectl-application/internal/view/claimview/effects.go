@@ -61,9 +61,11 @@ func (p Printer) warnOfControllers(plan *claims.Plan) {
 	target := p.Factory.Target(app.Namespace)
 	fmt.Fprintf(p.Factory.Out, "The kept fields stay shared with %s, so the next change on either side conflicts again.\n", words.Managers(managers))
 	if app.Spec.ConflictPolicy != v1alpha1.ConflictYield {
-		fmt.Fprintf(p.Factory.Out, "If that manager keeps writing them, do not keep the values, but yield the fields:\n  %s\n", conflicts.YieldCommand(target, app.Name))
+		fmt.Fprintf(p.Factory.Out, "If that manager keeps writing them, do not keep the values, but yield the fields:\n  %s\n",
+			conflicts.YieldCommand(target, app.Name))
 	}
-	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n", claims.TakeSharedCommand(target, app.Name, managers))
+	fmt.Fprintf(p.Factory.Out, "If it has stopped writing them, take the fields afterwards:\n  %s\n",
+		claims.TakeSharedCommand(target, app.Name, managers))
 }
 
 // maxNamedValues is the number of changed fields that a summary lists by path.

@@ -28,7 +28,8 @@ func (p Printer) NextSteps(plan *claims.Plan) {
 		}
 		if parts := change.Leftovers(); len(parts) > 0 {
 			command := conflicts.RemoveCommand(target, change.Child, parts)
-			fmt.Fprintf(out, "%s keeps fields that are not in the spec. If they are not needed, remove them:\n  %s\n", change.Child.Reference(), command)
+			fmt.Fprintf(out, "%s keeps fields that are not in the spec. If they are not needed, remove them:\n  %s\n",
+				change.Child.Reference(), command)
 		}
 	}
 	if plan.HoldsKeptValues() {
@@ -68,7 +69,8 @@ func (p Printer) nextOfGive(plan *claims.Plan, change *claims.Change, field *cla
 	if spec.Unset(plan.State.Application, child, field.Path) != nil {
 		how := p.Factory.Target(child.App.Namespace).Kubectl(
 			"application", "keep", child.App.Name, "--unset", "--object="+string(child.Object), "--field="+field.Path.String())
-		fmt.Fprintf(out, "%s is shared. Remove it from the Application, and the operator lets go of it; the value stays:\n  %s\n", words.Path(field.Path), how)
+		fmt.Fprintf(out, "%s is shared. Remove it from the Application, and the operator lets go of it; the value stays:\n  %s\n",
+			words.Path(field.Path), how)
 		return
 	}
 	fmt.Fprintf(out, "%s is shared, as long as all want the same value: it cannot be removed from the Application's spec. ", words.Path(field.Path))

@@ -79,7 +79,8 @@ func (p Printer) previewMove(change *claims.Change, to managedfields.Manager) {
 func (p Printer) previewKept(b *strings.Builder, change *claims.Change) {
 	for _, step := range change.Kept.Steps {
 		before, after := p.value(step.Path, step.Before), p.value(step.Path, step.After)
-		fmt.Fprintf(b, "%s of %s in namespace %s\n  value: %s -> %s\n", words.Path(step.Path), change.Child.Reference(), change.Child.App.Namespace, before, after)
+		fmt.Fprintf(b, "%s of %s in namespace %s\n  value: %s -> %s\n",
+			words.Path(step.Path), change.Child.Reference(), change.Child.App.Namespace, before, after)
 	}
 	for _, left := range change.Kept.Left {
 		command := p.Factory.Target(change.Child.App.Namespace).Kubectl(

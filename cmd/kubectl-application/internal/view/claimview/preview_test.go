@@ -84,7 +84,8 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 				Overwrite("helm", theirs).
 				Overwrite("gitops", "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: their-secret}]}]}}}")
 			if name == "take-former-unwanted" {
-				w.Overwrite("mesh", "spec: {template: {spec: {containers: [{name: app}, {name: proxy, image: theirs, ports: [{containerPort: 1}]}]}}}")
+				w.Overwrite("mesh",
+					"spec: {template: {spec: {containers: [{name: app}, {name: proxy, image: theirs, ports: [{containerPort: 1}]}]}}}")
 			}
 			if name == "take-shared" {
 				w.Reconcile(tc.spec)
@@ -130,7 +131,8 @@ func TestTakeWarnsOfAutoscaler(t *testing.T) {
 // TestKeepLeavesAStatusConflictAndSuggestsTake covers a status field, whose value cannot be copied into the spec.
 func TestKeepLeavesAStatusConflictAndSuggestsTake(t *testing.T) {
 	app := childtest.New(t).Application("{image: ours}")
-	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web", Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}
+	app.Status.Conflicts = []v1alpha1.FieldConflict{{Kind: v1alpha1.Kind, Name: "web",
+		Field: ".status.phase", Manager: "liar", Operation: "Update", Subresource: "status"}}
 	app.ManagedFields = []metav1.ManagedFieldsEntry{{
 		Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: v1alpha1.SchemeGroupVersion.String(),
 		FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:phase":{}}}`),

@@ -25,7 +25,8 @@ func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
   .spec.template.spec.containers[name="app"].ports[containerPort=80,protocol="TCP"].name: <none> -> "app"
 `
 	)
-	hidden := strings.NewReplacer(`value: "ours" -> <none>`, `value: *** -> <none>`, `value: <none> -> "secret"`, `value: <none> -> another`).Replace(all)
+	hidden := strings.NewReplacer(`value: "ours" -> <none>`, `value: *** -> <none>`,
+		`value: <none> -> "secret"`, `value: <none> -> another`).Replace(all)
 	for name, tc := range map[string]struct {
 		spec       string
 		others     string

@@ -40,7 +40,8 @@ func TestConflictOutputMatchesGoldenFiles(t *testing.T) {
 }
 
 func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
-	here, there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"]), conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
+	here := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
+	there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
 	there.Conflicts[0].Namespace = "den"
 	var b bytes.Buffer
 	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Moment}

@@ -69,7 +69,8 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 	if hide && redact.Hides(path) {
 		return ""
 	}
-	return fmt.Sprintf(" is %s, wanted %s", redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.WantedAt(path), "absent"))
+	return fmt.Sprintf(" is %s, wanted %s",
+		redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.WantedAt(path), "absent"))
 }
 
 // value describes the value that a field will have after the operator releases it. It returns "" if the field will be

@@ -106,7 +106,8 @@ func TestSecretsInAConflictingListAreRedacted(t *testing.T) {
 		t.Fatal(err)
 	}
 	list := fixture.Path(`.spec.template.spec.containers[name="app"].env`)
-	if got := (&report{Outcome: &prediction.Outcome{Child: child}}).values(list, true); !strings.Contains(got, "***") || strings.Contains(got, "-secret") {
+	got := (&report{Outcome: &prediction.Outcome{Child: child}}).values(list, true)
+	if !strings.Contains(got, "***") || strings.Contains(got, "-secret") {
 		t.Errorf("the list is not redacted:%s", got)
 	}
 }

@@ -40,7 +40,8 @@ func Table(out io.Writer, terminal cli.Terminal, now time.Time, claims []owners.
 			fields += fmt.Sprintf(", and %d more", more)
 		}
 		operation := strings.TrimSpace(string(c.Manager.Operation) + " " + c.Manager.Subresource)
-		rows = append(rows, table.Row(c.Namespace, strings.ToLower(c.Kind)+"/"+c.Name, c.Manager.Name, operation, table.Age(now, c.Time), fields)[first:])
+		rows = append(rows,
+			table.Row(c.Namespace, strings.ToLower(c.Kind)+"/"+c.Name, c.Manager.Name, operation, table.Age(now, c.Time), fields)[first:])
 	}
 	return table.Write(out, terminal, rows...)
 }

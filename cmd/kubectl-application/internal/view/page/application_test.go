@@ -34,7 +34,8 @@ func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 		app.Status = v1alpha1.ApplicationStatus{
 			ObservedGeneration: app.Generation,
 			Conditions: []metav1.Condition{{
-				Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: tc.reason, Message: message, ObservedGeneration: app.Generation,
+				Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse,
+				Reason: tc.reason, Message: message, ObservedGeneration: app.Generation,
 			}},
 			Conflicts: []v1alpha1.FieldConflict{{Kind: "Deployment", Name: app.Name, Field: ".spec.replicas", Manager: "hpa", Operation: "Update"}},
 		}
@@ -43,7 +44,8 @@ func TestConflictsDoNotHideOtherProblems(t *testing.T) {
 			t.Fatal(err)
 		}
 		// The children cannot be read, so the conflicts come from the Application's status.
-		s, err := state.Of(&unstructured.Unstructured{Object: content}, func(appobject.ID) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
+		s, err := state.Of(&unstructured.Unstructured{Object: content},
+			func(appobject.ID) (*unstructured.Unstructured, error) { return nil, errors.New("forbidden") })
 		if err != nil {
 			t.Fatal(err)
 		}

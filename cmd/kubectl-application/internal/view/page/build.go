@@ -85,7 +85,8 @@ func (b *builder) object(o Object) object {
 			continue
 		}
 		next := b.line(o.Tree, l)
-		next.Labels = len(lines) == 0 || next.Anchor != "" || !slices.Equal(next.Owners, lines[len(lines)-1].Owners) || next.Nobody != lines[len(lines)-1].Nobody
+		next.Labels = len(lines) == 0 || next.Anchor != "" ||
+			!slices.Equal(next.Owners, lines[len(lines)-1].Owners) || next.Nobody != lines[len(lines)-1].Nobody
 		lines = append(lines, next)
 	}
 	v.Parts = partsOf(lines)

@@ -44,8 +44,9 @@ func example(t testing.TB) page.Page {
 	shown := fields(t)
 	shown.Redact()
 	return page.Page{
-		Title:        "Who owns what: Deployment web in namespace shop",
-		Objects:      []page.Object{{Name: "Deployment web", Namespace: "shop", Reference: "deployment/web", Notes: []string{"A note."}, Tree: shown}},
+		Title: "Who owns what: Deployment web in namespace shop",
+		Objects: []page.Object{{Name: "Deployment web", Namespace: "shop",
+			Reference: "deployment/web", Notes: []string{"A note."}, Tree: shown}},
 		Applications: []page.Application{application("web", "Deployment", ".spec.replicas", "hpa", "scale")},
 		Redacted:     true,
 		Now:          now,
@@ -56,14 +57,18 @@ func example(t testing.TB) page.Page {
 func application(name, kind, field, manager, subresource string) page.Application {
 	return page.Application{
 		Report: &status.Report{
-			Name: name, Namespace: "shop", Image: name, Phase: "Running", Ready: "4/4", Rollout: state.Available, Synced: "FieldConflict", Since: &metav1.Time{Time: now},
-			LiveImage: name, Waiting: name, Message: name, Pods: []status.Trouble{{Reason: name, Message: name}}, Next: &status.Next{Why: name, Command: name},
+			Name: name, Namespace: "shop", Image: name, Phase: "Running", Ready: "4/4",
+			Rollout: state.Available, Synced: "FieldConflict", Since: &metav1.Time{Time: now},
+			LiveImage: name, Waiting: name, Message: name, Pods: []status.Trouble{{Reason: name, Message: name}},
+			Next:   &status.Next{Why: name, Command: name},
 			Events: []status.Event{{Last: metav1.Time{Time: now}, Type: "Warning", Reason: name, Object: name, Message: name}},
 		},
 		ConflictDetails: conflicts.Contested{
 			Conflicts: []conflicts.Conflict{{
-				Namespace: "shop", Kind: kind, Name: "web", Field: field, Path: fieldpath.MakePathOrDie("spec", "replicas"), Wanted: int64(3), Live: int64(4),
-				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate, Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},
+				Namespace: "shop", Kind: kind, Name: "web",
+				Field: field, Path: fieldpath.MakePathOrDie("spec", "replicas"), Wanted: int64(3), Live: int64(4),
+				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
+					Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},
 			}},
 			Commands: [][2]string{{"To restore the spec's values", "kubectl application take web --all"}},
 		},

@@ -36,7 +36,8 @@ func hostile(attack string) page.Page {
 	managed := []metav1.ManagedFieldsEntry{
 		{
 			Manager: attack, Operation: metav1.ManagedFieldsOperationApply, APIVersion: attack, Subresource: attack, FieldsType: "FieldsV1",
-			FieldsV1: metav1.NewFieldsV1(`{"f:` + quoted + `":{},"f:gone` + quoted + `":{},"f:spec":{"f:list":{"k:{\"name\":` + strings.ReplaceAll(`"`+quoted+`"`, `\`, `\\`) + `}":{}},"f:set":{}}}`),
+			FieldsV1: metav1.NewFieldsV1(`{"f:` + quoted + `":{},"f:gone` + quoted + `":{},"f:spec":{"f:list":{"k:{\"name\":` +
+				strings.ReplaceAll(`"`+quoted+`"`, `\`, `\\`) + `}":{}},"f:set":{}}}`),
 		},
 		{Manager: attack, Operation: metav1.ManagedFieldsOperationType(attack), APIVersion: attack, FieldsType: attack},
 	}

@@ -62,7 +62,9 @@ var (
 	script string
 )
 
-var parsed = template.Must(template.New("page").Funcs(template.FuncMap{"text": printable.Text, "tone": tone, "severity": state.SeverityOf}).Parse(source))
+var parsed = template.Must(template.New("page").Funcs(template.FuncMap{
+	"text": printable.Text, "tone": tone, "severity": state.SeverityOf,
+}).Parse(source))
 
 // Write renders the page. It escapes both HTML and unprintable characters in all text that comes from objects.
 func Write(out io.Writer, page Page) error {

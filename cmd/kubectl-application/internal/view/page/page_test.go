@@ -118,7 +118,8 @@ func TestPageShowsEachLineWithItsOwners(t *testing.T) {
 	if !hasClass(replicas, "shared") {
 		t.Error("two owners are shown as one")
 	}
-	if defaulted := lineOf(t, document, "  revisionHistoryLimit: 10"); !strings.Contains(text(defaulted), "nobody") || !hasClass(defaulted, "unowned") {
+	defaulted := lineOf(t, document, "  revisionHistoryLimit: 10")
+	if !strings.Contains(text(defaulted), "nobody") || !hasClass(defaulted, "unowned") {
 		t.Errorf("a default is not marked: %s", text(defaulted))
 	}
 }

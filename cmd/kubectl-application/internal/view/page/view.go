@@ -69,7 +69,10 @@ func (v view) Rows(of conflicts.Contested) []row {
 		c := &of.Conflicts[i]
 		desired, live := conflictview.Values(c)
 		for _, owner := range c.Owners {
-			r := row{Field: c.Field, Object: c.Reference(), Wanted: desired, Live: live, Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)]}
+			r := row{
+				Field: c.Field, Object: c.Reference(), Wanted: desired, Live: live,
+				Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)],
+			}
 			if owner.Since != nil {
 				r.Since = v.Clock(owner.Since.Time)
 			}

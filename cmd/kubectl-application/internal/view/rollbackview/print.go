@@ -50,7 +50,8 @@ func (v Printer) Preview(p *rollback.Plan, conflicts []rollback.Conflict) {
 		fmt.Fprintln(out, line)
 	}
 	for _, field := range conflicts {
-		v.warn("revision %d cannot roll out completely while %s owns %s of the Deployment", number, words.Owners(field.FieldConflict), printable.Text(field.Field))
+		v.warn("revision %d cannot roll out completely while %s owns %s of the Deployment",
+			number, words.Owners(field.FieldConflict), printable.Text(field.Field))
 	}
 	if tool := tools.GitOps(app); tool != nil && len(p.Steps) > 0 {
 		v.warn("%s tracks Application %s and will undo the rollback at its next sync: revert the change in Git", tool.Name, app.Name)
@@ -88,7 +89,8 @@ func (v Printer) Next(p *rollback.Plan, conflicts []rollback.Conflict) {
 	}
 	fmt.Fprintf(v.Out, "Next, %s:\n  %s\n", step, command)
 	if p.KeepsHotfix {
-		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n", v.Target.Kubectl("application", "take", name, "--shared"))
+		fmt.Fprintf(v.Out, "Then take the fields of the hotfix, which would block the next release:\n  %s\n",
+			v.Target.Kubectl("application", "take", name, "--shared"))
 	}
 }
 

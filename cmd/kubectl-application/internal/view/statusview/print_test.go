@@ -30,7 +30,8 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 		{Last: metav1.Time{Time: statustest.Now.Add(-time.Minute)}, Type: "Warning", Reason: "FieldConflict", Object: "application/web", Message: "Deployment web was not updated", Count: 2},
 		{Last: metav1.Time{Time: statustest.Now.Add(-time.Hour)}, Type: "Normal", Reason: "RolledOut", Object: "application/web", Message: "rolled out", Count: 1},
 	}
-	behind := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) { s.Children = []*children.Child{{Intent: &ownership.Intent{}}} }), nil)
+	behind := status.New(shell.Target{Namespace: "shop"},
+		statustest.State(func(s *state.State) { s.Children = []*children.Child{{Intent: &ownership.Intent{}}} }), nil)
 	unread := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) {
 		s.Deployment, s.Unreadable = nil, map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
 	}), nil)
@@ -54,7 +55,8 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 			return writeOne(out, cli.Terminal{Colour: true}, broken, statustest.Now)
 		},
 		"list": func(out *bytes.Buffer) error {
-			return writeList(out, cli.Terminal{}, []*status.Report{conflicting, broken, fine}, listColumns{namespaces: true, wide: true}, &status.Next{Why: "look at torn", Command: "kubectl …"}, statustest.Now)
+			return writeList(out, cli.Terminal{}, []*status.Report{conflicting, broken, fine},
+				listColumns{namespaces: true, wide: true}, &status.Next{Why: "look at torn", Command: "kubectl …"}, statustest.Now)
 		},
 	} {
 		var out bytes.Buffer

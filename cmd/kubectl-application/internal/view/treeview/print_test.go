@@ -49,7 +49,8 @@ func TestTreesMatchGoldenFiles(t *testing.T) {
 			if err := yaml.UnmarshalStrict(encoded, &w); err != nil {
 				t.Fatal(err)
 			}
-			found := &state.State{App: w.Application, Deployment: w.Deployment, Service: w.Service, ReplicaSets: w.ReplicaSets, Pods: w.Pods, Unreadable: map[appobject.ID]error{}}
+			found := &state.State{App: w.Application, Deployment: w.Deployment, Service: w.Service,
+				ReplicaSets: w.ReplicaSets, Pods: w.Pods, Unreadable: map[appobject.ID]error{}}
 			for _, kind := range w.Unknown {
 				found.Unreadable[appobject.ID(strings.ToLower(kind))] = errors.New("forbidden")
 			}
