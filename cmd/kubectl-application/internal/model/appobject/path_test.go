@@ -43,10 +43,10 @@ func TestParsePath(t *testing.T) {
 			continue
 		}
 		if !got.Equals(sample.path) {
-			t.Errorf("%s was read as %v", sample.text, got)
+			t.Errorf("%s was parsed as %v", sample.text, got)
 		}
 		if got.String() != sample.text {
-			t.Errorf("%s was written as %v", sample.text, got)
+			t.Errorf("%s was printed as %v", sample.text, got)
 		}
 	}
 }
@@ -76,7 +76,7 @@ func TestParsePathWithoutQuotes(t *testing.T) {
 			continue
 		}
 		if got.String() != want {
-			t.Errorf("%s was read as %v, want %s", text, got, want)
+			t.Errorf("%s was parsed as %v, want %s", text, got, want)
 		}
 	}
 }
@@ -90,7 +90,7 @@ func TestParsePathErrors(t *testing.T) {
 		".spec.template.spec.containers[-1].image",
 	} {
 		if got, err := ParsePath(Deployment, text); err == nil {
-			t.Errorf("%q was read as %v", text, got)
+			t.Errorf("%q was parsed as %v, want an error", text, got)
 		}
 	}
 }
@@ -135,7 +135,7 @@ spec:
 		if err != nil {
 			t.Error(err)
 		} else if !got.Equals(path) {
-			t.Errorf("%v was read as %v", path, got)
+			t.Errorf("%v was parsed as %v", path, got)
 		}
 	})
 	if seen < 20 {
@@ -156,10 +156,10 @@ func FuzzParsePath(f *testing.F) {
 		}
 		again, err := ParsePath(Deployment, path.String())
 		if err != nil {
-			t.Fatalf("%q was read as %v, which cannot be read: %v", text, path, err)
+			t.Fatalf("%q was parsed as %v, which cannot be parsed again: %v", text, path, err)
 		}
 		if !again.Equals(path) {
-			t.Errorf("%q was read as %v, and that as %v", text, path, again)
+			t.Errorf("%q was parsed as %v, and then as %v", text, path, again)
 		}
 	})
 }

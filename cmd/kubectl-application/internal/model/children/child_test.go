@@ -26,16 +26,16 @@ func TestHindrance(t *testing.T) {
 		going    bool
 		want     string
 	}{
-		"its own":                  {owner: &ours},
-		"its own, going":           {owner: &ours, going: true, want: "is being deleted"},
-		"nobody's":                 {want: "exists already and does not belong to this Application, so it is not changed: delete it, annotate it with application.mycompany.io/adopt=web to have it adopted"},
-		"nobody's, which consents": {consents: true},
-		"not to be adopted": {selector: map[string]any{"app": "web"}, want: `exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. ` +
+		"controlled by the Application":                   {owner: &ours},
+		"controlled by the Application and being deleted": {owner: &ours, going: true, want: "is being deleted"},
+		"no controller":               {want: "exists already and does not belong to this Application, so it is not changed: delete it, annotate it with application.mycompany.io/adopt=web to have it adopted"},
+		"no controller, with consent": {consents: true},
+		"different selector": {selector: map[string]any{"app": "web"}, want: `exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. ` +
 			`It cannot be adopted: its selector is "app=web" where the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
-		"not to be adopted, which consents": {consents: true, selector: map[string]any{"app": "web"}, want: `has the annotation application.mycompany.io/adopt but cannot be adopted: its selector is "app=web"`},
-		"another's":                         {owner: &theirs, want: "exists already and is controlled by Site shop, so it is not changed"},
-		"another's that consents":           {owner: &theirs, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
-		"an earlier Application's":          {owner: &earlier, want: "belongs to an earlier Application of this name"},
+		"different selector, with consent":     {consents: true, selector: map[string]any{"app": "web"}, want: `has the annotation application.mycompany.io/adopt but cannot be adopted: its selector is "app=web"`},
+		"another controller":                   {owner: &theirs, want: "exists already and is controlled by Site shop, so it is not changed"},
+		"another controller, with consent":     {owner: &theirs, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
+		"controlled by an earlier Application": {owner: &earlier, want: "belongs to an earlier Application of this name"},
 	} {
 		live := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}
 		live.SetName("web")
@@ -64,9 +64,9 @@ func TestHindrance(t *testing.T) {
 	}
 	absent, err := New(app, appobject.Service, nil)
 	if err != nil || absent.Hindrance() != "" || absent.Intent != nil {
-		t.Errorf("what is neither there nor wanted: %+v, %v", absent, err)
+		t.Errorf("a child that is neither live nor desired: got %+v, %v", absent, err)
 	}
 	if _, err := Wanted(app, appobject.Status); err == nil {
-		t.Error("the status is taken for a child")
+		t.Error("the status is accepted as a child")
 	}
 }

@@ -67,43 +67,43 @@ func valueAndOwners(t *testing.T, w *childtest.World, path string) string {
 }
 
 func TestTake(t *testing.T) {
-	t.Run("a contested field", func(t *testing.T) {
+	t.Run("removes the other manager's claim on a conflicting field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", theirs)
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image}...)))
-		is(t, "who loses", words.Managers(change.Fields[0].From), `"helm" (Apply)`)
-		is(t, "then", valueAndOwners(t, w, image), "theirs: nobody")
-		is(t, "what is left of helm's", valueAndOwners(t, w, app+".imagePullPolicy"), `Always: "helm" (Apply)`)
+		is(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"helm" (Apply)`)
+		is(t, "image after the take", valueAndOwners(t, w, image), "theirs: nobody")
+		is(t, "helm's other field", valueAndOwners(t, w, app+".imagePullPolicy"), `Always: "helm" (Apply)`)
 		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), `[.spec.replicas ("helm" by Apply)]`)
 	})
-	t.Run("several at once, from all owners", func(t *testing.T) {
+	t.Run("takes several fields from all their owners", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", theirs).Overwrite("gitops", theirs)
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image, replicas}...)))
-		is(t, "who loses", words.Managers(change.Fields[1].From), `"gitops" (Apply) and "helm" (Apply)`)
+		is(t, "managers that lose a claim", words.Managers(change.Fields[1].From), `"gitops" (Apply) and "helm" (Apply)`)
 		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
 		is(t, "image", valueAndOwners(t, w, image), `ours: "application-operator" (Apply)`)
 		is(t, "replicas", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
-	t.Run("a count of 0, which would count as scaled to zero if nobody owned it", func(t *testing.T) {
+	t.Run("gives a count of 0 to the operator, because an unowned 0 counts as scaled to zero", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 0}")
 		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "then", valueAndOwners(t, w, replicas), `0: "application-operator" (Apply)`)
+		is(t, "replicas after the take", valueAndOwners(t, w, replicas), `0: "application-operator" (Apply)`)
 		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
-		is(t, "at last", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+		is(t, "replicas after the apply", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
-	t.Run("a shared field", func(t *testing.T) {
+	t.Run("makes the operator the only owner of a shared field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
 		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+		is(t, "replicas after the take", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
-	t.Run("the operator's own former name", func(t *testing.T) {
+	t.Run("takes a field from the Update entry of an older operator", func(t *testing.T) {
 		w := childtest.New(t).Update("application-operator", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(5) })
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "who loses", words.Managers(change.Fields[0].From), `"application-operator" (Update)`)
+		is(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"application-operator" (Update)`)
 	})
-	t.Run("what is contested, also where the record of owners was wiped", func(t *testing.T) {
+	t.Run("resolves the conflicts after managedFields were wiped", func(t *testing.T) {
 		for name, wipe := range map[string][]metav1.ManagedFieldsEntry{
-			"all of it":       nil,
-			"to a last claim": {{Manager: "x", Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}},
+			"no entry left":  nil,
+			"one claim left": {{Manager: "x", Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:replicas":{}}}`)}},
 		} {
 			w := childtest.New(t).Overwrite("helm", theirs)
 			child := w.Child(ourSpec)
@@ -115,14 +115,14 @@ func TestTake(t *testing.T) {
 			w.Settle(ourSpec)
 		}
 	})
-	t.Run("nothing to do", func(t *testing.T) {
+	t.Run("changes nothing if only the operator owns the field", func(t *testing.T) {
 		w := childtest.New(t)
 		change, err := Take(w.Child(ourSpec), childtest.Select([]string{image}...))
 		if err != nil || !change.IsEmpty() {
 			t.Errorf("got %v, %v", change, err)
 		}
 	})
-	t.Run("the hand-over manager keeps what it holds for the operator", func(t *testing.T) {
+	t.Run("leaves the replica count with the hand-over manager", func(t *testing.T) {
 		w := childtest.New(t).Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
 		change, err := Take(w.Child(ourSpec), childtest.Select([]string{replicas}...))
 		if err != nil || !change.IsEmpty() {
@@ -143,19 +143,19 @@ func TestPartial(t *testing.T) {
 	w.Overwrite("injector", "spec: {template: {spec: {containers: [{name: proxy, image: theirs}]}}}")
 	sendTo(t, w)(Take(w.Child(with), childtest.Select([]string{proxy + ".image"}...)))
 	is(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
-	is(t, "taken", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
+	is(t, "image after the take", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
 
 	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil || !strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
-		t.Errorf("released to nobody: %v", err)
+		t.Errorf("give without a recipient: got %v", err)
 	}
 	sendTo(t, w)(Release(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
-	is(t, "shared", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
+	is(t, "args after the give", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
 	is(t, "conflicts", fmt.Sprint(w.Reconcile(without)), "[]")
-	is(t, "released", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
+	is(t, "args after they left the spec", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
 
 	_, err := Take(w.Child(with), childtest.Select([]string{proxy + ".stdin"}...))
 	if err == nil || !strings.Contains(err.Error(), "set .spec.deployment"+proxy+".stdin of the Application first") {
-		t.Errorf("took what is not wanted: %v", err)
+		t.Errorf("take of a field outside the spec: got %v", err)
 	}
 }
 
@@ -183,7 +183,7 @@ func TestTakeOfRenamedContainer(t *testing.T) {
 	w.Reconcile("{image: ours}")
 	w.Overwrite("kubectl-create", "spec: {template: {spec: {containers: [{name: app, image: ours, tty: true}]}}}")
 	if plan, err := w.Child(renamed).Plan(); err != nil || !plan.Blocked {
-		t.Fatalf("not held back: %+v, %v", plan, err)
+		t.Fatalf("the plan is not blocked: %+v, %v", plan, err)
 	}
 	sendTo(t, w)(Take(w.Child(renamed), &children.Selection{}))
 	w.Settle(renamed)
@@ -206,63 +206,63 @@ func TestP10TakeOfAWhole(t *testing.T) {
 			t.Fatal(err)
 		}
 		if conflicts := w.Reconcile(spec); len(conflicts) != 1 {
-			t.Fatalf("%s: contested: %v", name, conflicts)
+			t.Fatalf("%s: got the conflicts %v, want one", name, conflicts)
 		}
 		sendTo(t, w)(Take(w.Child(spec), &children.Selection{}))
 		w.Settle(spec)
 	}
 	w := childtest.New(t).Overwrite("helm", theirs)
 	change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select(app)))
-	is(t, "taken of the container", words.Path(change.Fields[0].Path), app+".args")
+	is(t, "first field taken from the container", words.Path(change.Fields[0].Path), app+".args")
 	is(t, "the image", valueAndOwners(t, w, image), "theirs: nobody")
 	is(t, "replicas", valueAndOwners(t, w, replicas), `7: "helm" (Apply)`)
 }
 
 func TestRelease(t *testing.T) {
 	helm := &Recipient{Name: "helm"}
-	t.Run("what the spec wants is shared, and left when it goes", func(t *testing.T) {
+	t.Run("shares a desired field, which stays with the recipient when it leaves the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		change := sendTo(t, w)(Release(w.Child(ourSpec), []string{variable}, helm))
-		is(t, "who gains", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
-		is(t, "then", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
+		is(t, "manager that gains a claim", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
+		is(t, "variable after the give", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
 		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
 		w.Reconcile("{image: ours}")
-		is(t, "in the end", valueAndOwners(t, w, variable), `ours: "helm" (Apply)`)
-		is(t, "the rest", valueAndOwners(t, w, app+".args"), "<nil>: nobody")
+		is(t, "variable after it left the spec", valueAndOwners(t, w, variable), `ours: "helm" (Apply)`)
+		is(t, "args after they left the spec", valueAndOwners(t, w, app+".args"), "<nil>: nobody")
 	})
-	t.Run("to a manager that updates", func(t *testing.T) {
+	t.Run("adds the claim to the recipient's existing Update entry", func(t *testing.T) {
 		w := childtest.New(t).Update("autoscaler", func(d map[string]any) {
 			d["metadata"].(map[string]any)["annotations"] = map[string]any{"a": "b"}
 		})
 		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "autoscaler"}))
-		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
+		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
 	})
-	t.Run("a way to write that was chosen", func(t *testing.T) {
+	t.Run("creates an entry with the requested operation", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "x", Operation: metav1.ManagedFieldsOperationUpdate}))
-		is(t, "then", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
+		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
 	})
-	t.Run("what the spec does not want any more goes at once", func(t *testing.T) {
+	t.Run("drops the operator's claim at once on a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas, variable}, nil))
 		is(t, "replicas", valueAndOwners(t, w, replicas), "3: nobody")
 		w.Reconcile("{image: ours}")
-		is(t, "replicas in the end", valueAndOwners(t, w, replicas), "3: nobody")
-		is(t, "the variable in the end", valueAndOwners(t, w, variable), "ours: nobody")
+		is(t, "replicas after the apply", valueAndOwners(t, w, replicas), "3: nobody")
+		is(t, "variable after the apply", valueAndOwners(t, w, variable), "ours: nobody")
 	})
-	t.Run("and to somebody", func(t *testing.T) {
+	t.Run("makes the recipient the only owner of a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
-		is(t, "then", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
+		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
 	})
-	t.Run("what the hand-over manager holds", func(t *testing.T) {
+	t.Run("gives away the replica count that the hand-over manager owns", func(t *testing.T) {
 		w := childtest.New(t)
 		w.Reconcile("{image: ours}")
 		w.Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
-		is(t, "then", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
+		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
 	})
-	t.Run("a field that is shared already", func(t *testing.T) {
+	t.Run("changes nothing if the recipient already shares the field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
 		change, err := Release(w.Child(ourSpec), []string{replicas}, helm)
 		if err != nil || !change.IsEmpty() {
@@ -283,22 +283,22 @@ func TestRefusals(t *testing.T) {
 		plan   func(*children.Child) (*Change, error)
 		want   string
 	}{
-		"no path":                  {plan: take("replicas"), want: `nothing can be at "replicas": paths look like .spec.template`},
-		"a key":                    {plan: take(app + ".name"), want: `is the key of a list item`},
-		"one before the first":     {plan: take(".spec.template.spec.containers[-1].image"), want: `no key at "-1].image"`},
-		"one far after the last":   {plan: take(".spec.template.spec.containers[9223372036854775807].image"), want: `use its keys, as in [name="app"]`},
-		"one by its place":         {plan: take(".spec.template.spec.containers[0].env[0].value"), want: `.spec.template.spec.containers[0].env[0].value: an entry of a list cannot be named by its place`},
-		"an unwanted one":          {plan: take(app + ".imagePullPolicy"), want: "the spec does not set " + app + ".imagePullPolicy of deployment/web, so the operator would not own it: set .spec.imagePullPolicy of the Application first"},
-		"one of no short field":    {plan: take(".spec.paused"), want: "set .spec.deployment.spec.paused of the Application first"},
-		"one that is never wanted": {plan: take(".metadata.finalizers"), want: "no field of the Application's spec is about it, and it stays with those who own it"},
-		"no child":                 {change: func(c *children.Child) { c.Live = nil }, plan: take(replicas), want: "there is no deployment/web yet"},
-		"no wish":                  {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
-		"a stranger":               {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
-		"one that goes":            {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Moment}) }, plan: take(replicas), want: "is being deleted"},
-		"replicas to nobody":       {plan: release(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
-		"an image to nobody":       {plan: release(nil, image), want: "since .spec.image cannot be removed from the Application"},
-		"args to nobody":           {plan: release(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
-		"what is shared already, to nobody": {change: func(c *children.Child) {
+		"take of an invalid path":              {plan: take("replicas"), want: `nothing can be at "replicas": paths look like .spec.template`},
+		"take of a list item's key":            {plan: take(app + ".name"), want: `is the key of a list item`},
+		"take with a negative index":           {plan: take(".spec.template.spec.containers[-1].image"), want: `no key at "-1].image"`},
+		"take with a huge index":               {plan: take(".spec.template.spec.containers[9223372036854775807].image"), want: `use its keys, as in [name="app"]`},
+		"take with a valid index":              {plan: take(".spec.template.spec.containers[0].env[0].value"), want: `.spec.template.spec.containers[0].env[0].value: an entry of a list cannot be named by its place`},
+		"take of an unset short field":         {plan: take(app + ".imagePullPolicy"), want: "the spec does not set " + app + ".imagePullPolicy of deployment/web, so the operator would not own it: set .spec.imagePullPolicy of the Application first"},
+		"take of an unset partial field":       {plan: take(".spec.paused"), want: "set .spec.deployment.spec.paused of the Application first"},
+		"take of a field that no spec can set": {plan: take(".metadata.finalizers"), want: "no field of the Application's spec is about it, and it stays with those who own it"},
+		"take on a missing child":              {change: func(c *children.Child) { c.Live = nil }, plan: take(replicas), want: "there is no deployment/web yet"},
+		"take on an undesired child":           {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
+		"take on an uncontrolled child":        {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
+		"take on a terminating child":          {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Moment}) }, plan: take(replicas), want: "is being deleted"},
+		"give of replicas without --to":        {plan: release(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
+		"give of the image without --to":       {plan: release(nil, image), want: "since .spec.image cannot be removed from the Application"},
+		"give of args without --to":            {plan: release(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
+		"give of a shared field without --to": {change: func(c *children.Child) {
 			shared := record(c)[0]
 			entries := c.Live.GetManagedFields()
 			for i := range entries {
@@ -309,14 +309,14 @@ func TestRefusals(t *testing.T) {
 				}
 			}
 		}, plan: release(nil, replicas), want: `remove .spec.replicas from the Application, and the operator lets go of it; the value stays, since "sharer" (Apply) owns it as well`},
-		"a label to nobody":  {plan: release(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
-		"what others own":    {plan: release(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
-		"what nobody owns":   {plan: release(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
-		"to the operator":    {plan: release(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
-		"to nobody by name":  {plan: release(&Recipient{}, replicas), want: `"" is not a valid manager name`},
-		"to a name too long": {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
-		"to one of two":      {plan: release(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
-		"to a strange name":  {plan: release(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
+		"give of a label without --to":    {plan: release(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
+		"give of another manager's field": {plan: release(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
+		"give of an unowned field":        {plan: release(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
+		"give to the operator":            {plan: release(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
+		"give to an empty name":           {plan: release(&Recipient{}, replicas), want: `"" is not a valid manager name`},
+		"give to an overlong name":        {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
+		"give to a name with two entries": {plan: release(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
+		"give to a name with a newline":   {plan: release(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t).Overwrite("helm", "spec: {template: {spec: {containers: [{name: app, imagePullPolicy: Always}]}}}").

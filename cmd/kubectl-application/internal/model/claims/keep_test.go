@@ -22,12 +22,12 @@ func TestUnsetOfShared(t *testing.T) {
 		owner string
 		lost  string
 	}{
-		"the operator's alone":          {field: app + ".resources.limits.cpu", lost: app + ".resources.limits.cpu"},
-		"shared":                        {field: app + ".args", owner: "spec: {template: {spec: {containers: [{name: app, args: [ours]}]}}}"},
-		"an item, shared":               {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ours}]}]}}}"},
-		"an item of which a key is":     {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A}]}]}}}", lost: variable},
-		"a count, which is handed over": {field: replicas},
-		"shared with its former self":   {field: app + ".args", owner: v1alpha1.FieldManager, lost: app + ".args"},
+		"field that only the operator owns":             {field: app + ".resources.limits.cpu", lost: app + ".resources.limits.cpu"},
+		"shared field":                                  {field: app + ".args", owner: "spec: {template: {spec: {containers: [{name: app, args: [ours]}]}}}"},
+		"shared list item":                              {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ours}]}]}}}"},
+		"list item of which only the key is shared":     {field: app + `.env[name="A"]`, owner: "spec: {template: {spec: {containers: [{name: app, env: [{name: A}]}]}}}", lost: variable},
+		"replica count, which is handed over":           {field: replicas},
+		"field shared with the operator's Update entry": {field: app + ".args", owner: v1alpha1.FieldManager, lost: app + ".args"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t)
@@ -58,7 +58,7 @@ func TestUnsetOfShared(t *testing.T) {
 			switch {
 			case tc.lost != "":
 				if err == nil || !strings.HasPrefix(err.Error(), "only the operator owns "+tc.lost+" of deployment/web") {
-					t.Errorf("not refused: %v", err)
+					t.Errorf("got %v, want an error about the lost value", err)
 				}
 			case err != nil || len(change.Kept.Steps) != 1:
 				t.Errorf("not removed from the spec: %+v, %v", change, err)

@@ -18,14 +18,14 @@ func TestMet(t *testing.T) {
 		spec   string
 		ended  bool
 	}{
-		"reported":            {},
-		"of another manager":  {change: func(c *children.Child) { c.App.Status.Conflicts[0].Manager = "nobody" }, ended: true},
-		"of another child":    {change: func(c *children.Child) { c.App.Status.Conflicts[0].Kind = "Service" }, ended: true},
-		"of another spec":     {change: func(c *children.Child) { c.App.Generation++ }, ended: true},
-		"of a field":          {change: func(c *children.Child) { c.App.Status.Conflicts[0].Field = "nonsense" }, ended: true},
-		"of a wanted field":   {spec: "{image: ours, replicas: 3, resources: {requests: {memory: 32Mi}, limits: {memory: 64Mi}}}", ended: true},
-		"with all applied":    {spec: ourSpec, ended: true},
-		"with another policy": {change: func(c *children.Child) { c.App.Spec.ConflictPolicy = v1alpha1.ConflictYield }},
+		"current report":                            {},
+		"manager that does not own the field":       {change: func(c *children.Child) { c.App.Status.Conflicts[0].Manager = "nobody" }, ended: true},
+		"report about another child":                {change: func(c *children.Child) { c.App.Status.Conflicts[0].Kind = "Service" }, ended: true},
+		"report about an older generation":          {change: func(c *children.Child) { c.App.Generation++ }, ended: true},
+		"invalid field path":                        {change: func(c *children.Child) { c.App.Status.Conflicts[0].Field = "nonsense" }, ended: true},
+		"desired field that has the live value":     {spec: "{image: ours, replicas: 3, resources: {requests: {memory: 32Mi}, limits: {memory: 64Mi}}}", ended: true},
+		"spec that is fully applied":                {spec: ourSpec, ended: true},
+		"current report under conflictPolicy Yield": {change: func(c *children.Child) { c.App.Spec.ConflictPolicy = v1alpha1.ConflictYield }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t).Overwrite("other", "spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}}")
@@ -42,7 +42,7 @@ func TestMet(t *testing.T) {
 			}
 			plan, err := child.Plan()
 			if err != nil || (len(plan.Conflicts) == 0) != tc.ended {
-				t.Fatalf("contested: %v, %v", plan.Conflicts, err)
+				t.Fatalf("got the conflicts %v and the error %v", plan.Conflicts, err)
 			}
 			if tc.ended {
 				return

@@ -52,7 +52,7 @@ func TestWaysToEndAConflict(t *testing.T) {
 				ways = append(ways, way)
 			}
 			if diff := cmp.Diff(want, ways); diff != "" {
-				t.Errorf("ways to end it differ (-want +got):\n%s", diff)
+				t.Errorf("resolutions differ (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -93,14 +93,14 @@ func TestReportedSince(t *testing.T) {
 
 func TestNothingOfOthers(t *testing.T) {
 	for name, change := range map[string]func(*children.Child){
-		"not the Application's": func(c *children.Child) { c.Live.SetOwnerReferences(nil) },
-		"not wanted":            func(c *children.Child) { c.Intent = nil },
-		"not there":             func(c *children.Child) { c.Live = nil },
+		"not controlled by the Application": func(c *children.Child) { c.Live.SetOwnerReferences(nil) },
+		"not desired":                       func(c *children.Child) { c.Intent = nil },
+		"missing":                           func(c *children.Child) { c.Live = nil },
 	} {
 		child := conflictstest.Child(t, "image", conflictstest.Scenarios["image"])
 		change(child)
 		if found := conflictstest.Settle(t, conflictstest.Application(t, conflictstest.Spec), child); len(found.Conflicts) > 0 {
-			t.Errorf("of an object that is %s: %v", name, found)
+			t.Errorf("a child that is %s has conflicts: %v", name, found)
 		}
 	}
 }

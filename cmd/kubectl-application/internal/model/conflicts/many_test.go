@@ -37,12 +37,12 @@ func TestKeepMany(t *testing.T) {
 		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{}, spec.How{Accepts: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 			asked++
 			if strings.Contains(fmt.Sprint(edited.Object), refused) {
-				return nil, errors.New("refused")
+				return nil, errors.New("rejected")
 			}
 			return edited, nil
 		}})
 		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || asked > tc.asked {
-			t.Errorf("refusing %s: %v, asked %d times, %d steps, left: %v", refused, err, asked, len(kept.Steps), kept.Left)
+			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", refused, err, asked, len(kept.Steps), kept.Left)
 		}
 	}
 }

@@ -53,7 +53,7 @@ func printed(t *testing.T, result *Result) *v1alpha1.Application {
 		t.Fatal(err)
 	}
 	if shown := encode.Lines(string(document)); shown != string(document) {
-		t.Errorf("not everything can be seen:\n%s", shown)
+		t.Errorf("the document has invisible characters:\n%s", shown)
 	}
 	app := &v1alpha1.Application{}
 	if err := yaml.UnmarshalStrict(document, app); err != nil {
@@ -115,7 +115,7 @@ func FuzzManifest(f *testing.F) {
 			return
 		}
 		if _, err := desired.Intents(types, printed(t, result)); err != nil {
-			t.Errorf("the operator refuses it: %v", err)
+			t.Errorf("the operator rejects the converted Application: %v", err)
 		}
 	})
 }

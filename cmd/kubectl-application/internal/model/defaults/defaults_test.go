@@ -72,16 +72,16 @@ func refusal(problem *validation.Error) error {
 
 func TestWithout(t *testing.T) {
 	for name, tc := range map[string]struct{ live, want string }{
-		"defaults":           {"{type: ClusterIP, clusterIP: 10.0.0.1, ports: [{port: 80, protocol: TCP, targetPort: 80}]}", "{clusterIP: 10.0.0.1, ports: [{port: 80}]}"},
-		"no address":         {"{type: ClusterIP, clusterIP: None, clusterIPs: [None], policy: SingleStack, selector: {a: b}}", "{clusterIP: None, clusterIPs: [None], selector: {a: b}}"},
-		"other values":       {"{type: NodePort, selector: {a: b}, ports: [{port: 80, protocol: UDP, targetPort: http, nodePort: 30000}]}", "{type: NodePort, selector: {a: b}, ports: [{port: 80, protocol: UDP, targetPort: http, nodePort: 30000}]}"},
-		"several":            {"{type: ClusterIP, ports: [{port: 80, protocol: TCP, targetPort: 80}, {port: 81, protocol: TCP, targetPort: 82}]}", "{ports: [{port: 80}, {port: 81, targetPort: 82}]}"},
-		"a kind of item":     {"{ports: [{port: 80, protocol: TCP, targetPort: 80, emptyDir: {}}], empty: {}}", "{ports: [{port: 80, emptyDir: {}}], empty: {}}"},
-		"in an object":       {"{probe: {port: 80, period: 10}, ports: [{port: 1}]}", "{probe: {port: 80}, ports: [{port: 1}]}"},
-		"default of a type":  {"{type: LoadBalancer, externalTrafficPolicy: Cluster, ports: [{port: 1}]}", "{type: LoadBalancer, ports: [{port: 1}]}"},
-		"default of a field": {"{externalIPs: [a], externalTrafficPolicy: Cluster, ports: [{port: 1}]}", "{externalIPs: [a], ports: [{port: 1}]}"},
-		"chosen for a type":  {"{type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}", "{type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}"},
-		"whole lists":        {"{type: ClusterIP, ranges: [a, b], ports: [{port: 1, targetPort: 1}]}", "{ranges: [a, b], ports: [{port: 1}]}"},
+		"only defaults":                         {"{type: ClusterIP, clusterIP: 10.0.0.1, ports: [{port: 80, protocol: TCP, targetPort: 80}]}", "{clusterIP: 10.0.0.1, ports: [{port: 80}]}"},
+		"headless Service":                      {"{type: ClusterIP, clusterIP: None, clusterIPs: [None], policy: SingleStack, selector: {a: b}}", "{clusterIP: None, clusterIPs: [None], selector: {a: b}}"},
+		"values other than the defaults":        {"{type: NodePort, selector: {a: b}, ports: [{port: 80, protocol: UDP, targetPort: http, nodePort: 30000}]}", "{type: NodePort, selector: {a: b}, ports: [{port: 80, protocol: UDP, targetPort: http, nodePort: 30000}]}"},
+		"several ports":                         {"{type: ClusterIP, ports: [{port: 80, protocol: TCP, targetPort: 80}, {port: 81, protocol: TCP, targetPort: 82}]}", "{ports: [{port: 80}, {port: 81, targetPort: 82}]}"},
+		"empty objects":                         {"{ports: [{port: 80, protocol: TCP, targetPort: 80, emptyDir: {}}], empty: {}}", "{ports: [{port: 80, emptyDir: {}}], empty: {}}"},
+		"default in a nested object":            {"{probe: {port: 80, period: 10}, ports: [{port: 1}]}", "{probe: {port: 80}, ports: [{port: 1}]}"},
+		"default that depends on the type":      {"{type: LoadBalancer, externalTrafficPolicy: Cluster, ports: [{port: 1}]}", "{type: LoadBalancer, ports: [{port: 1}]}"},
+		"default that depends on another field": {"{externalIPs: [a], externalTrafficPolicy: Cluster, ports: [{port: 1}]}", "{externalIPs: [a], ports: [{port: 1}]}"},
+		"chosen value of a dependent field":     {"{type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}", "{type: LoadBalancer, externalTrafficPolicy: Local, ports: [{port: 1}]}"},
+		"list of scalars":                       {"{type: ClusterIP, ranges: [a, b], ports: [{port: 1, targetPort: 1}]}", "{ranges: [a, b], ports: [{port: 1}]}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t, tc.live)}}
@@ -135,8 +135,8 @@ func TestPolicies(t *testing.T) {
 func TestWithoutAnswer(t *testing.T) {
 	live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t, "{type: X}")}}
 	for name, answer := range map[string]error{
-		"forbidden":          apierrors.NewForbidden(schema.GroupResource{}, "web", nil),
-		"invalid for itself": refusal(validation.Invalid(validation.NewPath("metadata"), "", "")),
+		"forbidden":        apierrors.NewForbidden(schema.GroupResource{}, "web", nil),
+		"invalid metadata": refusal(validation.Invalid(validation.NewPath("metadata"), "", "")),
 	} {
 		asked := 0
 		_, err := Without(t.Context(), live, func(context.Context, *unstructured.Unstructured) (*unstructured.Unstructured, error) {

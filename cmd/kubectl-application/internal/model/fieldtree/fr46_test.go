@@ -270,7 +270,7 @@ func TestFR46(t *testing.T) {
 	} {
 		fromYAML := parse(t, test.manifest)
 		for way, object := range map[string]*unstructured.Unstructured{"yaml": fromYAML, "json": throughJSON(t, fromYAML)} {
-			for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without": nil} {
+			for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
 				t.Run(test.name+" from "+way+" "+schema, func(t *testing.T) {
 					tree := build(object, kind)
 					owned, unowned := map[string][]string{}, []string{}
@@ -301,7 +301,7 @@ func TestFR46(t *testing.T) {
 // What is owned as a whole is one field to ownership, and shows its owner at every line.
 func TestFR46Whole(t *testing.T) {
 	object := parse(t, fr46Deployment)
-	for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without": nil} {
+	for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
 		t.Run(schema, func(t *testing.T) {
 			tree := build(object, kind)
 			for _, path := range []string{".spec.template.spec.tolerations", ".spec.selector"} {

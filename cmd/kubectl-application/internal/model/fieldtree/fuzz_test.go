@@ -48,7 +48,7 @@ func FuzzBuild(f *testing.F) {
 			tree.Redact()
 			for _, path := range tree.Paths() {
 				if again := fieldtree.Build(content, managed, kind); !again.KeepField(path) {
-					t.Errorf("the tree says that there is a field %s, and does not find it", path)
+					t.Errorf("Paths lists the field %s, but KeepField does not find it", path)
 				}
 				break // one is enough: each costs a tree
 			}

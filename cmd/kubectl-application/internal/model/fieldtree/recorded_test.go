@@ -44,7 +44,7 @@ func readRecordings(t testing.TB) map[string]*unstructured.Unstructured {
 // Each claim of each manager is found at exactly its field, and no field has an owner that does not claim it.
 func TestRecordings(t *testing.T) {
 	for name, object := range readRecordings(t) {
-		for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without": nil} {
+		for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
 			t.Run(name+" "+schema, func(t *testing.T) {
 				tree := build(object, kind)
 				checkClaims(t, tree, object.GetManagedFields())
@@ -104,7 +104,7 @@ func checkClaims(t testing.TB, tree *fieldtree.Tree, entries []metav1.ManagedFie
 				shown[index].Insert(n.Path)
 			}
 			if !n.Inside && !managed[index].Fields.Has(n.Path) {
-				t.Errorf("%s is said to be owned by %s, which does not claim it", n.Path, managed[index].Manager)
+				t.Errorf("the tree shows %s as owned by %s, which does not claim it", n.Path, managed[index].Manager)
 			}
 		}
 		if n.State == fieldtree.Owned != (len(n.Owners) > 0) {

@@ -19,7 +19,7 @@ func TestFieldsThatNeverHaveOwners(t *testing.T) {
 		}
 	}
 	if tree.Tracked {
-		t.Error("an object without managedFields is said to have some")
+		t.Error("an object without managedFields is reported as tracked")
 	}
 	for _, path := range []string{".metadata.labels.x", ".data.k"} {
 		if n := node(tree, path); n == nil || n.State != fieldtree.Unowned {
@@ -227,10 +227,10 @@ func TestKeepManager(t *testing.T) {
 		t.Errorf("the container has lost its name: %v", context)
 	}
 	if slices.Contains(context, `.spec.template.spec.containers[name="app"].image`) {
-		t.Errorf("more is left than leads to the fields: %v", context)
+		t.Errorf("a field that is neither selected nor an ancestor is left: %v", context)
 	}
 	if tree.KeepManager("somebody else") {
-		t.Error("fields of a manager that there is not are left")
+		t.Error("fields are left for a manager that does not exist")
 	}
 }
 

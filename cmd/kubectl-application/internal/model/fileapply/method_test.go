@@ -31,21 +31,21 @@ func TestMethodDefaultsToThatOfEarlierApplies(t *testing.T) {
 		want       string
 		isRecorded bool
 	}{
-		"a GitOps tool":                     {entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=flux", isRecorded: true},
-		"kubectl":                           {entries: []metav1.ManagedFieldsEntry{entry("kubectl", apply, 1, one)}, want: "kubectl apply --server-side", isRecorded: true},
-		"a tool that took over an import":   {entries: []metav1.ManagedFieldsEntry{entry("argocd", apply, 2, two), entry("kubectl", apply, 1, two)}, want: "kubectl apply --server-side --field-manager=argocd", isRecorded: true},
-		"a tool beside one for images":      {entries: []metav1.ManagedFieldsEntry{flux, entry("images", apply, 2, one)}, want: "kubectl apply --server-side --field-manager=flux", isRecorded: true},
-		"client-side, beside one for image": {entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply", isRecorded: true},
-		"client-side, without a record":     {annotated: true, want: "kubectl apply", isRecorded: true},
-		"Helm 3":                            {entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply"},
-		"the operator's own": {
+		"a GitOps tool":                       {entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=flux", isRecorded: true},
+		"kubectl":                             {entries: []metav1.ManagedFieldsEntry{entry("kubectl", apply, 1, one)}, want: "kubectl apply --server-side", isRecorded: true},
+		"a tool that took over an import":     {entries: []metav1.ManagedFieldsEntry{entry("argocd", apply, 2, two), entry("kubectl", apply, 1, two)}, want: "kubectl apply --server-side --field-manager=argocd", isRecorded: true},
+		"a tool beside an image updater":      {entries: []metav1.ManagedFieldsEntry{flux, entry("images", apply, 2, one)}, want: "kubectl apply --server-side --field-manager=flux", isRecorded: true},
+		"client-side beside an image updater": {entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply", isRecorded: true},
+		"client-side without managedFields":   {annotated: true, want: "kubectl apply", isRecorded: true},
+		"Helm 3":                              {entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply"},
+		"only the operator's finalizer entry": {
 			entries: []metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManagerFinalizer, apply, 1, `"f:metadata":{"f:finalizers":{}}`)}, want: "kubectl apply",
 		},
-		"another manager, by choice":      {chosen: Method{Manager: "me"}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
-		"a lesser manager, by choice":     {chosen: Method{Manager: "images"}, entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
-		"Helm 3, before another tool":     {chosen: Method{Manager: "flux"}, entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
-		"server-side, by choice":          {chosen: Method{Mode: ServerSide}, entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
-		"client-side, by choice, at last": {chosen: Method{Mode: ClientSide}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
+		"a chosen new manager":                 {chosen: Method{Manager: "me"}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply --server-side --field-manager=me"},
+		"a chosen manager with few fields":     {chosen: Method{Manager: "images"}, entries: []metav1.ManagedFieldsEntry{byKubectl, entry("images", apply, 2, one)}, annotated: true, want: "kubectl apply --server-side --field-manager=images", isRecorded: true},
+		"a chosen manager after Helm 3":        {chosen: Method{Manager: "flux"}, entries: []metav1.ManagedFieldsEntry{entry("helm", update, 1, two)}, want: "kubectl apply --server-side --field-manager=flux"},
+		"server-side chosen after client-side": {chosen: Method{Mode: ServerSide}, entries: []metav1.ManagedFieldsEntry{byKubectl}, annotated: true, want: "kubectl apply --server-side"},
+		"client-side chosen after server-side": {chosen: Method{Mode: ClientSide}, entries: []metav1.ManagedFieldsEntry{flux}, want: "kubectl apply"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &unstructured.Unstructured{}

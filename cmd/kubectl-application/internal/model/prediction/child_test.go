@@ -21,9 +21,9 @@ import (
 // rests.
 func TestChangedMeanwhile(t *testing.T) {
 	for name, tc := range map[string]struct{ writes, want int }{
-		"nobody writes":      {want: 1},
-		"somebody writes":    {writes: 1, want: 2},
-		"it changes forever": {writes: 100, want: attempts},
+		"no concurrent write":        {want: 1},
+		"one concurrent write":       {writes: 1, want: 2},
+		"constant concurrent writes": {writes: 100, want: attempts},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
@@ -49,7 +49,7 @@ func TestChangedMeanwhile(t *testing.T) {
 				return children.New(app, appobject.Deployment, before)
 			})
 			if err != nil || outcome.Effect != Changed || asked != tc.want {
-				t.Errorf("asked %d times: %v, %v", asked, outcome, err)
+				t.Errorf("after %d dry runs: %v, %v", asked, outcome, err)
 			}
 		})
 	}

@@ -30,11 +30,11 @@ func TestSeveralSteps(t *testing.T) {
 		live, owned, handedOver, wanted string
 		steps                           int
 	}{
-		"a default that excludes": {
+		"a default that excludes a desired field": {
 			live: identity + "{replicas: 2, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}}", owned: `{"f:spec":{"f:replicas":{}}}`,
 			wanted: identity + "{replicas: 3, strategy: {type: Recreate}}}", steps: 2,
 		},
-		"a variable's source": {
+		"a variable whose valueFrom becomes a value": {
 			live:  identity + "{" + inContainer("image: a, env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"),
 			owned: strings.Replace(itemOwned, "%", `"f:image":{}`, 1), wanted: identity + "{" + inContainer("image: a, env: [{name: A, value: x}]"), steps: 2,
 		},
@@ -49,7 +49,7 @@ func TestSeveralSteps(t *testing.T) {
 			live: identity + "{replicas: 2, paused: true}}", owned: `{"f:spec":{"f:paused":{}}}`, handedOver: `{"f:spec":{"f:replicas":{}}}`,
 			wanted: identity + "{replicas: 4, paused: true}}", steps: 3,
 		},
-		"replicas that leave with a default that excludes": {
+		"replicas that leave the spec while a default excludes a desired field": {
 			live: identity + "{replicas: 2, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}}", owned: `{"f:spec":{"f:replicas":{}}}`,
 			wanted: identity + "{strategy: {type: Recreate}}}", steps: 3,
 		},

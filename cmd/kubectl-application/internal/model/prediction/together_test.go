@@ -25,8 +25,8 @@ func TestOnlyAnInvalidSpecHoldsOthersBack(t *testing.T) {
 		"an invalid field":         {nodePort("provided port is not in the valid range"), true},
 		"a node port in use":       {nodePort("provided port is already allocated"), false},
 		"the denial by a policy":   {denied, false},
-		"a quota":                  {fixture.OverQuota(), false},
-		"a right of the user's":    {fixture.DeniedByRBAC(), false},
+		"an exceeded quota":        {fixture.OverQuota(), false},
+		"a missing permission":     {fixture.DeniedByRBAC(), false},
 		"a webhook that is broken": {fixture.WebhookFailed(443), false},
 	} {
 		if got := new(Outcome).isInvalid(fmt.Errorf("service/web: %w", tc.err)); got != tc.want {

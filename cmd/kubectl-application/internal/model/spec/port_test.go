@@ -19,14 +19,14 @@ func TestOtherNumber(t *testing.T) {
 		spec   string
 		want   map[string]any
 	}{
-		"of the Service":                    {appobject.Service, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
-		"of the Service, again":             {appobject.Service, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
-		"of the container":                  {appobject.Deployment, "{port: 8080}", map[string]any{".spec.port": int64(9090)}},
-		"of the container behind a Service": {appobject.Deployment, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.port": int64(9090), ".spec.servicePort": int64(8080)}},
-		"of the container behind a Service with a number of its own": {
+		"Service port":                           {appobject.Service, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
+		"Service port with spec.servicePort set": {appobject.Service, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.servicePort": int64(9090)}},
+		"container port without a Service":       {appobject.Deployment, "{port: 8080}", map[string]any{".spec.port": int64(9090)}},
+		"container port behind a Service":        {appobject.Deployment, "{port: 8080, expose: ClusterIP}", map[string]any{".spec.port": int64(9090), ".spec.servicePort": int64(8080)}},
+		"container port with spec.servicePort set": {
 			appobject.Deployment, "{port: 8080, servicePort: 80, expose: ClusterIP}", map[string]any{".spec.port": int64(9090)},
 		},
-		"of the container behind a Service that leads to the number": {appobject.Deployment, `{port: 8080, portName: "", expose: ClusterIP}`, map[string]any{}},
+		"container port that the Service targets by number": {appobject.Deployment, `{port: 8080, portName: "", expose: ClusterIP}`, map[string]any{}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			app := &v1alpha1.Application{}

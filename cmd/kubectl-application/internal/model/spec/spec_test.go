@@ -112,15 +112,15 @@ func TestEdits(t *testing.T) {
 				t.Fatal(err)
 			}
 			if value := wanted(t, set.Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
-				t.Errorf("of the edited Application, the operator wants %v", value)
+				t.Errorf("after setting the field, the desired value is %v", value)
 			}
 			drop, err := drop(before, field)
 			if (err != nil) != c.stays {
-				t.Fatalf("removed: %v", err)
+				t.Fatalf("removing the field returned %v", err)
 			}
 			if err == nil {
 				if value := wanted(t, drop.Edited, c.object, c.path); value != nil {
-					t.Errorf("of the edited Application, the operator still wants %v", value)
+					t.Errorf("after removing the field, the desired value is still %v", value)
 				}
 			}
 			if diff := cmp.Diff(application(t), before); diff != "" {
@@ -137,7 +137,7 @@ func TestNothingEmptyIsLeft(t *testing.T) {
 		t.Fatal(err)
 	}
 	if left, found, _ := unstructured.NestedFieldNoCopy(dropped.Edited.Object, "spec", "service"); found {
-		t.Errorf("left of spec.service: %v", left)
+		t.Errorf("spec.service still has %v", left)
 	}
 }
 

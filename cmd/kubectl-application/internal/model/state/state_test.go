@@ -66,8 +66,8 @@ func TestReadPods(t *testing.T) {
 		err     error
 		want    []string
 	}{
-		"all":                     {cluster: cluster, want: []string{"web-1-a"}},
-		"no right to ReplicaSets": {cluster: blind, err: forbidden, want: []string{"job-a", "other-1-a", "web-1-a"}},
+		"all permissions":                   {cluster: cluster, want: []string{"web-1-a"}},
+		"no permission to list ReplicaSets": {cluster: blind, err: forbidden, want: []string{"job-a", "other-1-a", "web-1-a"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &State{Deployment: &appsv1.Deployment{ObjectMeta: meta("web", "app"), Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}}}

@@ -141,7 +141,7 @@ func TestLiveImage(t *testing.T) {
 			s.Deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "envoy"}, {Name: "app", Image: live}}
 		}), nil)
 		if r.Images() != want {
-			t.Errorf("%s runs, and shown is %s", live, r.Images())
+			t.Errorf("with the live image %s, the report shows %s", live, r.Images())
 		}
 	}
 }
@@ -203,17 +203,17 @@ func TestInSync(t *testing.T) {
 		contested int
 		want      bool
 	}{
-		"in sync":                          {want: true},
-		"not":                              {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
-		"contested since the last report":  {contested: 1},
-		"left to others, as policy has it": {change: yields, contested: 1, want: true},
-		"left to nobody, who scaled to 0":  {change: func(s *state.State) { yields(s); stalls(s) }, contested: 1},
-		"the Deployment is as applied":     {change: instead(applied), want: true},
-		"a field was removed since":        {change: instead(unset)},
-		"a policy removes a field":         {change: func(s *state.State) { instead(unset)(s); mutated(s) }, want: true},
-		"the Deployment is gone":           {change: instead(nil)},
-		"the Deployment is another's":      {change: instead(foreign)},
-		"of an older spec":                 {change: func(s *state.State) { s.App.Generation++ }},
+		"in sync":                        {want: true},
+		"Synced is False":                {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
+		"conflict since the last report": {contested: 1},
+		"yielded conflict":               {change: yields, contested: 1, want: true},
+		"yielded conflict that stalls the Application":     {change: func(s *state.State) { yields(s); stalls(s) }, contested: 1},
+		"Deployment that matches the spec":                 {change: instead(applied), want: true},
+		"field removed since the last report":              {change: instead(unset)},
+		"field removed by a policy":                        {change: func(s *state.State) { instead(unset)(s); mutated(s) }, want: true},
+		"missing Deployment":                               {change: instead(nil)},
+		"Deployment that the Application does not control": {change: instead(foreign)},
+		"status of an older generation":                    {change: func(s *state.State) { s.App.Generation++ }},
 	} {
 		if got := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.contested)); got.InSync != tc.want || (got.Next == nil) != tc.want {
 			t.Errorf("%s: %t, next %v", name, got.InSync, got.Next)
@@ -268,12 +268,12 @@ func applied(t *testing.T, change func(container map[string]any)) *unstructured.
 func TestEvent(t *testing.T) {
 	about := corev1.ObjectReference{Kind: "Deployment", Name: "web"}
 	for name, event := range map[string]corev1.Event{
-		"an old one":     {InvolvedObject: about, LastTimestamp: metav1.Time{Time: statustest.Now}, Count: 3},
-		"a series":       {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now.Add(-time.Hour)}, Series: &corev1.EventSeries{Count: 3, LastObservedTime: metav1.MicroTime{Time: statustest.Now}}},
-		"one of its own": {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now}},
+		"Event with the legacy count": {InvolvedObject: about, LastTimestamp: metav1.Time{Time: statustest.Now}, Count: 3},
+		"Event with a series":         {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now.Add(-time.Hour)}, Series: &corev1.EventSeries{Count: 3, LastObservedTime: metav1.MicroTime{Time: statustest.Now}}},
+		"single Event":                {InvolvedObject: about, EventTime: metav1.MicroTime{Time: statustest.Now}},
 	} {
 		want := Event{Last: metav1.Time{Time: statustest.Now}, Object: "deployment/web", Count: 3}
-		if strings.HasPrefix(name, "one") {
+		if strings.HasPrefix(name, "single") {
 			want.Count = 1
 		}
 		if diff := cmp.Diff(want, newEvent(&event)); diff != "" {

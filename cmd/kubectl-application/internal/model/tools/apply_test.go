@@ -55,10 +55,10 @@ func TestFileManager(t *testing.T) {
 	}{
 		"the applier with more fields":     {managed: split, want: "flux"},
 		"the owner of a decisive field":    {managed: split, decisive: []fieldpath.Path{image}, want: "images"},
-		"the latest of equals":             {managed: managedfields.Entries{entry("kubectl", apply, image), later}, want: "argocd"},
+		"the latest of equal appliers":     {managed: managedfields.Entries{entry("kubectl", apply, image), later}, want: "argocd"},
 		"client-side apply before an edit": {managed: managedfields.Entries{entry("edit", update, image, port), entry("ci", update, replicas, LastAppliedPath)}, want: "ci"},
 		"a writer that does not apply":     {managed: managedfields.Entries{entry("helm", update, image)}, want: "helm"},
-		"never the plugin":                 {managed: managedfields.Entries{entry(kube.PluginManager, update, image)}},
+		"only the plugin":                  {managed: managedfields.Entries{entry(kube.PluginManager, update, image)}},
 	} {
 		if got, found := FileManager(c.managed, c.decisive...); got.Name != c.want || found != (c.want != "") {
 			t.Errorf("%s: got %q, %t; want %q", name, got.Name, found, c.want)

@@ -76,7 +76,7 @@ func (w *World) Reconcile(spec string) []ownership.Conflict {
 		w.t.Fatal(err)
 	}
 	if err := w.Server.ApplyObject(v1alpha1.FieldManager, intent.Object()); (err != nil) != (len(conflicts) > 0) {
-		w.t.Fatalf("foretold %v, answered %v", conflicts, err)
+		w.t.Fatalf("predicted the conflicts %v, but the server returned %v", conflicts, err)
 	}
 	return conflicts
 }
@@ -90,7 +90,7 @@ func (w *World) Settle(spec string) {
 			w.t.Fatal(err)
 		}
 		if len(plan.Conflicts) > 0 {
-			w.t.Fatalf("still contested: %v", plan.Conflicts)
+			w.t.Fatalf("conflicts remain: %v", plan.Conflicts)
 		}
 		if len(plan.Steps) == 0 {
 			return
@@ -101,7 +101,7 @@ func (w *World) Settle(spec string) {
 			}
 		}
 	}
-	w.t.Fatal("it does not come to rest")
+	w.t.Fatal("the plan still has steps after five rounds")
 }
 
 // Overwrite applies a partial Deployment as another manager, with force.
