@@ -2,7 +2,7 @@ package appobject
 
 import "testing"
 
-func TestObjectFlag(t *testing.T) {
+func TestSetAcceptsOnlyKnownObjects(t *testing.T) {
 	for _, name := range []string{"deployment", "service", "application", "status"} {
 		var object ID
 		if err := object.Set(name); err != nil || object.String() != name {

@@ -14,18 +14,18 @@ import (
 // Read reads one object of an Application. For Application and Status that is the Application as it was
 // given, so that all parts of an answer stem from one read. An optional child that is not in use, or whose kind the cluster lacks, is not
 // found.
-func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, which ID) (*unstructured.Unstructured, error) {
-	if !which.IsChild() {
+func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, object ID) (*unstructured.Unstructured, error) {
+	if !object.IsChild() {
 		return application, nil
 	}
 	app, err := kube.AsApplication(application)
 	if err != nil {
 		return nil, err
 	}
-	if which.Row().InUse(app) {
-		if live, err := c.Read(ctx, kube.Reference{Kind: which.GroupVersionKind(), Name: which.Name(app)}); !meta.IsNoMatchError(err) {
+	if object.Row().InUse(app) {
+		if live, err := c.Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.Name(app)}); !meta.IsNoMatchError(err) {
 			return live, err
 		}
 	}
-	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(which)}, which.Name(app))
+	return nil, apierrors.NewNotFound(schema.GroupResource{Resource: string(object)}, object.Name(app))
 }

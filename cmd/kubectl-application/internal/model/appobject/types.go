@@ -34,13 +34,13 @@ func SchemaOf(gvk schema.GroupVersionKind) *typed.TypedValue {
 
 func typesOf(gvk schema.GroupVersionKind) apimanagedfields.TypeConverter {
 	if gvk.Group == v1alpha1.GroupName || slices.ContainsFunc(desired.Table, func(c *desired.Child) bool { return c.Kind.GroupVersionKind == gvk }) {
-		return ourTypes()
+		return operatorTypes()
 	}
 	return allTypes()
 }
 
 // Schemas are asked for again and again. To build those of all kinds takes longer than most commands.
 var (
-	ourTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(kube.Scheme()) })
-	allTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(kube.Scheme()) })
+	operatorTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(kube.Scheme()) })
+	allTypes      = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(kube.Scheme()) })
 )

@@ -36,8 +36,8 @@ type Child struct {
 	Intent *ownership.Intent
 	// Live is the object of the child's name, whoever controls it, or nil if there is none.
 	Live *unstructured.Unstructured
-	// Try lets the API server check an apply of the operator's in a dry run. It is nil where it is not to be asked.
-	Try func(*unstructured.Unstructured) error
+	// DryRunApply lets the API server check an apply of the operator's in a dry run. It is nil where it is not to be asked.
+	DryRunApply func(*unstructured.Unstructured) error
 
 	// values reads those of the live object that it was made for.
 	values   func(fieldpath.Path) (any, bool)
@@ -67,31 +67,31 @@ func Wanted(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, 
 	if row := object.Row(); row.IsOptional() && !row.Wanted(app) {
 		return nil, nil
 	}
-	wanted, err := desired.Intents(appobject.TypesOf(object), app)
+	intents, err := desired.Intents(appobject.TypesOf(object), app)
 	if invalid := (*partial.InvalidError)(nil); errors.As(err, &invalid) {
 		return nil, fmt.Errorf("the spec of Application %s is invalid, and the operator applies nothing of it: %w", app.Name, err)
 	}
-	return wanted[object.GroupVersionKind().Kind], err
+	return intents[object.GroupVersionKind().Kind], err
 }
 
 // Plan plans how the operator would get the child to what is wanted, under the Application's conflict policy.
 func (c *Child) Plan() (*plan.Plan, error) {
-	planned, err := plan.For(appobject.TypesOf(c.Object), c.Intent, asObject(c.Migrated().Live), c.App.Spec.ConflictPolicy)
+	planned, err := plan.For(appobject.TypesOf(c.Object), c.Intent, asObject(c.WithoutScalerClaim().Live), c.App.Spec.ConflictPolicy)
 	if err != nil || c.Live == nil || len(planned.Steps) == 0 {
 		return planned, err // without an apply, none meets anything
 	}
-	if met := c.met(planned.Steps[len(planned.Steps)-1].Intent, planned.Conflicts); len(met) > 0 {
-		planned.Conflicts = withMet(planned.Conflicts, met)
-		if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(met, ownership.Conflict.IsFirm) {
+	if rejections := c.rejectedConflicts(planned.Steps[len(planned.Steps)-1].Intent, planned.Conflicts); len(rejections) > 0 {
+		planned.Conflicts = mergeConflicts(planned.Conflicts, rejections)
+		if c.App.Spec.ConflictPolicy != v1alpha1.ConflictYield || slices.ContainsFunc(rejections, ownership.Conflict.IsFirm) {
 			planned.Blocked, planned.Steps = true, nil
 		}
 	}
 	return planned, nil
 }
 
-// Migrated returns the child without the claim of a retired autoscaler, which the operator drops before it applies. Otherwise it returns
+// WithoutScalerClaim returns the child without the claim of a retired autoscaler, which the operator drops before it applies. Otherwise it returns
 // the child itself.
-func (c *Child) Migrated() *Child {
+func (c *Child) WithoutScalerClaim() *Child {
 	if c.Live != nil && desired.HasRetiredScaler(c.App) {
 		if entries, isClaimed := record.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
 			return c.WithRecord(entries)
@@ -110,8 +110,8 @@ func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 	return row.Observe(live, deployment)
 }
 
-// During returns the child with the interim state that the operator applies during the rollout of a Deployment.
-func (c *Child) During(deployment *appsv1.Deployment) *Child {
+// DuringRollout returns the child with the interim state that the operator applies during the rollout of a Deployment.
+func (c *Child) DuringRollout(deployment *appsv1.Deployment) *Child {
 	during := *c
 	if c.Object == appobject.Service {
 		if interim, err := reach.Bridge(appobject.TypesOf(c.Object), c.Intent, asObject(c.Live), deployment, nil); err == nil {
@@ -121,8 +121,10 @@ func (c *Child) During(deployment *appsv1.Deployment) *Child {
 	return &during
 }
 
-// Wants reports whether the Application wants a field, or anything in it.
-func (c *Child) Wants(path fieldpath.Path) bool { return managedfields.Holds(c.Intent.Fields(), path) }
+// IsDesired reports whether the Application wants a field, or anything in it.
+func (c *Child) IsDesired(path fieldpath.Path) bool {
+	return managedfields.Holds(c.Intent.Fields(), path)
+}
 
 // WithRecord returns the child as it would be with other managedFields.
 func (c *Child) WithRecord(entries []metav1.ManagedFieldsEntry) *Child {
@@ -180,7 +182,7 @@ func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
 	}
 	after, err := New(app, c.Object, c.Live)
 	if err == nil {
-		after.Try = c.Try
+		after.DryRunApply = c.DryRunApply
 	}
 	return after, err
 }
@@ -210,8 +212,8 @@ func (c *Child) LiveAt(path fieldpath.Path) any {
 
 // WantedAt is LiveAt for what the Application wants.
 func (c *Child) WantedAt(path fieldpath.Path) any {
-	if wanted, exists := c.Intent.Value(path); exists {
-		return wanted
+	if value, exists := c.Intent.Value(path); exists {
+		return value
 	}
 	return ownership.ValueAt(c.Intent.Object().Object, path)
 }

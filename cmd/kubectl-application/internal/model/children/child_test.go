@@ -15,26 +15,26 @@ import (
 func TestHindrance(t *testing.T) {
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "u-1"}, Spec: v1alpha1.ApplicationSpec{Image: "x"}}
 	ours := metav1.OwnerReference{APIVersion: v1alpha1.SchemeGroupVersion.String(), Kind: v1alpha1.Kind, Name: "web", UID: "u-1", Controller: new(true)}
-	earlier, theirs := ours, ours
+	earlier, foreign := ours, ours
 	earlier.UID = "u-0"
-	theirs.Kind, theirs.Name, theirs.UID = "Site", "shop", "u-2"
+	foreign.Kind, foreign.Name, foreign.UID = "Site", "shop", "u-2"
 
 	for name, tc := range map[string]struct {
 		owner    *metav1.OwnerReference
 		consents bool
 		selector map[string]any
-		going    bool
+		deleting bool
 		want     string
 	}{
 		"controlled by the Application":                   {owner: &ours},
-		"controlled by the Application and being deleted": {owner: &ours, going: true, want: "is being deleted"},
+		"controlled by the Application and being deleted": {owner: &ours, deleting: true, want: "is being deleted"},
 		"no controller":               {want: "exists already and does not belong to this Application, so it is not changed: delete it, annotate it with application.mycompany.io/adopt=web to have it adopted"},
 		"no controller, with consent": {consents: true},
 		"different selector": {selector: map[string]any{"app": "web"}, want: `exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. ` +
 			`It cannot be adopted: its selector is "app=web" where the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
 		"different selector, with consent":     {consents: true, selector: map[string]any{"app": "web"}, want: `has the annotation application.mycompany.io/adopt but cannot be adopted: its selector is "app=web"`},
-		"another controller":                   {owner: &theirs, want: "exists already and is controlled by Site shop, so it is not changed"},
-		"another controller, with consent":     {owner: &theirs, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
+		"another controller":                   {owner: &foreign, want: "exists already and is controlled by Site shop, so it is not changed"},
+		"another controller, with consent":     {owner: &foreign, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
 		"controlled by an earlier Application": {owner: &earlier, want: "belongs to an earlier Application of this name"},
 	} {
 		live := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}
@@ -51,7 +51,7 @@ func TestHindrance(t *testing.T) {
 		if tc.consents {
 			live.SetAnnotations(map[string]string{v1alpha1.AnnotationAdopt: "web"})
 		}
-		if tc.going {
+		if tc.deleting {
 			live.SetDeletionTimestamp(&metav1.Time{Time: time.Unix(1, 0)})
 		}
 		child, err := New(app, appobject.Deployment, live)

@@ -48,11 +48,11 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		root := slices.IndexFunc(leftoverRoots, func(root fieldpath.Path) bool { return len(path) > len(root) && Within(path, root) })
-		if root < 0 || c.Wants(path) || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path)) || desired.Rewriter(path) != "" {
+		if root < 0 || c.IsDesired(path) || record.IsDefault(path, ownership.ValueAt(c.Live.Object, path)) || desired.Rewriter(path) != "" {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1
-		for n < len(path) && (c.Wants(path[:n]) || path[n].Key != nil) { // a list is named by its items
+		for n < len(path) && (c.IsDesired(path[:n]) || path[n].Key != nil) { // a list is named by its items
 			n++
 		}
 		if !managedfields.Holds(inUse, path[:n]) {

@@ -26,8 +26,8 @@ func (s *Selection) Includes(object appobject.ID) bool {
 	return (s.Object == "" || s.Object == object) && (s.Fields == nil || len(s.Fields[object]) > 0)
 }
 
-// Contested returns the selected fields of a child that are contested, each with the selected owners.
-func (s *Selection) Contested(child *Child) ([]ownership.FieldConflict, error) {
+// Conflicts returns the selected fields of a child that are contested, each with the selected owners.
+func (s *Selection) Conflicts(child *Child) ([]ownership.FieldConflict, error) {
 	if child.Intent == nil || child.Live == nil || child.Hindrance() != "" || !s.Includes(child.Object) {
 		return nil, nil
 	}

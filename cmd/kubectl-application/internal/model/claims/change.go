@@ -95,16 +95,16 @@ func refuse(format string, args ...any) error {
 	return &RefusalError{Reason: fmt.Sprintf(format, args...)}
 }
 
-// begin starts a rewrite of managedFields. It fails unless the operator applies to the child.
-func begin(child *children.Child) (*ownership.Rewrite, error) {
+// beginRewrite starts a rewrite of managedFields. It fails unless the operator applies to the child.
+func beginRewrite(child *children.Child) (*ownership.Rewrite, error) {
 	switch {
 	case child.Intent == nil:
 		return nil, refuse("the Application has no %s", child.Object.GroupVersionKind().Kind)
 	case child.Live == nil:
 		return nil, refuse("there is no %s yet, so nobody owns a field of it", child.Reference())
 	}
-	if hindrance := child.Hindrance(); hindrance != "" {
-		return nil, refuse("%s %s", child.Reference(), hindrance)
+	if skipReason := child.Hindrance(); skipReason != "" {
+		return nil, refuse("%s %s", child.Reference(), skipReason)
 	}
 	rewrite, err := ownership.NewRewrite(child.Live)
 	if errors.Is(err, ownership.ErrNoRecord) {
@@ -118,8 +118,8 @@ func begin(child *children.Child) (*ownership.Rewrite, error) {
 	return rewrite, err
 }
 
-// end turns a rewrite into a change.
-func end(verb Verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
+// finishRewrite turns a rewrite into a change.
+func finishRewrite(verb Verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
 	change := &Change{Verb: verb, Child: child, Fields: fields, After: child}
 	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
 		return change, nil
@@ -137,7 +137,7 @@ func end(verb Verb, child *children.Child, rewrite *ownership.Rewrite, fields []
 }
 
 // field reads a path, and refuses one that nobody could own for itself.
-func field(child *children.Child, text string) (fieldpath.Path, error) {
+func parseField(child *children.Child, text string) (fieldpath.Path, error) {
 	path, err := appobject.ParsePath(child.Object, text)
 	if err != nil {
 		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s", err, words.DidYouMean(text, leaves(child.Intent.Fields())))
@@ -151,8 +151,8 @@ func field(child *children.Child, text string) (fieldpath.Path, error) {
 	return path, nil
 }
 
-// below returns the fields within a field, keys of list items left out.
-func below(fields *fieldpath.Set, parent fieldpath.Path) []string {
+// leavesBelow returns the fields within a field, keys of list items left out.
+func leavesBelow(fields *fieldpath.Set, parent fieldpath.Path) []string {
 	var within []string
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
 		if len(path) > len(parent) && path[:len(parent)].Equals(parent) && !ownership.IsKey(path) {
@@ -163,8 +163,8 @@ func below(fields *fieldpath.Set, parent fieldpath.Path) []string {
 	return within
 }
 
-// record returns the readable entries of a child's managedFields.
-func record(child *children.Child) managedfields.Entries {
+// entriesOf returns the readable entries of a child's managedFields.
+func entriesOf(child *children.Child) managedfields.Entries {
 	managed, _ := managedfields.Parse(child.Live.GetManagedFields())
 	return managed
 }

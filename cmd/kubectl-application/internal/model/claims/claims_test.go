@@ -57,7 +57,7 @@ func valueAndOwners(t *testing.T, w *childtest.World, path string) string {
 		t.Fatal(err)
 	}
 	var owners []managedfields.Manager
-	for _, owner := range record(child).Owners(parsed) {
+	for _, owner := range entriesOf(child).Owners(parsed) {
 		owners = append(owners, owner.Manager)
 	}
 	if len(owners) == 0 {
@@ -70,35 +70,35 @@ func TestTake(t *testing.T) {
 	t.Run("removes the other manager's claim on a conflicting field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", theirs)
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image}...)))
-		is(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"helm" (Apply)`)
-		is(t, "image after the take", valueAndOwners(t, w, image), "theirs: nobody")
-		is(t, "helm's other field", valueAndOwners(t, w, app+".imagePullPolicy"), `Always: "helm" (Apply)`)
-		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), `[.spec.replicas ("helm" by Apply)]`)
+		expectEqual(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"helm" (Apply)`)
+		expectEqual(t, "image after the take", valueAndOwners(t, w, image), "theirs: nobody")
+		expectEqual(t, "helm's other field", valueAndOwners(t, w, app+".imagePullPolicy"), `Always: "helm" (Apply)`)
+		expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), `[.spec.replicas ("helm" by Apply)]`)
 	})
 	t.Run("takes several fields from all their owners", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", theirs).Overwrite("gitops", theirs)
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{image, replicas}...)))
-		is(t, "managers that lose a claim", words.Managers(change.Fields[1].From), `"gitops" (Apply) and "helm" (Apply)`)
-		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
-		is(t, "image", valueAndOwners(t, w, image), `ours: "application-operator" (Apply)`)
-		is(t, "replicas", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+		expectEqual(t, "managers that lose a claim", words.Managers(change.Fields[1].From), `"gitops" (Apply) and "helm" (Apply)`)
+		expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		expectEqual(t, "image", valueAndOwners(t, w, image), `ours: "application-operator" (Apply)`)
+		expectEqual(t, "replicas", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
 	t.Run("gives a count of 0 to the operator, because an unowned 0 counts as scaled to zero", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 0}")
 		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "replicas after the take", valueAndOwners(t, w, replicas), `0: "application-operator" (Apply)`)
-		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
-		is(t, "replicas after the apply", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+		expectEqual(t, "replicas after the take", valueAndOwners(t, w, replicas), `0: "application-operator" (Apply)`)
+		expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		expectEqual(t, "replicas after the apply", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
 	t.Run("makes the operator the only owner of a shared field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
 		sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "replicas after the take", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
+		expectEqual(t, "replicas after the take", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply)`)
 	})
 	t.Run("takes a field from the Update entry of an older operator", func(t *testing.T) {
 		w := childtest.New(t).Update("application-operator", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(5) })
 		change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select([]string{replicas}...)))
-		is(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"application-operator" (Update)`)
+		expectEqual(t, "managers that lose a claim", words.Managers(change.Fields[0].From), `"application-operator" (Update)`)
 	})
 	t.Run("resolves the conflicts after managedFields were wiped", func(t *testing.T) {
 		for name, wipe := range map[string][]metav1.ManagedFieldsEntry{
@@ -131,8 +131,8 @@ func TestTake(t *testing.T) {
 	})
 }
 
-// TestPartial: fields of spec.deployment are taken and released like all others.
-func TestPartial(t *testing.T) {
+// TestTakeAndGiveFieldsOfPartialDeployment: fields of spec.deployment are taken and released like all others.
+func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 	const (
 		with    = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours, args: [ours]}]}}}}}"
 		without = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours}]}}}}}"
@@ -142,16 +142,16 @@ func TestPartial(t *testing.T) {
 	w.Reconcile(with)
 	w.Overwrite("injector", "spec: {template: {spec: {containers: [{name: proxy, image: theirs}]}}}")
 	sendTo(t, w)(Take(w.Child(with), childtest.Select([]string{proxy + ".image"}...)))
-	is(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
-	is(t, "image after the take", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
+	expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
+	expectEqual(t, "image after the take", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
 
 	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil || !strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
 		t.Errorf("give without a recipient: got %v", err)
 	}
 	sendTo(t, w)(Release(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
-	is(t, "args after the give", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
-	is(t, "conflicts", fmt.Sprint(w.Reconcile(without)), "[]")
-	is(t, "args after they left the spec", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
+	expectEqual(t, "args after the give", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
+	expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(without)), "[]")
+	expectEqual(t, "args after they left the spec", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
 
 	_, err := Take(w.Child(with), childtest.Select([]string{proxy + ".stdin"}...))
 	if err == nil || !strings.Contains(err.Error(), "set .spec.deployment"+proxy+".stdin of the Application first") {
@@ -159,8 +159,8 @@ func TestPartial(t *testing.T) {
 	}
 }
 
-// TestTakeOfWhatExcludes: the operator wants no value there, but the field has to go for another one.
-func TestTakeOfWhatExcludes(t *testing.T) {
+// TestTakeFieldThatExcludesDesiredField: the operator wants no value there, but the field has to go for another one.
+func TestTakeFieldThatExcludesDesiredField(t *testing.T) {
 	valueFrom := app + `.env[name="A"].valueFrom.configMapKeyRef`
 	for _, selection := range []*children.Selection{childtest.Select(valueFrom), childtest.Select(variable), {}, {Manager: "kubectl-edit"}} {
 		w := childtest.New(t).Update("kubectl-edit", func(d map[string]any) {
@@ -171,13 +171,13 @@ func TestTakeOfWhatExcludes(t *testing.T) {
 		})
 		sendTo(t, w)(Take(w.Child(ourSpec), selection))
 		w.Settle(ourSpec)
-		is(t, "the value", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply)`)
-		is(t, "the source", valueAndOwners(t, w, valueFrom), "<nil>: nobody")
+		expectEqual(t, "the value", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply)`)
+		expectEqual(t, "the source", valueAndOwners(t, w, valueFrom), "<nil>: nobody")
 	}
 }
 
-// TestTakeOfRenamedContainer: what keeps the old container has to go as a whole.
-func TestTakeOfRenamedContainer(t *testing.T) {
+// TestTakeRemovesRenamedContainer: what keeps the old container has to go as a whole.
+func TestTakeRemovesRenamedContainer(t *testing.T) {
 	const renamed = "{image: ours, containerName: web, conflictPolicy: Yield}"
 	w := childtest.New(t)
 	w.Reconcile("{image: ours}")
@@ -187,11 +187,11 @@ func TestTakeOfRenamedContainer(t *testing.T) {
 	}
 	sendTo(t, w)(Take(w.Child(renamed), &children.Selection{}))
 	w.Settle(renamed)
-	is(t, "the old container", valueAndOwners(t, w, app+".tty"), "<nil>: nobody")
+	expectEqual(t, "the old container", valueAndOwners(t, w, app+".tty"), "<nil>: nobody")
 }
 
-// TestP10TakeOfAWhole: a manager may own a map or a list as such, and not what is in it.
-func TestP10TakeOfAWhole(t *testing.T) {
+// TestTakeWholeMapOrList: a manager may own a map or a list as such, and not what is in it.
+func TestTakeWholeMapOrList(t *testing.T) {
 	for name, fields := range map[string]string{
 		"a list with keys": `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:env":{}}}}}}}`,
 		"a map":            `{"f:metadata":{"f:annotations":{}}}`,
@@ -213,54 +213,54 @@ func TestP10TakeOfAWhole(t *testing.T) {
 	}
 	w := childtest.New(t).Overwrite("helm", theirs)
 	change := sendTo(t, w)(Take(w.Child(ourSpec), childtest.Select(app)))
-	is(t, "first field taken from the container", words.Path(change.Fields[0].Path), app+".args")
-	is(t, "the image", valueAndOwners(t, w, image), "theirs: nobody")
-	is(t, "replicas", valueAndOwners(t, w, replicas), `7: "helm" (Apply)`)
+	expectEqual(t, "first field taken from the container", words.Path(change.Fields[0].Path), app+".args")
+	expectEqual(t, "the image", valueAndOwners(t, w, image), "theirs: nobody")
+	expectEqual(t, "replicas", valueAndOwners(t, w, replicas), `7: "helm" (Apply)`)
 }
 
-func TestRelease(t *testing.T) {
+func TestGive(t *testing.T) {
 	helm := &Recipient{Name: "helm"}
 	t.Run("shares a desired field, which stays with the recipient when it leaves the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		change := sendTo(t, w)(Release(w.Child(ourSpec), []string{variable}, helm))
-		is(t, "manager that gains a claim", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
-		is(t, "variable after the give", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
-		is(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
+		expectEqual(t, "manager that gains a claim", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
+		expectEqual(t, "variable after the give", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
+		expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
 		w.Reconcile("{image: ours}")
-		is(t, "variable after it left the spec", valueAndOwners(t, w, variable), `ours: "helm" (Apply)`)
-		is(t, "args after they left the spec", valueAndOwners(t, w, app+".args"), "<nil>: nobody")
+		expectEqual(t, "variable after it left the spec", valueAndOwners(t, w, variable), `ours: "helm" (Apply)`)
+		expectEqual(t, "args after they left the spec", valueAndOwners(t, w, app+".args"), "<nil>: nobody")
 	})
 	t.Run("adds the claim to the recipient's existing Update entry", func(t *testing.T) {
 		w := childtest.New(t).Update("autoscaler", func(d map[string]any) {
 			d["metadata"].(map[string]any)["annotations"] = map[string]any{"a": "b"}
 		})
 		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "autoscaler"}))
-		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
+		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
 	})
 	t.Run("creates an entry with the requested operation", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "x", Operation: metav1.ManagedFieldsOperationUpdate}))
-		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
+		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
 	})
 	t.Run("drops the operator's claim at once on a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas, variable}, nil))
-		is(t, "replicas", valueAndOwners(t, w, replicas), "3: nobody")
+		expectEqual(t, "replicas", valueAndOwners(t, w, replicas), "3: nobody")
 		w.Reconcile("{image: ours}")
-		is(t, "replicas after the apply", valueAndOwners(t, w, replicas), "3: nobody")
-		is(t, "variable after the apply", valueAndOwners(t, w, variable), "ours: nobody")
+		expectEqual(t, "replicas after the apply", valueAndOwners(t, w, replicas), "3: nobody")
+		expectEqual(t, "variable after the apply", valueAndOwners(t, w, variable), "ours: nobody")
 	})
 	t.Run("makes the recipient the only owner of a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
-		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
+		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
 	})
 	t.Run("gives away the replica count that the hand-over manager owns", func(t *testing.T) {
 		w := childtest.New(t)
 		w.Reconcile("{image: ours}")
 		w.Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
 		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
-		is(t, "replicas after the give", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
+		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
 	})
 	t.Run("changes nothing if the recipient already shares the field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
@@ -271,11 +271,11 @@ func TestRelease(t *testing.T) {
 	})
 }
 
-func TestRefusals(t *testing.T) {
+func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 	take := func(fields ...string) func(*children.Child) (*Change, error) {
 		return func(c *children.Child) (*Change, error) { return Take(c, childtest.Select(fields...)) }
 	}
-	release := func(to *Recipient, fields ...string) func(*children.Child) (*Change, error) {
+	give := func(to *Recipient, fields ...string) func(*children.Child) (*Change, error) {
 		return func(c *children.Child) (*Change, error) { return Release(c, fields, to) }
 	}
 	for name, tc := range map[string]struct {
@@ -295,11 +295,11 @@ func TestRefusals(t *testing.T) {
 		"take on an undesired child":           {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
 		"take on an uncontrolled child":        {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
 		"take on a terminating child":          {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Moment}) }, plan: take(replicas), want: "is being deleted"},
-		"give of replicas without --to":        {plan: release(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
-		"give of the image without --to":       {plan: release(nil, image), want: "since .spec.image cannot be removed from the Application"},
-		"give of args without --to":            {plan: release(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
+		"give of replicas without --to":        {plan: give(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
+		"give of the image without --to":       {plan: give(nil, image), want: "since .spec.image cannot be removed from the Application"},
+		"give of args without --to":            {plan: give(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
 		"give of a shared field without --to": {change: func(c *children.Child) {
-			shared := record(c)[0]
+			shared := entriesOf(c)[0]
 			entries := c.Live.GetManagedFields()
 			for i := range entries {
 				if entries[i].Manager == shared.Name {
@@ -308,15 +308,15 @@ func TestRefusals(t *testing.T) {
 					c.Live.SetManagedFields(append(entries, copied))
 				}
 			}
-		}, plan: release(nil, replicas), want: `remove .spec.replicas from the Application, and the operator lets go of it; the value stays, since "sharer" (Apply) owns it as well`},
-		"give of a label without --to":    {plan: release(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
-		"give of another manager's field": {plan: release(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
-		"give of an unowned field":        {plan: release(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
-		"give to the operator":            {plan: release(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
-		"give to an empty name":           {plan: release(&Recipient{}, replicas), want: `"" is not a valid manager name`},
-		"give to an overlong name":        {plan: release(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
-		"give to a name with two entries": {plan: release(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
-		"give to a name with a newline":   {plan: release(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
+		}, plan: give(nil, replicas), want: `remove .spec.replicas from the Application, and the operator lets go of it; the value stays, since "sharer" (Apply) owns it as well`},
+		"give of a label without --to":    {plan: give(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
+		"give of another manager's field": {plan: give(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
+		"give of an unowned field":        {plan: give(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
+		"give to the operator":            {plan: give(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
+		"give to an empty name":           {plan: give(&Recipient{}, replicas), want: `"" is not a valid manager name`},
+		"give to an overlong name":        {plan: give(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
+		"give to a name with two entries": {plan: give(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
+		"give to a name with a newline":   {plan: give(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t).Overwrite("helm", "spec: {template: {spec: {containers: [{name: app, imagePullPolicy: Always}]}}}").
@@ -370,7 +370,7 @@ func FuzzTransfer(f *testing.F) {
 		if _, err := managedfields.Parse(child.Live.GetManagedFields()); err != nil {
 			return // it has been made anew
 		}
-		before, after := record(child), record(taken.After)
+		before, after := entriesOf(child), entriesOf(taken.After)
 		for _, entry := range before {
 			lost := entry.Fields.Difference(after.Fields(entry.Manager))
 			lost.Iterate(func(p fieldpath.Path) {
@@ -382,9 +382,9 @@ func FuzzTransfer(f *testing.F) {
 	})
 }
 
-func is(t *testing.T, what, got, want string) {
+func expectEqual(t *testing.T, subject, got, want string) {
 	t.Helper()
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("%s differs (-want +got):\n%s", what, diff)
+		t.Errorf("%s differs (-want +got):\n%s", subject, diff)
 	}
 }

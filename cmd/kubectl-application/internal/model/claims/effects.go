@@ -26,13 +26,13 @@ func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 		if err != nil {
 			continue
 		}
-		was, wasErr := matching(child)
-		is, isErr := matching(after)
-		if wasErr != nil || isErr != nil {
+		matchingBefore, beforeErr := matching(child)
+		matchingAfter, afterErr := matching(after)
+		if beforeErr != nil || afterErr != nil {
 			continue
 		}
-		for _, entry := range record(child) {
-			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) && !entry.Fields.Intersection(is.Difference(was)).Empty() {
+		for _, entry := range entriesOf(child) {
+			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) && !entry.Fields.Intersection(matchingAfter.Difference(matchingBefore)).Empty() {
 				managers = append(managers, entry.Manager)
 			}
 		}
@@ -49,7 +49,7 @@ func (p *Plan) HoldsKeptValues() bool {
 }
 
 func hasKeptClaims(child *children.Child) bool {
-	return child.Live != nil && !record(child).Fields(operatorrecord.Kept).Empty()
+	return child.Live != nil && !entriesOf(child).Fields(operatorrecord.Kept).Empty()
 }
 
 // Remaining returns the fields of a change's child that still conflict after the whole plan, and whether they block its updates.
@@ -81,5 +81,5 @@ func (c *Change) Leftovers() []fieldpath.Path {
 			dropped.Insert(field.Path)
 		}
 	}
-	return c.After.PartsOf(dropped, record(c.After).AllFields())
+	return c.After.PartsOf(dropped, entriesOf(c.After).AllFields())
 }

@@ -23,7 +23,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	if err != nil {
 		return nil, err
 	}
-	ofStatus, err := contestedStatus(s, selection)
+	ofStatus, err := statusConflicts(s, selection)
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +36,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 
 // KeepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
 func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
-	kept, err := Keep(s, selection, spec.How{Unset: unset, Accepts: accepts(ctx, c, s.Application), Try: try(ctx, c)})
+	kept, err := Keep(s, selection, spec.How{Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c)})
 	if err != nil {
 		return nil, err
 	}
@@ -51,15 +51,15 @@ func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 	return slices.Concat(earlier, []*Change{kept}, claims), err
 }
 
-// accepts returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
+// dryRunEdit returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
 // invalid.
-func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
+func dryRunEdit(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-		answer, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
-		err := c.DryRunPatch(ctx, answer, patch, kube.PluginManager)
+		response, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
+		err := c.DryRunPatch(ctx, response, patch, kube.PluginManager)
 		switch {
 		case err == nil:
-			return answer, nil
+			return response, nil
 		case apierrors.IsInvalid(err), apierrors.IsBadRequest(err):
 			return nil, err
 		}
@@ -67,8 +67,8 @@ func accepts(ctx context.Context, c *kube.Client, application *unstructured.Unst
 	}
 }
 
-// try returns a func that lets the API server check an apply of the operator's in a dry run.
-func try(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
+// dryRunApply returns a func that lets the API server check an apply of the operator's in a dry run.
+func dryRunApply(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
 	return func(object *unstructured.Unstructured) error {
 		return c.DryRunApply(ctx, wire.NewConfiguration(object, object), operator.Name)
 	}

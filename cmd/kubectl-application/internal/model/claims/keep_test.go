@@ -14,9 +14,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestUnsetOfShared: what leaves the spec stays in the Deployment, or is refused.
-func TestUnsetOfShared(t *testing.T) {
-	const wanted = `{image: ours, replicas: 3, args: [ours], env: [{name: A, value: ours}], resources: {limits: {cpu: "1"}}}`
+// TestUnsetNeverLosesLiveValue: what leaves the spec stays in the Deployment, or is refused.
+func TestUnsetNeverLosesLiveValue(t *testing.T) {
+	const initial = `{image: ours, replicas: 3, args: [ours], env: [{name: A, value: ours}], resources: {limits: {cpu: "1"}}}`
 	for name, tc := range map[string]struct {
 		field string
 		owner string
@@ -31,7 +31,7 @@ func TestUnsetOfShared(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t)
-			w.Reconcile(wanted)
+			w.Reconcile(initial)
 			switch tc.owner {
 			case "":
 			case v1alpha1.FieldManager:
@@ -48,7 +48,7 @@ func TestUnsetOfShared(t *testing.T) {
 			default:
 				w.Overwrite("helm", tc.owner)
 			}
-			child := w.Child(wanted)
+			child := w.Child(initial)
 			content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(child.App)
 			if err != nil {
 				t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
 )
 
-// TestMet: a conflict that only an apply meets is one for as long as the report of it holds.
-func TestMet(t *testing.T) {
+// TestReportedConflictLastsWhileReportIsValid: a conflict that only an apply meets is one for as long as the report of it holds.
+func TestReportedConflictLastsWhileReportIsValid(t *testing.T) {
 	const limit, requests = app + ".resources.limits.memory", "{image: ours, replicas: 3, resources: {requests: {memory: 128Mi}}}"
 	for name, tc := range map[string]struct {
 		change func(*children.Child)
@@ -49,9 +49,9 @@ func TestMet(t *testing.T) {
 			}
 			taken, err := Take(child, &children.Selection{})
 			sendTo(t, w)(taken, err)
-			is(t, "the limit", valueAndOwners(t, w, limit), `64Mi: "application-operator" (Apply)`)
+			expectEqual(t, "the limit", valueAndOwners(t, w, limit), `64Mi: "application-operator" (Apply)`)
 			w.Reconcile(requests)
-			is(t, "the limit, once applied", valueAndOwners(t, w, limit), "<nil>: nobody")
+			expectEqual(t, "the limit, once applied", valueAndOwners(t, w, limit), "<nil>: nobody")
 		})
 	}
 }

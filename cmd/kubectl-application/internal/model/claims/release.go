@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// maxManager is the API server's limit on the name of a manager, in bytes.
-const maxManager = 128
+// maxManagerLength is the API server's limit on the name of a manager, in bytes.
+const maxManagerLength = 128
 
 // Recipient is who shall own what the operator releases.
 type Recipient struct {
@@ -51,11 +51,11 @@ func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (c
 //
 // The error is a *RefusalError if that cannot be or would make no sense.
 func Release(child *children.Child, fields []string, to *Recipient) (*Change, error) {
-	rewrite, err := begin(child)
+	rewrite, err := beginRewrite(child)
 	if err != nil {
 		return nil, err
 	}
-	managed := record(child)
+	managed := entriesOf(child)
 	owned := managed.Fields(operator).Union(managed.Fields(handover))
 	recipient, err := to.Manager(managed)
 	if err != nil {
@@ -63,35 +63,35 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 	}
 	var changes []FieldChange
 	for _, text := range fields {
-		path, err := field(child, text)
+		path, err := parseField(child, text)
 		if err != nil {
 			return nil, err
 		}
-		if within := below(owned, path); len(within) > 0 {
+		if within := leavesBelow(owned, path); len(within) > 0 {
 			return nil, refuse("%s is no single field: name one of %s", words.Path(path), strings.Join(within, ", "))
 		}
 		if !owned.Has(path) {
 			return nil, refuse("the operator does not own %s of %s, so there is nothing to release: %s", words.Path(path), child.Reference(), ownedBy(managed, path))
 		}
 		change := FieldChange{Path: path, Live: child.LiveAt(path), Wanted: child.WantedAt(path)}
-		wanted := child.Intent.Fields().Has(path)
+		isDesired := child.Intent.Fields().Has(path)
 		claim := claimOn(path, owned)
 		switch {
-		case wanted && recipient == nil:
-			return nil, refuse("the Application wants %s of %s, so the operator would own it again at once: %s", words.Path(path), child.Reference(), dropInstead(child, managed, path))
+		case isDesired && recipient == nil:
+			return nil, refuse("the Application wants %s of %s, so the operator would own it again at once: %s", words.Path(path), child.Reference(), adviceForDesiredField(child, managed, path))
 		case recipient != nil:
 			if !managed.Fields(*recipient).Has(path) {
 				change.To = recipient
 				rewrite.Add(claim, *recipient, child.Object.GroupVersionKind().GroupVersion().String(), now())
 			}
 		}
-		if !wanted {
+		if !isDesired {
 			// What the spec still wants of the list items around the field stays the operator's.
 			change.From = rewrite.Drop(claim.Difference(child.Intent.Fields()), IsOperator)
 		}
 		changes = append(changes, change)
 	}
-	return end(VerbRelease, child, rewrite, changes)
+	return finishRewrite(VerbRelease, child, rewrite, changes)
 }
 
 // claimOn returns what has to be owned for a field to stay: the field itself, and each list item around it with its keys,
@@ -119,8 +119,8 @@ func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manag
 		return nil, nil
 	}
 	switch {
-	case r.Name == "" || len(r.Name) > maxManager || strings.ContainsFunc(r.Name, func(c rune) bool { return !unicode.IsPrint(c) }):
-		return nil, refuse("%q is not a valid manager name: use printable text of 1 to %d bytes", r.Name, maxManager)
+	case r.Name == "" || len(r.Name) > maxManagerLength || strings.ContainsFunc(r.Name, func(c rune) bool { return !unicode.IsPrint(c) }):
+		return nil, refuse("%q is not a valid manager name: use printable text of 1 to %d bytes", r.Name, maxManagerLength)
 	case strings.HasPrefix(r.Name, operator.Name):
 		return nil, refuse("%q is the operator itself", r.Name)
 	}
@@ -161,8 +161,8 @@ func ownedBy(managed managedfields.Entries, path fieldpath.Path) string {
 	return "it belongs to " + words.Managers(owners)
 }
 
-// dropInstead says what to do about a field that the spec wants.
-func dropInstead(child *children.Child, managed managedfields.Entries, path fieldpath.Path) string {
+// adviceForDesiredField says what to do about a field that the spec wants.
+func adviceForDesiredField(child *children.Child, managed managedfields.Entries, path fieldpath.Path) string {
 	advice := "name who shall have it with --to"
 	source, exists := child.Source(path)
 	exists = exists && source.Held && source.Copied

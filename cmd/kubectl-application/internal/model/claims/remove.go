@@ -38,18 +38,18 @@ func TakeToRemove(s *state.State, selection *children.Selection) ([]*Change, err
 }
 
 func remove(child *children.Child, fields []string) (*Change, error) {
-	rewrite, err := begin(child)
+	rewrite, err := beginRewrite(child)
 	if err != nil {
 		return nil, err
 	}
-	managed := record(child)
+	managed := entriesOf(child)
 	var changes []FieldChange
 	for _, text := range fields {
-		path, err := field(child, text)
+		path, err := parseField(child, text)
 		switch {
 		case err != nil:
 			return nil, err
-		case child.Wants(path):
+		case child.IsDesired(path):
 			return nil, refuse("the spec of Application %s sets %s of %s: remove it from the spec instead", child.App.Name, words.Path(path), child.Reference())
 		case !slices.ContainsFunc(removable, func(root fieldpath.Path) bool { return len(path) > len(root) && children.Within(path, root) }):
 			return nil, refuse("%s of %s cannot be removed: name a field of its spec, a label or an annotation", words.Path(path), child.Reference())
@@ -61,5 +61,5 @@ func remove(child *children.Child, fields []string) (*Change, error) {
 		rewrite.Add(part, operator, child.Object.GroupVersionKind().GroupVersion().String(), now())
 		changes = append(changes, FieldChange{Path: path, From: from, To: &operator, Live: child.LiveAt(path)})
 	}
-	return end(VerbTake, child, rewrite, changes)
+	return finishRewrite(VerbTake, child, rewrite, changes)
 }

@@ -64,7 +64,7 @@ func otherManagers(s *state.State, conflicting []conflicts.Conflict) (names []st
 		if child.Live == nil {
 			continue
 		}
-		for _, entry := range record(child) {
+		for _, entry := range entriesOf(child) {
 			if isOther(entry.Manager) {
 				names = append(names, entry.Name)
 			}
@@ -84,16 +84,16 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 		if err != nil {
 			return err
 		}
-		if _, err := begin(child); err != nil {
+		if _, err := beginRewrite(child); err != nil {
 			return err
 		}
 		for _, text := range fields {
-			path, err := field(child, text)
+			path, err := parseField(child, text)
 			if err != nil {
 				return err
 			}
 			if child.LiveAt(path) == nil && child.WantedAt(path) == nil {
-				return refuse("%s has no field %s, and the Application wants none%s", child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(known(child))))
+				return refuse("%s has no field %s, and the Application wants none%s", child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
 			}
 		}
 	}
@@ -101,9 +101,9 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 }
 
 // known returns the fields that the Application wants or that somebody owns.
-func known(child *children.Child) *fieldpath.Set {
+func knownFields(child *children.Child) *fieldpath.Set {
 	fields := child.Intent.Fields()
-	for _, entry := range record(child) {
+	for _, entry := range entriesOf(child) {
 		fields = fields.Union(entry.Fields)
 	}
 	return fields
@@ -120,8 +120,8 @@ func leaves(fields *fieldpath.Set) []string {
 	return paths
 }
 
-// isNamed reports whether a field of the Application's own status is one of those named, or in it.
-func isNamed(selection *children.Selection, c *conflicts.Conflict) bool {
+// selectsStatusField reports whether a field of the Application's own status is one of those named, or in it.
+func selectsStatusField(selection *children.Selection, c *conflicts.Conflict) bool {
 	status := appobject.Status
 	return len(selection.Fields[status]) == 0 || slices.ContainsFunc(selection.Fields[status], func(text string) bool {
 		path, err := appobject.ParsePath(status, text)

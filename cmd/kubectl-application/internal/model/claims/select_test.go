@@ -44,7 +44,7 @@ func TestCheckManager(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := childtest.StateOf(t, childtest.New(t).Overwrite("helm", tc.helm).Child(ourSpec))
 			warning, err := CheckManager(s, &children.Selection{Manager: tc.manager})
-			is(t, "the warning", warning, tc.warning)
+			expectEqual(t, "the warning", warning, tc.warning)
 			if (err == nil) != (tc.err == "") || err != nil && err.Error() != tc.err {
 				t.Errorf("got the error %v, want %q", err, tc.err)
 			}

@@ -26,7 +26,7 @@ type claimMove struct {
 
 // plan returns the change for a child, or nil if there is no such claim.
 func (m *claimMove) plan(child *children.Child) (*Change, error) {
-	if !child.IsManaged() || len(record(child)) == 0 {
+	if !child.IsManaged() || len(entriesOf(child)) == 0 {
 		return nil, nil
 	}
 	target, err := child.Target()
@@ -43,7 +43,7 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	}
 	change := &Change{Verb: VerbTake, Child: child, ManagedFields: entries, After: child.WithRecord(entries), move: m}
 	fieldsOf(claims.AllFields()).Iterate(func(path fieldpath.Path) {
-		field := FieldChange{Path: path.Copy(), Beside: !child.Wants(path)}
+		field := FieldChange{Path: path.Copy(), Beside: !child.IsDesired(path)}
 		for _, claim := range claims {
 			if managedfields.Holds(claim.Fields, path) {
 				field.From = append(field.From, claim.Manager)

@@ -13,22 +13,22 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// contestedStatus returns the selected fields of the Application's own status that are contested.
-func contestedStatus(s *state.State, selection *children.Selection) ([]conflicts.Conflict, error) {
+// statusConflicts returns the selected fields of the Application's own status that are contested.
+func statusConflicts(s *state.State, selection *children.Selection) ([]conflicts.Conflict, error) {
 	if !selection.Includes(appobject.Status) {
 		return nil, nil
 	}
-	contested, err := conflicts.Of(s)
-	return slices.DeleteFunc(contested, func(c conflicts.Conflict) bool {
-		return c.Object != appobject.Status || !isNamed(selection, &c) ||
+	conflicting, err := conflicts.Of(s)
+	return slices.DeleteFunc(conflicting, func(c conflicts.Conflict) bool {
+		return c.Object != appobject.Status || !selectsStatusField(selection, &c) ||
 			selection.Manager != "" && selection.Manager != c.Owners[0].Manager
 	}), err
 }
 
 // takeStatus plans how others lose their claims on the Application's own status. It returns nil if none is selected.
 func takeStatus(s *state.State, selection *children.Selection) (*Change, error) {
-	contested, err := contestedStatus(s, selection)
-	if err != nil || len(contested) == 0 {
+	conflicting, err := statusConflicts(s, selection)
+	if err != nil || len(conflicting) == 0 {
 		return nil, err
 	}
 	rewrite, err := ownership.NewRewrite(s.Application)
@@ -36,10 +36,10 @@ func takeStatus(s *state.State, selection *children.Selection) (*Change, error) 
 		return nil, err
 	}
 	var changes []FieldChange
-	for i := range contested {
-		c := &contested[i]
+	for i := range conflicting {
+		c := &conflicting[i]
 		from := rewrite.Drop(fieldpath.NewSet(c.Path), func(m managedfields.Manager) bool { return m == c.Owners[0].Identity() })
 		changes = append(changes, FieldChange{Path: c.Path, From: from, Live: c.Live})
 	}
-	return end(VerbTake, &children.Child{Object: appobject.Status, App: s.App, Live: s.Application}, rewrite, changes)
+	return finishRewrite(VerbTake, &children.Child{Object: appobject.Status, App: s.App, Live: s.Application}, rewrite, changes)
 }

@@ -21,41 +21,41 @@ const maxRounds = 10
 // conflicting fields, and on named fields that they share. A former manager loses all its claims in the child's spec. The change has no
 // patch if there is nothing to take. A request that cannot be met returns a *RefusalError.
 func Take(child *children.Child, selection *children.Selection) (*Change, error) {
-	rewrite, err := begin(child)
+	rewrite, err := beginRewrite(child)
 	if err != nil {
 		return nil, err
 	}
-	t := &taking{child: child, rewrite: rewrite, manager: selection.Manager, dropped: fieldpath.NewSet()}
+	t := &taker{child: child, rewrite: rewrite, manager: selection.Manager, dropped: fieldpath.NewSet()}
 	for _, text := range selection.Fields[child.Object] {
-		path, err := field(child, text)
+		path, err := parseField(child, text)
 		if err != nil {
 			return nil, err
 		}
-		t.shared(path)
+		t.takeDesired(path)
 	}
 	if selection.Former {
-		t.shared(nil)
+		t.takeDesired(nil)
 		t.changes = slices.DeleteFunc(t.changes, func(c FieldChange) bool { return len(c.From) == 0 })
 	}
-	if err := t.settle(selection); err != nil {
+	if err := t.takeConflicts(selection); err != nil {
 		return nil, err
 	}
 	if selection.Former {
-		t.rest()
-		if err := t.settle(selection); err != nil {
+		t.takeRemaining()
+		if err := t.takeConflicts(selection); err != nil {
 			return nil, err
 		}
 	}
 	for _, text := range selection.Fields[child.Object] {
-		if err := t.unwanted(text); err != nil {
+		if err := t.checkTaken(text); err != nil {
 			return nil, err
 		}
 	}
-	return end(VerbTake, child, rewrite, t.changes)
+	return finishRewrite(VerbTake, child, rewrite, t.changes)
 }
 
-// taking is the state of one Take.
-type taking struct {
+// taker is the state of one Take.
+type taker struct {
 	child   *children.Child
 	rewrite *ownership.Rewrite
 	// manager is the name of the only one to take from, if it is not empty.
@@ -64,20 +64,20 @@ type taking struct {
 	dropped *fieldpath.Set
 }
 
-// settle takes the selected conflicting fields, and those that conflict as a result.
-func (t *taking) settle(selection *children.Selection) error {
+// takeConflicts takes the selected conflicting fields, and those that conflict as a result.
+func (t *taker) takeConflicts(selection *children.Selection) error {
 	selected := *selection
 	selected.Fields = maps.Clone(selection.Fields)
 	for range maxRounds {
-		now, err := t.after()
+		current, err := t.after()
 		if err != nil {
 			return err
 		}
-		contested, err := selected.Contested(now)
-		if err != nil || len(contested) == 0 {
+		conflicting, err := selected.Conflicts(current)
+		if err != nil || len(conflicting) == 0 {
 			return err
 		}
-		for _, field := range contested {
+		for _, field := range conflicting {
 			t.take(field)
 			if against := field.Conflicts[0].Against; against != "" && selected.Fields != nil {
 				// What is left of it excludes the same field.
@@ -90,7 +90,7 @@ func (t *taking) settle(selection *children.Selection) error {
 
 // after returns the child as it is once the others have lost their claims so far. The API server takes an object without any
 // owner for one whose owners are lost, so the last claim goes to the operator.
-func (t *taking) after() (*children.Child, error) {
+func (t *taker) after() (*children.Child, error) {
 	entries, err := t.rewrite.Entries()
 	if err == nil && len(entries) == 0 {
 		t.rewrite.Add(t.dropped, operator, t.version(), now())
@@ -99,10 +99,10 @@ func (t *taking) after() (*children.Child, error) {
 	return t.child.WithRecord(entries), err
 }
 
-func (t *taking) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
+func (t *taker) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
 
-// shared takes the desired fields at or below a path, whatever their values.
-func (t *taking) shared(path fieldpath.Path) {
+// takeDesired takes the desired fields at or below a path, whatever their values.
+func (t *taker) takeDesired(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
 		if children.Within(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
 			t.drop(leaf.Copy(), t.isSelected)
@@ -110,14 +110,14 @@ func (t *taking) shared(path fieldpath.Path) {
 	})
 }
 
-func (t *taking) isSelected(m managedfields.Manager) bool {
+func (t *taker) isSelected(m managedfields.Manager) bool {
 	return isOther(m) && (t.manager == "" || m.Name == t.manager)
 }
 
-// rest takes the manager's other fields in the child's spec. A manager that updates an object also owns its defaults and list keys, which
+// takeRemaining takes the manager's other fields in the child's spec. A manager that updates an object also owns its defaults and list keys, which
 // would keep a part of a container or probe alive after it has left the Application.
-func (t *taking) rest() {
-	former := record(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
+func (t *taker) takeRemaining() {
+	former := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
 	owned := former.AllFields()
 	owned = owned.Difference(owned.RecursiveDifference(fieldpath.NewSet(fieldpath.MakePathOrDie("spec"))))
 	t.rewrite.Drop(owned, t.isSelected)
@@ -153,7 +153,7 @@ func (t *taking) rest() {
 }
 
 // take takes a contested field from those owners that are selected.
-func (t *taking) take(field ownership.FieldConflict) {
+func (t *taker) take(field ownership.FieldConflict) {
 	first := field.Conflicts[0]
 	from := func(m managedfields.Manager) bool {
 		return slices.ContainsFunc(field.Conflicts, func(c ownership.Conflict) bool { return c.Owner() == m })
@@ -164,17 +164,17 @@ func (t *taking) take(field ownership.FieldConflict) {
 		// Whoever scales to zero leaves no claim that could be taken. With one of its own the operator goes on.
 		t.rewrite.Add(fieldpath.NewSet(first.Path), operator, t.version(), now())
 		t.note(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
-	case first.Against == "" && !t.child.Wants(first.Path):
-		t.give(first.Path, from)
+	case first.Against == "" && !t.child.IsDesired(first.Path):
+		t.claimForRemoval(first.Path, from)
 	}
 }
 
-// give makes the operator the owner of a field to remove, because an apply removes only its manager's fields. It gives a whole list item
+// claimForRemoval makes the operator the owner of a field to remove, because an apply removes only its manager's fields. It gives a whole list item
 // if the other managers would keep only its keys.
-func (t *taking) give(path fieldpath.Path, from func(managedfields.Manager) bool) {
-	owned := record(t.child).Filter(func(e managedfields.Entry) bool { return from(e.Manager) }).AllFields()
+func (t *taker) claimForRemoval(path fieldpath.Path, from func(managedfields.Manager) bool) {
+	owned := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return from(e.Manager) }).AllFields()
 	part := path
-	for n := len(path) - 1; n > 0 && !t.child.Wants(path[:n]); n-- {
+	for n := len(path) - 1; n > 0 && !t.child.IsDesired(path[:n]); n-- {
 		if path[n-1].Key == nil {
 			continue
 		}
@@ -190,13 +190,13 @@ func (t *taking) give(path fieldpath.Path, from func(managedfields.Manager) bool
 	t.rewrite.Add(given, operator, t.version(), now())
 }
 
-func (t *taking) drop(path fieldpath.Path, from func(managedfields.Manager) bool) {
+func (t *taker) drop(path fieldpath.Path, from func(managedfields.Manager) bool) {
 	t.dropped.Insert(path)
 	t.note(path, t.rewrite.Drop(fieldpath.NewSet(path), from))
 }
 
 // note adds a change of a field, or managers to one that is there.
-func (t *taking) note(path fieldpath.Path, from []managedfields.Manager) {
+func (t *taker) note(path fieldpath.Path, from []managedfields.Manager) {
 	at := slices.IndexFunc(t.changes, func(c FieldChange) bool { return c.Path.Equals(path) })
 	if at < 0 {
 		at = len(t.changes)
@@ -209,21 +209,21 @@ func (t *taking) note(path fieldpath.Path, from []managedfields.Manager) {
 	}
 }
 
-// unwanted rejects a field that is neither in the spec nor in conflict with it.
-func (t *taking) unwanted(text string) error {
-	path, err := field(t.child, text)
+// checkTaken rejects a field that is neither in the spec nor in conflict with it.
+func (t *taker) checkTaken(text string) error {
+	path, err := parseField(t.child, text)
 	if err != nil {
 		return err
 	}
 	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return children.Within(c.Path, path) }) {
 		return nil
 	}
-	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), wantFirst(t.child, path),
+	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), adviceForUnsetField(t.child, path),
 		words.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
 }
 
-// wantFirst says how the operator comes to want a field.
-func wantFirst(child *children.Child, path fieldpath.Path) string {
+// adviceForUnsetField says how the operator comes to want a field.
+func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 	source, exists := child.Source(path)
 	if !exists {
 		return "no field of the Application's spec is about it, and it stays with those who own it"
@@ -239,11 +239,11 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 		if err != nil {
 			return nil, err
 		}
-		contested, err := selection.Contested(child)
+		conflicting, err := selection.Conflicts(child)
 		switch {
 		case err != nil:
 			return nil, fmt.Errorf("%s: %w", child.Reference(), err)
-		case !selection.Includes(object), len(contested) == 0 && selection.Fields == nil && !isFormer(child, selection):
+		case !selection.Includes(object), len(conflicting) == 0 && selection.Fields == nil && !isFormer(child, selection):
 			continue
 		}
 		change, err := Take(child, selection)
@@ -262,5 +262,5 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 // isFormer reports whether a child has a former owner from whom all is to be taken.
 func isFormer(child *children.Child, selection *children.Selection) bool {
 	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
-		slices.ContainsFunc(record(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
+		slices.ContainsFunc(entriesOf(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }

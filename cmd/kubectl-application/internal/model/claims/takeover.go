@@ -27,7 +27,7 @@ type Takeover struct {
 // PlanTakeover plans a Takeover from all managers except the operator and the spared ones. Defaulted is the desired object with the API
 // server's defaults.
 func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, spare func(managedfields.Manager) bool) *Takeover {
-	managed := record(child)
+	managed := entriesOf(child)
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
 	for _, entry := range managed {
 		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" {
@@ -46,7 +46,7 @@ func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, s
 
 // ManagedFields returns the entries of the child after the takeover.
 func (t *Takeover) ManagedFields() ([]metav1.ManagedFieldsEntry, error) {
-	rewrite, err := begin(t.child)
+	rewrite, err := beginRewrite(t.child)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,7 @@ type Transfer struct {
 // PlanTransfer moves the fields of all entries of a manager, or those within the given paths, to an Apply entry. The status stays with its
 // writer, because an apply of the object cannot own it.
 func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*Transfer, error) {
-	managed, rewrite, err := recordOf(c, live)
+	managed, rewrite, err := ownersOf(c, live)
 	if err != nil {
 		return nil, err
 	}
@@ -80,8 +80,8 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 
 var statusField = fieldpath.FieldNameElement("status")
 
-// recordOf returns the entries that an apply meets. Without managedFields, the API server gives all fields to before-first-apply.
-func recordOf(c *kube.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
+// ownersOf returns the entries that an apply meets. Without managedFields, the API server gives all fields to before-first-apply.
+func ownersOf(c *kube.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if !errors.Is(err, ownership.ErrNoRecord) {
 		return managedfields.Recorded(live), rewrite, err

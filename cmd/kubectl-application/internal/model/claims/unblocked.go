@@ -55,7 +55,7 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 		return Unblocked{}
 	}
 	unblocked := Unblocked{Child: child}
-	fieldsOf(plan.Difference.Changed.Union(dropped(child, plan.Difference.Extra))).Iterate(func(path fieldpath.Path) {
+	fieldsOf(plan.Difference.Changed.Union(removedFields(child, plan.Difference.Extra))).Iterate(func(path fieldpath.Path) {
 		if !settled.Has(path) {
 			unblocked.Fields = append(unblocked.Fields, path.Copy())
 		}
@@ -63,9 +63,9 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 	return unblocked
 }
 
-// dropped returns those of the fields that nobody has once the operator gives them up. The count of replicas is handed over.
-func dropped(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
-	lost, managed := fieldpath.NewSet(), record(child)
+// removedFields returns those of the fields that nobody has once the operator gives them up. The count of replicas is handed over.
+func removedFields(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
+	lost, managed := fieldpath.NewSet(), entriesOf(child)
 	extra.Leaves().Iterate(func(path fieldpath.Path) {
 		isShared := slices.ContainsFunc(managed.Owners(path), func(owner managedfields.Entry) bool { return isOther(owner.Manager) })
 		if !isShared && !path.Equals(fieldpath.MakePathOrDie("spec", "replicas")) {

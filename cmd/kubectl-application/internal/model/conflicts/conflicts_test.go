@@ -58,8 +58,8 @@ func TestWaysToEndAConflict(t *testing.T) {
 	}
 }
 
-// TestReportedSince: a write through scale has no time, but the operator's report does.
-func TestReportedSince(t *testing.T) {
+// TestSinceFallsBackToSyncedCondition: a write through scale has no time, but the operator's report does.
+func TestSinceFallsBackToSyncedCondition(t *testing.T) {
 	reported := v1alpha1.FieldConflict{
 		Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate,
 		Subresource: "scale", APIVersion: "apps/v1",
@@ -91,7 +91,7 @@ func TestReportedSince(t *testing.T) {
 	}
 }
 
-func TestNothingOfOthers(t *testing.T) {
+func TestUnmanagedChildHasNoConflicts(t *testing.T) {
 	for name, change := range map[string]func(*children.Child){
 		"not controlled by the Application": func(c *children.Child) { c.Live.SetOwnerReferences(nil) },
 		"not desired":                       func(c *children.Child) { c.Intent = nil },

@@ -57,8 +57,8 @@ type Conflict struct {
 	isRepeated bool
 }
 
-// isRefused reports whether the API server refuses a wanted field beside this one. Which one that is, only the operator's message says.
-func (c *Conflict) isRefused() bool {
+// isRejection reports whether the API server refuses a wanted field beside this one. Which one that is, only the operator's message says.
+func (c *Conflict) isRejection() bool {
 	return c.Object.IsChild() && c.Excludes == "" && c.Wanted == nil && c.Live != nil
 }
 
@@ -81,15 +81,15 @@ func Of(s *state.State) ([]Conflict, error) {
 	}
 	var found []Conflict
 	for _, child := range s.Children {
-		contested, err := (&children.Selection{}).Contested(child)
+		conflicting, err := (&children.Selection{}).Conflicts(child)
 		if err != nil {
 			return nil, fmt.Errorf("%s in namespace %s: %w", child.Reference(), s.App.Namespace, err)
 		}
 		var managed managedfields.Entries
-		if len(contested) > 0 {
+		if len(conflicting) > 0 {
 			managed, _ = managedfields.Parse(child.Live.GetManagedFields()) // what cannot be read has no time either
 		}
-		for _, field := range contested {
+		for _, field := range conflicting {
 			found = append(found, describe(child, managed, field))
 		}
 	}

@@ -24,12 +24,12 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 	}
 	all.forces = tools.ByManager(manager).Forces
 	var owners []string
-	fields, wanted, conflicts := map[string][]string{}, f.Intent.Object().Object, ownership.GroupByField(f.Conflicts)
+	fields, applied, conflicts := map[string][]string{}, f.Intent.Object().Object, ownership.GroupByField(f.Conflicts)
 	for n, field := range slices.Concat(conflicts, ownership.GroupByField(f.Leftovers)) {
 		path := field.Conflicts[0].Path
 		conflict := Conflict{
 			Namespace: f.Live.GetNamespace(), APIVersion: f.Live.GetAPIVersion(), Kind: f.Live.GetKind(), Name: f.Live.GetName(), Field: field.Field, Path: path,
-			Wanted: ownership.ValueAt(wanted, path), Live: ownership.ValueAt(f.Live.Object, path), Leftover: n >= len(conflicts), Estimate: f.Estimate,
+			Wanted: ownership.ValueAt(applied, path), Live: ownership.ValueAt(f.Live.Object, path), Leftover: n >= len(conflicts), Estimate: f.Estimate,
 		}
 		resolution := Resolution{Outcome: GetWanted, Description: fmt.Sprintf("Transfer the field to %q, whose next apply then decides its value", manager)}
 		for _, owner := range field.Conflicts {

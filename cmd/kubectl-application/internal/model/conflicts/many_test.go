@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestKeepMany: however many fields are contested, the API server is asked once, and a few times more where it refuses one of them.
-func TestKeepMany(t *testing.T) {
+// TestKeepOfManyFieldsNeedsFewDryRuns: however many fields are contested, the API server is asked once, and a few times more where it refuses one of them.
+func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
 	const n = 32
 	variables := func(value string) string {
 		all := make([]string, 0, n)
@@ -28,21 +28,21 @@ func TestKeepMany(t *testing.T) {
 		conflictstest.Forced(t, server, "helm", "spec: {template: {spec: {containers: [{name: app, "+variables("theirs")+"}]}}}")
 	}}
 	child := conflictstest.Child(t, "", s)
-	for refused, tc := range map[string]struct{ asked, left int }{
-		"nothing":        {asked: 1},
-		"value:theirs20": {asked: 12}, // the variable leaves the spec
-		"web":            {asked: 100, left: n},
+	for rejected, tc := range map[string]struct{ dryRuns, left int }{
+		"nothing":        {dryRuns: 1},
+		"value:theirs20": {dryRuns: 12}, // the variable leaves the spec
+		"web":            {dryRuns: 100, left: n},
 	} {
-		asked := 0
-		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{}, spec.How{Accepts: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-			asked++
-			if strings.Contains(fmt.Sprint(edited.Object), refused) {
+		dryRuns := 0
+		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{}, spec.How{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+			dryRuns++
+			if strings.Contains(fmt.Sprint(edited.Object), rejected) {
 				return nil, errors.New("rejected")
 			}
 			return edited, nil
 		}})
-		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || asked > tc.asked {
-			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", refused, err, asked, len(kept.Steps), kept.Left)
+		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || dryRuns > tc.dryRuns {
+			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", rejected, err, dryRuns, len(kept.Steps), kept.Left)
 		}
 	}
 }

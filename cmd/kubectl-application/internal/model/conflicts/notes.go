@@ -37,7 +37,7 @@ func (c Contested) Notes() []string {
 		if conflict.Excludes != "" {
 			notes = append(notes, fmt.Sprintf("%s excludes the desired %s", conflict.Field, conflict.Excludes))
 		}
-		if conflict.isRefused() {
+		if conflict.isRejection() {
 			notes = append(notes, conflict.Field+" excludes another desired field: \"kubectl application status\" says which")
 		}
 		for _, owner := range conflict.Owners {

@@ -41,21 +41,21 @@ func Settle(target shell.Target, s *state.State) (Contested, error) {
 	if err != nil || len(conflicts) == 0 {
 		return Contested{}, err
 	}
-	ways, err := newWays(s)
+	r, err := newRemedies(s)
 	if err != nil {
 		return Contested{}, err
 	}
-	ways.resolve(target, conflicts)
-	return Contested{Conflicts: conflicts, Commands: ways.commands(target, s.App.Name, conflicts)}, nil
+	r.resolve(target, conflicts)
+	return Contested{Conflicts: conflicts, Commands: r.commands(target, s.App.Name, conflicts)}, nil
 }
 
-// ways are the ways to end all conflicts of an Application at once.
-type ways struct {
+// remedies are the ways to end all conflicts of an Application at once.
+type remedies struct {
 	// left and leftUnset are the fields that no change of the spec settles, by wanting the live value or nothing.
 	left, leftUnset []spec.Left
 }
 
-func newWays(s *state.State) (*ways, error) {
+func newRemedies(s *state.State) (*remedies, error) {
 	kept, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.How{})
 	if err != nil {
 		return nil, err
@@ -64,27 +64,27 @@ func newWays(s *state.State) (*ways, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &ways{left: kept.Left, leftUnset: unset.Left}, nil
+	return &remedies{left: kept.Left, leftUnset: unset.Left}, nil
 }
 
 // resolve fills in how each conflict of an Application can be ended.
-func (w *ways) resolve(target shell.Target, conflicts []Conflict) {
+func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 	for i := range conflicts {
 		c := &conflicts[i]
 		add := func(outcome Outcome, description string, verb ...string) {
 			args := append([]string{"application", verb[0], c.Application, "--object=" + string(c.Object), "--field=" + c.Field}, verb[1:]...)
 			c.Resolutions = append(c.Resolutions, Resolution{Outcome: outcome, Description: description, Commands: []string{target.Kubectl(args...)}})
 		}
-		if is := (spec.Left{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
-			if !slices.Contains(w.left, is) && !c.isRepeated {
+		if field := (spec.Left{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
+			if !slices.Contains(r.left, field) && !c.isRepeated {
 				add(KeepLive, "Set the spec to the live value", "keep")
 			}
-			if !slices.Contains(w.leftUnset, is) {
+			if !slices.Contains(r.leftUnset, field) {
 				add(KeepLive, "Remove the field from the spec and leave it to "+c.owners(), "keep", "--unset")
 			}
 		}
 		effect := "applies its value and owns it alone"
-		if c.isRefused() {
+		if c.isRejection() {
 			effect = "removes it"
 		}
 		add(GetWanted, "Take the field from "+c.owners()+": the operator "+effect, "take")
@@ -154,7 +154,7 @@ func RemoveCommand(target shell.Target, child *children.Child, parts []fieldpath
 }
 
 // commands are those that end all conflicts of an Application, each with a title.
-func (w *ways) commands(target shell.Target, name string, conflicts []Conflict) [][2]string {
+func (r *remedies) commands(target shell.Target, name string, conflicts []Conflict) [][2]string {
 	command := func(args ...string) string {
 		return target.Kubectl(append([]string{"application"}, args...)...)
 	}
@@ -165,10 +165,10 @@ func (w *ways) commands(target shell.Target, name string, conflicts []Conflict) 
 		}
 	}
 	var all [][2]string
-	if ofChildren > len(w.left) {
+	if ofChildren > len(r.left) {
 		title := "To keep the live values"
-		if len(w.left) > 0 {
-			title += " (but for " + fieldsOf(w.left) + ", which the spec cannot follow)"
+		if len(r.left) > 0 {
+			title += " (but for " + fieldsOf(r.left) + ", which the spec cannot follow)"
 		}
 		all = append(all, [2]string{title, command("keep", name, "--all")})
 	}
@@ -184,14 +184,14 @@ func (w *ways) commands(target shell.Target, name string, conflicts []Conflict) 
 
 func fieldsOf(left []spec.Left) string {
 	fields := make([]string, 0, len(left))
-	for _, l := range left[:min(len(left), maxNamed)] {
+	for _, l := range left[:min(len(left), maxFieldsInTitle)] {
 		fields = append(fields, l.Field)
 	}
-	if more := len(left) - maxNamed; more > 0 {
+	if more := len(left) - maxFieldsInTitle; more > 0 {
 		fields = append(fields, fmt.Sprintf("%d more", more))
 	}
 	return strings.Join(fields, " and ")
 }
 
-// maxNamed is how many fields a title names.
-const maxNamed = 3
+// maxFieldsInTitle is how many fields a title names.
+const maxFieldsInTitle = 3

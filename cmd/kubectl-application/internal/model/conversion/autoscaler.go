@@ -20,9 +20,9 @@ func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstruct
 	if !isScaled {
 		return deployment, false
 	}
-	rest := deployment.DeepCopy()
-	unstructured.RemoveNestedField(rest.Object, "spec", "replicas")
-	return rest, true
+	remainder := deployment.DeepCopy()
+	unstructured.RemoveNestedField(remainder.Object, "spec", "replicas")
+	return remainder, true
 }
 
 func scales(autoscaler, deployment *unstructured.Unstructured) bool {

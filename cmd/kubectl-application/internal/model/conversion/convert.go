@@ -75,7 +75,7 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 	if c.deployment, err = c.target(desired.DeploymentKind, deployment); err != nil {
 		return nil, err
 	}
-	if service != nil && c.fits(service) {
+	if service != nil && c.canInclude(service) {
 		if c.service, err = c.target(desired.ServiceKind, service); err != nil {
 			return nil, err
 		}
@@ -133,11 +133,11 @@ func (c *converter) complete(app *v1alpha1.Application) error {
 		return err
 	}
 	for _, ordered := range []bool{false, true} {
-		if app.Spec.Deployment, err = c.rest(c.deployment, deployment, ordered); err != nil {
+		if app.Spec.Deployment, err = c.remainder(c.deployment, deployment, ordered); err != nil {
 			return err
 		}
 		if c.service != nil {
-			if app.Spec.Service, err = c.rest(c.service, desired.Service(app), ordered); err != nil {
+			if app.Spec.Service, err = c.remainder(c.service, desired.Service(app), ordered); err != nil {
 				return err
 			}
 		}
@@ -150,12 +150,12 @@ func (c *converter) complete(app *v1alpha1.Application) error {
 
 // check reports what the operator would not make of the Application as the objects are.
 func (c *converter) check(app *v1alpha1.Application) error {
-	made, err := desired.ForApplication(c.types, app)
+	built, err := desired.ForApplication(c.types, app)
 	if err != nil {
 		return err
 	}
-	if err := c.same(c.deployment, made.Deployment); err != nil || c.service == nil {
+	if err := c.checkEqual(c.deployment, built.Deployment); err != nil || c.service == nil {
 		return err
 	}
-	return c.same(c.service, made.Service)
+	return c.checkEqual(c.service, built.Service)
 }

@@ -22,8 +22,8 @@ import (
 
 var types = appobject.TypesOf(appobject.Deployment)
 
-// TestManifests: of each Application that is made of a manifest, the operator makes what the manifest says, to the last value.
-func TestManifests(t *testing.T) {
+// TestConvertedApplicationReproducesManifest: of each Application that is made of a manifest, the operator makes what the manifest says, to the last value.
+func TestConvertedApplicationReproducesManifest(t *testing.T) {
 	all := manifests.All()
 	if len(all) < 20 {
 		t.Errorf("only %d manifests", len(all))
@@ -58,14 +58,14 @@ func TestManifests(t *testing.T) {
 				if intent == nil {
 					continue
 				}
-				made := intent.Object()
-				compare(t, "spec", expected.manifest.Object["spec"], made.Object["spec"])
+				built := intent.Object()
+				compare(t, "spec", expected.manifest.Object["spec"], built.Object["spec"])
 				for _, field := range []string{"labels", "annotations"} {
-					is, _, _ := unstructured.NestedMap(made.Object, "metadata", field)
-					wanted, _, _ := unstructured.NestedMap(expected.manifest.Object, "metadata", field)
-					for key, value := range wanted {
-						if is[key] != value && !tools.IsMark(key, fmt.Sprint(value)) {
-							t.Errorf("%s: %s %s is %v, want %v", expected.object, field, key, is[key], value)
+					got, _, _ := unstructured.NestedMap(built.Object, "metadata", field)
+					want, _, _ := unstructured.NestedMap(expected.manifest.Object, "metadata", field)
+					for key, value := range want {
+						if got[key] != value && !tools.IsMark(key, fmt.Sprint(value)) {
+							t.Errorf("%s: %s %s is %v, want %v", expected.object, field, key, got[key], value)
 						}
 					}
 				}
@@ -74,54 +74,54 @@ func TestManifests(t *testing.T) {
 	}
 }
 
-// byDefault are the fields that the operator may add to a manifest, since the API server would.
-var byDefault = map[string]any{
+// serverDefaults are the fields that the operator may add to a manifest, since the API server would.
+var serverDefaults = map[string]any{
 	"protocol": "TCP", "type": "ClusterIP", "apiVersion": "v1", "divisor": "0", "expirationSeconds": int64(3600),
 }
 
 // compare reports where two objects differ, but for what is as good as nothing, and for defaults.
-func compare(t *testing.T, path string, wanted, is any) {
+func compare(t *testing.T, path string, want, got any) {
 	t.Helper()
-	switch wanted := wanted.(type) {
+	switch want := want.(type) {
 	case map[string]any:
-		fields, _ := is.(map[string]any)
-		for _, name := range slices.Sorted(maps.Keys(wanted)) {
-			compare(t, path+"."+name, wanted[name], fields[name])
+		fields, _ := got.(map[string]any)
+		for _, name := range slices.Sorted(maps.Keys(want)) {
+			compare(t, path+"."+name, want[name], fields[name])
 		}
 		for name, value := range fields {
-			if _, exists := wanted[name]; !exists && byDefault[name] != value && !(name == "targetPort" && value == fields["port"]) {
+			if _, exists := want[name]; !exists && serverDefaults[name] != value && !(name == "targetPort" && value == fields["port"]) {
 				t.Errorf("%s.%s is %v, and is not in the manifest", path, name, value)
 			}
 		}
 	case []any:
-		items, _ := is.([]any)
-		if len(items) != len(wanted) {
-			t.Errorf("%s has %d entries, want %d", path, len(items), len(wanted))
+		items, _ := got.([]any)
+		if len(items) != len(want) {
+			t.Errorf("%s has %d entries, want %d", path, len(items), len(want))
 			return
 		}
-		for n := range wanted {
-			compare(t, fmt.Sprintf("%s[%d]", path, n), wanted[n], items[n])
+		for n := range want {
+			compare(t, fmt.Sprintf("%s[%d]", path, n), want[n], items[n])
 		}
 	case nil:
 	default:
-		if is == nil && (reflect.ValueOf(wanted).IsZero() || wanted == "TCP" && strings.HasSuffix(path, ".protocol")) || fmt.Sprint(wanted) == fmt.Sprint(is) || sameQuantity(path, wanted, is) {
+		if got == nil && (reflect.ValueOf(want).IsZero() || want == "TCP" && strings.HasSuffix(path, ".protocol")) || fmt.Sprint(want) == fmt.Sprint(got) || sameQuantity(path, want, got) {
 			return
 		}
-		t.Errorf("%s is %v, want %v", path, is, wanted)
+		t.Errorf("%s is %v, want %v", path, got, want)
 	}
 }
 
-func sameQuantity(path string, wanted, is any) bool {
+func sameQuantity(path string, want, got any) bool {
 	if !strings.Contains(path, ".resources.") && !strings.HasSuffix(path, "sizeLimit") {
 		return false
 	}
-	a, errA := resource.ParseQuantity(fmt.Sprint(wanted))
-	b, errB := resource.ParseQuantity(fmt.Sprint(is))
+	a, errA := resource.ParseQuantity(fmt.Sprint(want))
+	b, errB := resource.ParseQuantity(fmt.Sprint(got))
 	return errA == nil && errB == nil && a.Cmp(b) == 0
 }
 
-// TestWithoutEffect: what a Service has kept from the time when it was of another type is left out, and the address of a load balancer is not.
-func TestWithoutEffect(t *testing.T) {
+// TestIneffectiveServiceFieldsAreOmitted: what a Service has kept from the time when it was of another type is left out, and the address of a load balancer is not.
+func TestIneffectiveServiceFieldsAreOmitted(t *testing.T) {
 	for kind, want := range map[string]string{"NodePort": "", "LoadBalancer": `{"spec":{"loadBalancerIP":"192.0.2.1"}}`} {
 		deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
   template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, ports: [{name: app, containerPort: 80}]}]}}}}
@@ -132,12 +132,12 @@ func TestWithoutEffect(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		rest := ""
+		remainder := ""
 		if result.App.Spec.Service != nil {
-			rest = string(result.App.Spec.Service.Raw)
+			remainder = string(result.App.Spec.Service.Raw)
 		}
-		if rest != want {
-			t.Errorf("%s: got %s, want %s", kind, rest, want)
+		if remainder != want {
+			t.Errorf("%s: got %s, want %s", kind, remainder, want)
 		}
 		if _, err := children.Wanted(result.App, appobject.Service); err != nil {
 			t.Errorf("%s: %v", kind, err)
@@ -166,8 +166,8 @@ func parse(t *testing.T, manifest string) (deployment, service *unstructured.Uns
 	return deployment, service
 }
 
-// TestCommandsStayWhole: whoever pastes the first line of a broken command leaves out its namespace.
-func TestCommandsStayWhole(t *testing.T) {
+// TestCommandsInNotesAreNotWrapped: whoever pastes the first line of a broken command leaves out its namespace.
+func TestCommandsInNotesAreNotWrapped(t *testing.T) {
 	command := "kubectl application import deployment/" + strings.Repeat("a", lineLength) + " --adopt --namespace=shop"
 	result := &Result{Notes: []Note{{Text: command}}}
 	if got := result.comments("", func(string) bool { return true }); got != "# "+command+"\n" {

@@ -59,14 +59,14 @@ func printed(t *testing.T, result *Result) *v1alpha1.Application {
 	if err := yaml.UnmarshalStrict(document, app); err != nil {
 		t.Fatalf("%v in\n%s", err, document)
 	}
-	wanted, _ := json.Marshal(result.App.Spec)
-	if got, _ := json.Marshal(app.Spec); string(got) != string(wanted) {
-		t.Errorf("%s became\n%s", wanted, document)
+	want, _ := json.Marshal(result.App.Spec)
+	if got, _ := json.Marshal(app.Spec); string(got) != string(want) {
+		t.Errorf("%s became\n%s", want, document)
 	}
 	return app
 }
 
-func TestNothingRawInApplications(t *testing.T) {
+func TestPrintedApplicationEscapesControlCharacters(t *testing.T) {
 	for _, text := range hostileTexts {
 		expectReviewable(t, text)
 	}

@@ -29,7 +29,7 @@ func OlderCRD(paths []string) string {
 	if len(paths) == 0 {
 		return "the cluster's CRD is older than this plugin and would reject it"
 	}
-	return "the cluster's CRD is older than this plugin and lacks " + listed(paths)
+	return "the cluster's CRD is older than this plugin and lacks " + joinFirst(paths)
 }
 
 // dropUnsupported removes each short field that the schema lacks in whole or in part. The partial objects then get its content, if they

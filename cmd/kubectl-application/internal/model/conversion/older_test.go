@@ -53,16 +53,16 @@ spec:
       containers:
       - {name: app, image: a, args: [x], env: [{name: B, value: b}, {name: A, value: a}], livenessProbe: {httpGet: {port: 80, host: h}}}
 `)
-	wanted := func(app *v1alpha1.Application) any {
+	deploymentOf := func(app *v1alpha1.Application) any {
 		children, err := desired.ForApplication(types, app)
 		if err != nil {
 			t.Fatal(err)
 		}
-		made, err := (&converter{types: types}).applied(children.Deployment)
+		built, err := (&converter{types: types}).applied(children.Deployment)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return made.Object
+		return built.Object
 	}
 	short, err := FromChildren(nil, types, deployment, nil)
 	if err != nil {
@@ -80,7 +80,7 @@ spec:
 		if unsupported, err := Unsupported(schema, long.App); err != nil || len(unsupported) > 0 {
 			t.Errorf("%s: the result has the unsupported fields %q: %v", path, unsupported, err)
 		}
-		if got, want := wanted(long.App), wanted(short.App); !reflect.DeepEqual(got, want) {
+		if got, want := deploymentOf(long.App), deploymentOf(short.App); !reflect.DeepEqual(got, want) {
 			t.Errorf("%s: the Deployment is %v, want %v", path, got, want)
 		}
 	}

@@ -21,12 +21,12 @@ func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstruc
 	}
 	labels, annotations := map[string]any{}, map[string]any{}
 	for key, value := range child.GetLabels() {
-		if !isMark(app, child.GetKind(), key, value) {
+		if !isOperatorLabel(app, child.GetKind(), key, value) {
 			labels[key] = value
 		}
 	}
 	for key, value := range child.GetAnnotations() {
-		if key != corev1.LastAppliedConfigAnnotation && key != v1alpha1.AnnotationAdopt && !strings.HasPrefix(key, deploymentController) {
+		if key != corev1.LastAppliedConfigAnnotation && key != v1alpha1.AnnotationAdopt && !strings.HasPrefix(key, deploymentControllerPrefix) {
 			annotations[key] = value
 		}
 	}
@@ -45,9 +45,9 @@ func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstruc
 	return plain
 }
 
-// isMark reports whether a label is one that the operator gives its objects by itself, besides the one that the pods have as well.
+// isOperatorLabel reports whether a label is one that the operator gives its objects by itself, besides the one that the pods have as well.
 // Somebody else's has another value.
-func isMark(app *v1alpha1.Application, kind, label, value string) bool {
+func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool {
 	marks := map[string]string{
 		v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue, v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue,
 		v1alpha1.LabelName: app.Name, v1alpha1.LabelInstance: app.Name,

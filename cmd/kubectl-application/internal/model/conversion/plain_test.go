@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// TestPlain: what an export prints has no mark of the operator, and an import makes the same Application of it.
-func TestPlain(t *testing.T) {
+// TestExportAndImportRoundTrip: what an export prints has no mark of the operator, and an import makes the same Application of it.
+func TestExportAndImportRoundTrip(t *testing.T) {
 	for name, spec := range map[string]string{
 		"small": "{image: 'web:1', port: 8080, expose: ClusterIP}",
 		"own": `{image: 'web:1', containerName: web, port: 8080, portName: http, servicePort: 80, expose: NodePort, selector: {matchLabels: {run: web}},
@@ -41,7 +41,7 @@ func TestPlain(t *testing.T) {
 				if annotations == nil {
 					annotations = map[string]string{}
 				}
-				annotations[deploymentController+"revision"], annotations[v1alpha1.AnnotationAdopt] = "3", "web"
+				annotations[deploymentControllerPrefix+"revision"], annotations[v1alpha1.AnnotationAdopt] = "3", "web"
 				live.SetAnnotations(annotations)
 				plain = append(plain, Plain(app, live))
 				document, err := yaml.Marshal(plain[len(plain)-1].Object)
@@ -63,8 +63,8 @@ func TestPlain(t *testing.T) {
 	}
 }
 
-// TestMarks: a label that the operator would set is somebody else's if it has another value.
-func TestMarks(t *testing.T) {
+// TestPlainKeepsLabelsWithOtherValues: a label that the operator would set is somebody else's if it has another value.
+func TestPlainKeepsLabelsWithOtherValues(t *testing.T) {
 	app := &v1alpha1.Application{}
 	app.Name = "web"
 	child := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}
@@ -87,8 +87,8 @@ func content(t *testing.T, spec v1alpha1.ApplicationSpec) any {
 	return content
 }
 
-// TestAllocated: what the API server has allocated is left out, and what somebody has chosen, and so owns, stays.
-func TestAllocated(t *testing.T) {
+// TestOnlyOwnedAddressesAndPortsAreKept: what the API server has allocated is left out, and what somebody has chosen, and so owns, stays.
+func TestOnlyOwnedAddressesAndPortsAreKept(t *testing.T) {
 	deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: dns}, spec: {selector: {matchLabels: {app: dns}}, template: {metadata: {labels: {app: dns}}, spec: {containers: [{name: app, image: a}]}}}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: dns, uid: u-1}, spec: {type: LoadBalancer, clusterIP: 10.96.0.10, clusterIPs: [10.96.0.10], selector: {app: dns}, ports: [{port: 53, nodePort: 30053, protocol: UDP}, {port: 54, nodePort: 30054}]}}`)

@@ -24,10 +24,10 @@ import (
 // errOrder says that all is as it should be but for the order of a list.
 var errOrder = errors.New("the entries of a list would be in another order")
 
-// rest returns what a target has and a generated child has not, as a partial object. Ordered, it names all entries of the
+// remainder returns what a target has and a generated child has not, as a partial object. Ordered, it names all entries of the
 // lists that both have a part in, and so their order.
-func (c *converter) rest(target *unstructured.Unstructured, generated any, ordered bool) (*runtime.RawExtension, error) {
-	made, err := c.applied(generated)
+func (c *converter) remainder(target *unstructured.Unstructured, generated any, ordered bool) (*runtime.RawExtension, error) {
+	built, err := c.applied(generated)
 	if err != nil {
 		return nil, err
 	}
@@ -44,8 +44,8 @@ func (c *converter) rest(target *unstructured.Unstructured, generated any, order
 		if isIdentity(path) {
 			return
 		}
-		wanted, is := ownership.ValueAt(target.Object, path), ownership.ValueAt(made.Object, path)
-		if !reflect.DeepEqual(wanted, is) || ordered && ownership.IsKey(path) && isMixed(target, made, path[:len(path)-2]) {
+		want, got := ownership.ValueAt(target.Object, path), ownership.ValueAt(built.Object, path)
+		if !reflect.DeepEqual(want, got) || ordered && ownership.IsKey(path) && isMixed(target, built, path[:len(path)-2]) {
 			missing.Insert(path.Copy())
 		}
 	})
@@ -93,9 +93,9 @@ func isIdentity(path fieldpath.Path) bool {
 }
 
 // isMixed reports whether some entries of a list are in the generated child, and others are not.
-func isMixed(target, made *unstructured.Unstructured, list fieldpath.Path) bool {
+func isMixed(target, built *unstructured.Unstructured, list fieldpath.Path) bool {
 	all, _ := ownership.ValueAt(target.Object, list).([]any)
-	some, _ := ownership.ValueAt(made.Object, list).([]any)
+	some, _ := ownership.ValueAt(built.Object, list).([]any)
 	return len(some) > 0 && len(some) < len(all)
 }
 
@@ -108,22 +108,22 @@ func (c *converter) applied(config any) (*unstructured.Unstructured, error) {
 	return intent.Object(), nil
 }
 
-// same reports in what a child that the operator would apply is not the target. Labels and owners that the operator adds to
+// checkEqual reports in what a child that the operator would apply is not the target. Labels and owners that the operator adds to
 // the object itself change nothing that runs.
-func (c *converter) same(target *unstructured.Unstructured, config any) error {
-	made, err := c.applied(config)
+func (c *converter) checkEqual(target *unstructured.Unstructured, config any) error {
+	built, err := c.applied(config)
 	if err != nil {
 		return err
 	}
-	wanted, err := c.types.ObjectToTyped(target)
+	want, err := c.types.ObjectToTyped(target)
 	if err != nil {
 		return err
 	}
-	is, err := c.types.ObjectToTyped(made)
+	got, err := c.types.ObjectToTyped(built)
 	if err != nil {
 		return err
 	}
-	difference, err := wanted.Compare(is)
+	difference, err := want.Compare(got)
 	if err != nil {
 		return err
 	}
@@ -140,15 +140,15 @@ func (c *converter) same(target *unstructured.Unstructured, config any) error {
 	}
 	switch {
 	case len(changes) > 0:
-		return fmt.Errorf("for %s %s the operator would %s", target.GetKind(), printable.Text(target.GetName()), listed(changes))
-	case !reflect.DeepEqual(target.Object["spec"], made.Object["spec"]):
+		return fmt.Errorf("for %s %s the operator would %s", target.GetKind(), printable.Text(target.GetName()), joinFirst(changes))
+	case !reflect.DeepEqual(target.Object["spec"], built.Object["spec"]):
 		return errOrder
 	}
 	return nil
 }
 
-// listed names some of many.
-func listed(all []string) string {
+// joinFirst names some of many.
+func joinFirst(all []string) string {
 	const most = 5
 	if more := len(all) - most; more > 0 {
 		return strings.Join(all[:most], ", ") + fmt.Sprintf(", and %d more", more)

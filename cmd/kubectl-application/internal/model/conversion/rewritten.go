@@ -22,8 +22,8 @@ var (
 	reloaderVariable = regexp.MustCompile(`^STAKATER_.+_(CONFIGMAP|SECRET|SECRETPROVIDERCLASS)$`)
 )
 
-// leaveRewritten leaves out what other programs go on writing. An adopted object keeps it, and their next write is no conflict.
-func (c *converter) leaveRewritten(kind *desired.Kind, managed managedfields.Entries, content map[string]any) {
+// omitControllerAnnotations leaves out what other programs go on writing. An adopted object keeps it, and their next write is no conflict.
+func (c *converter) omitControllerAnnotations(kind *desired.Kind, managed managedfields.Entries, content map[string]any) {
 	field := strings.ToLower(kind.Kind)
 	for _, place := range []struct {
 		path fieldpath.Path
@@ -65,19 +65,19 @@ func isAuthor(managed managedfields.Entries, name string) bool {
 		})
 }
 
-// leaveVariables does for a container what leaveRewritten does for annotations.
-func (c *converter) leaveVariables(container map[string]any) {
-	var rest []any
+// omitReloaderVariables does for a container what leaveRewritten does for annotations.
+func (c *converter) omitReloaderVariables(container map[string]any) {
+	var remainder []any
 	variables, _ := container["env"].([]any)
 	for _, variable := range variables {
 		content, _ := variable.(map[string]any)
 		if name, _ := content["name"].(string); reloaderVariable.MatchString(name) {
 			c.note("env", "Container %v keeps the variable %s: it is for Reloader to write.", container["name"], name)
 		} else {
-			rest = append(rest, variable)
+			remainder = append(remainder, variable)
 		}
 	}
-	if len(rest) < len(variables) {
-		container["env"] = rest
+	if len(remainder) < len(variables) {
+		container["env"] = remainder
 	}
 }

@@ -18,9 +18,9 @@ import (
 // write is one of the writes that an object consists of, or undergoes later.
 type write struct{ manager, patch string }
 
-// TestRewritten: what controllers go on writing stays theirs, so that their next write holds up no release. What people have set becomes
+// TestFieldsOfControllersAreOmitted: what controllers go on writing stays theirs, so that their next write holds up no release. What people have set becomes
 // part of the Application, whatever they have set it with.
-func TestRewritten(t *testing.T) {
+func TestFieldsOfControllersAreOmitted(t *testing.T) {
 	const reloaded = `{spec: {template: {metadata: {annotations: {reloader.stakater.com/last-reloaded-from: %s}},
 		spec: {containers: [{name: server, image: 'shop:1', env: [{name: STAKATER_DB_SECRET, value: %s}, {name: MODE, value: live}, {name: LEVEL, value: debug}, {name: DEBUG, value: '1'}]}]}}}}`
 	for _, tc := range []struct {
@@ -59,7 +59,7 @@ func TestRewritten(t *testing.T) {
 	}} {
 		t.Run(string(tc.object), func(t *testing.T) {
 			server := fieldserver.New(appobject.TypesOf(tc.object), tc.object.GroupVersionKind())
-			undergo(t, server, tc.writes)
+			sendWrites(t, server, tc.writes)
 			before := live(t, server)
 			deployment, service := before, (*unstructured.Unstructured)(nil)
 			if tc.object == appobject.Service {
@@ -81,14 +81,14 @@ func TestRewritten(t *testing.T) {
 			if diff := cmp.Diff(before.Object["spec"], live(t, server).Object["spec"]); diff != "" {
 				t.Errorf("the adoption changes the spec (-before +after):\n%s", diff)
 			}
-			undergo(t, server, tc.later)
+			sendWrites(t, server, tc.later)
 			apply(t, server, result.App, tc.object)
 		})
 	}
 }
 
-// undergo writes to the object, each time as that manager. A patch merges objects, and replaces lists.
-func undergo(t *testing.T, server *fieldserver.Server, writes []write) {
+// sendWrites writes to the object, each time as that manager. A patch merges objects, and replaces lists.
+func sendWrites(t *testing.T, server *fieldserver.Server, writes []write) {
 	t.Helper()
 	for _, w := range writes {
 		patch := map[string]any{}

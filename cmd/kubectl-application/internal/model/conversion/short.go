@@ -44,7 +44,7 @@ func (c *converter) base() (*v1alpha1.Application, error) {
 			spec[*source.Path[len(source.Path)-1].FieldName] = value
 		}
 	}
-	if resources, is := spec["resources"].(map[string]any); is && resources["claims"] != nil {
+	if resources, ok := spec["resources"].(map[string]any); ok && resources["claims"] != nil {
 		// The short field takes none: they go with the claims of the pods, into the partial Deployment.
 		spec["resources"] = map[string]any{"limits": resources["limits"], "requests": resources["requests"]}
 	}
@@ -107,8 +107,8 @@ func (c *converter) mainContainer() (map[string]any, error) {
 
 // isServed reports whether the Service's first port leads to the container.
 func (c *converter) isServed(container map[string]any) bool {
-	served := c.servicePorts()
-	return len(served) > 0 && slices.ContainsFunc(items(container["ports"]), func(port map[string]any) bool { return leadsTo(served[0], port) })
+	ports := c.servicePorts()
+	return len(ports) > 0 && slices.ContainsFunc(items(container["ports"]), func(port map[string]any) bool { return targetsPort(ports[0], port) })
 }
 
 func (c *converter) servicePorts() []map[string]any {
@@ -118,10 +118,10 @@ func (c *converter) servicePorts() []map[string]any {
 	return itemsAt(c.service, "spec", "ports")
 }
 
-// leadsTo reports whether a port of a Service leads to one of a container.
-func leadsTo(served, port map[string]any) bool {
-	target := served["targetPort"]
-	return isTCP(served) && isTCP(port) && target != nil && (target == port["containerPort"] || target == port["name"])
+// targetsPort reports whether a port of a Service leads to one of a container.
+func targetsPort(servicePort, port map[string]any) bool {
+	target := servicePort["targetPort"]
+	return isTCP(servicePort) && isTCP(port) && target != nil && (target == port["containerPort"] || target == port["name"])
 }
 
 // isTCP reports whether it is a port as spec.port makes one.
@@ -162,10 +162,10 @@ func (c *converter) ports(containerName string) []choice {
 			continue
 		}
 		ports := items(container["ports"])
-		for _, served := range c.servicePorts() {
+		for _, servicePort := range c.servicePorts() {
 			for _, port := range ports {
-				if leadsTo(served, port) {
-					choices = append(choices, portChoice(port, served))
+				if targetsPort(servicePort, port) {
+					choices = append(choices, portChoice(port, servicePort))
 				}
 			}
 		}
@@ -178,14 +178,14 @@ func (c *converter) ports(containerName string) []choice {
 	return append(choices, func(*v1alpha1.Application) {})
 }
 
-func portChoice(port, served map[string]any) choice {
+func portChoice(port, servicePort map[string]any) choice {
 	return func(app *v1alpha1.Application) {
 		app.Spec.Port = portNumber(port["containerPort"])
 		if name, _ := port["name"].(string); name != v1alpha1.DefaultPortName {
 			app.Spec.PortName = &name
 		}
-		if served != nil && served["port"] != port["containerPort"] {
-			app.Spec.ServicePort = portNumber(served["port"])
+		if servicePort != nil && servicePort["port"] != port["containerPort"] {
+			app.Spec.ServicePort = portNumber(servicePort["port"])
 		}
 	}
 }
@@ -209,7 +209,7 @@ func items(list any) []map[string]any {
 	var all []map[string]any
 	entries, _ := list.([]any)
 	for _, entry := range entries {
-		if item, is := entry.(map[string]any); is {
+		if item, ok := entry.(map[string]any); ok {
 			all = append(all, item)
 		}
 	}

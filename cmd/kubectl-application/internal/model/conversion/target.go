@@ -19,14 +19,14 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// deploymentController is the domain of the annotations that the Deployment controller keeps its notes in.
-const deploymentController = "deployment.kubernetes.io/"
+// deploymentControllerPrefix is the domain of the annotations that the Deployment controller keeps its notes in.
+const deploymentControllerPrefix = "deployment.kubernetes.io/"
 
 // target returns what the operator shall apply of an object: what somebody wants of it, in the form that the operator's own
 // objects have.
 func (c *converter) target(kind *desired.Kind, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	name := kind.Kind + " " + object.GetName()
-	normal, err := normalized(c, kind, name, c.wanted(kind, object))
+	normal, err := normalized(c, kind, name, c.userFields(kind, object))
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be applied as it is: %w", name, err)
 	}
@@ -55,8 +55,8 @@ func normalized(c *converter, kind *desired.Kind, name string, content map[strin
 	return intent.Object(), nil
 }
 
-// wanted leaves out what the API server and controllers have written.
-func (c *converter) wanted(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
+// userFields leaves out what the API server and controllers have written.
+func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
 	metadata := map[string]any{"name": object.GetName()}
 	if labels := c.labels(kind, object.GetLabels()); len(labels) > 0 {
 		metadata["labels"] = labels
@@ -68,7 +68,7 @@ func (c *converter) wanted(kind *desired.Kind, object *unstructured.Unstructured
 		"apiVersion": kind.GroupVersion().String(), "kind": kind.Kind, "metadata": metadata,
 		"spec": object.DeepCopy().Object["spec"],
 	}
-	c.leaveRewritten(kind, managedfields.Recorded(object), content)
+	c.omitControllerAnnotations(kind, managedfields.Recorded(object), content)
 	switch kind {
 	case desired.DeploymentKind:
 		c.cleanDeployment(content)
@@ -79,29 +79,29 @@ func (c *converter) wanted(kind *desired.Kind, object *unstructured.Unstructured
 }
 
 func (c *converter) labels(kind *desired.Kind, all map[string]string) map[string]any {
-	rest := map[string]any{}
+	remainder := map[string]any{}
 	for key, value := range all {
 		switch {
 		case key == v1alpha1.LabelOwner && value != v1alpha1.LabelOwnerValue:
 			c.note(strings.ToLower(kind.Kind), "The %s has the label %s=%s. An Application cannot set this label, but an adopted %[1]s keeps it.",
 				kind.Kind, key, value)
 		case !tools.IsMark(key, value):
-			rest[key] = value
+			remainder[key] = value
 		}
 	}
-	return rest
+	return remainder
 }
 
 func (c *converter) annotations(all map[string]string) map[string]any {
-	rest := map[string]any{}
+	remainder := map[string]any{}
 	for key, value := range all {
 		switch {
-		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentController):
+		case key == corev1.LastAppliedConfigAnnotation, key == v1alpha1.AnnotationAdopt, strings.HasPrefix(key, deploymentControllerPrefix):
 		case !tools.IsMark(key, value):
-			rest[key] = value
+			remainder[key] = value
 		}
 	}
-	return rest
+	return remainder
 }
 
 func (c *converter) cleanDeployment(content map[string]any) {
@@ -114,15 +114,15 @@ func (c *converter) cleanDeployment(content map[string]any) {
 	}
 	for _, container := range slices.Concat(items(spec["initContainers"]), items(spec["containers"])) {
 		withoutProtocol(items(container["ports"]))
-		c.leaveVariables(container)
+		c.omitReloaderVariables(container)
 	}
 }
 
 // cleanService leaves out what the API server has allocated, which nobody owns. What somebody has chosen stays, and a node port in
 // any case: it is one of a kind, and clients may know it.
 func (c *converter) cleanService(object *unstructured.Unstructured, content map[string]any) {
-	spec, is := content["spec"].(map[string]any)
-	if !is {
+	spec, ok := content["spec"].(map[string]any)
+	if !ok {
 		return
 	}
 	// The operator always says these two.
@@ -144,15 +144,15 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 	if object.GetUID() == "" {
 		return // somebody has written all of it
 	}
-	chosen := c.chosen(object)
+	isOwned := c.isOwned(object)
 	for _, field := range []string{"clusterIP", "clusterIPs", "healthCheckNodePort"} {
-		if spec[field] != corev1.ClusterIPNone && !chosen(field) {
+		if spec[field] != corev1.ClusterIPNone && !isOwned(field) {
 			delete(spec, field)
 		}
 	}
 	for _, port := range ports {
 		switch {
-		case port["nodePort"] == nil, chosen("ports", portKey(port), "nodePort"):
+		case port["nodePort"] == nil, isOwned("ports", portKey(port), "nodePort"):
 		case spec["type"] == string(corev1.ServiceTypeNodePort):
 			c.note("service", "Node port %v stays, since clients may know it. Remove it if any other would do.", port["nodePort"])
 		default:
@@ -161,8 +161,8 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 	}
 }
 
-// chosen returns a func that reports whether somebody owns a field of the spec of a live object.
-func (c *converter) chosen(object *unstructured.Unstructured) func(path ...any) bool {
+// isOwned returns a func that reports whether somebody owns a field of the spec of a live object.
+func (c *converter) isOwned(object *unstructured.Unstructured) func(path ...any) bool {
 	managed, _ := managedfields.Parse(object.GetManagedFields()) // of a broken record nothing is known
 	return func(path ...any) bool {
 		field := fieldpath.MakePathOrDie(append([]any{"spec"}, path...)...)

@@ -67,13 +67,13 @@ func (s *Schema) prune(object map[string]any) (unknown []string) {
 }
 
 // maxProblems bounds the problems that an error names, and maxProblem the bytes of each.
-const maxProblems, maxProblem = 10, 400
+const maxProblems, maxProblemLength = 10, 400
 
 // Validate returns the error with which the API server would reject the creation of an Application.
 func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	object := application.DeepCopy().Object
 	if unknown := s.prune(object); len(unknown) > 0 {
-		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblem), s.suggest(unknown[0]))
+		return fmt.Errorf("unknown field %q%s", printable.Line(unknown[0], maxProblemLength), s.suggest(unknown[0]))
 	}
 	defaulting.PruneNonNullableNullsWithoutDefaults(object, s.structural)
 	defaulting.Default(object, s.structural)
@@ -83,7 +83,7 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	}
 	var problems []string
 	for _, fault := range faults {
-		problem := printable.Line(strings.TrimPrefix(fault.Error(), "<nil>: "), maxProblem)
+		problem := printable.Line(strings.TrimPrefix(fault.Error(), "<nil>: "), maxProblemLength)
 		if fault.Type == field.ErrorTypeTypeInvalid && strings.Contains(fault.Detail, "must be of type string") {
 			problem += ": quote it"
 		}

@@ -35,42 +35,42 @@ var allocated = []string{"clusterIP", "clusterIPs", "healthCheckNodePort", "node
 
 // Without returns a copy of an object whose spec lacks what the API server fills in by itself.
 func Without(ctx context.Context, object *unstructured.Unstructured, create Create) (*unstructured.Unstructured, error) {
-	q := &query{object: object, create: create}
+	s := &search{object: object, create: create}
 	var all []fieldpath.Path
 	for _, f := range fieldsOf(object.Object["spec"], fieldpath.MakePathOrDie("spec")) {
 		switch isAllocated := slices.Contains(allocated, nameOf(f)); {
 		case slices.ContainsFunc(f, fieldpath.FieldNameElement("selector").Equals), isAllocated && isNone(ownership.ValueAt(object.Object, f)):
 			// It stays in each request: what others are by default depends on it.
 		case isAllocated:
-			q.kept = append(q.kept, f)
+			s.kept = append(s.kept, f)
 		default:
 			all = append(all, f)
 		}
 	}
-	if err := q.leaveOut(ctx, all); err != nil {
+	if err := s.findDefaults(ctx, all); err != nil {
 		return nil, err
 	}
 	// Some defaults depend on fields that were left out as well. Now that those are back, the candidates are retried by name.
 	byName := map[string][]fieldpath.Path{}
-	for _, f := range q.conditional {
+	for _, f := range s.conditional {
 		byName[nameOf(f)] = append(byName[nameOf(f)], f)
 	}
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
-		if err := q.leaveOut(ctx, byName[name]); err != nil && !apierrors.IsInvalid(err) {
+		if err := s.findDefaults(ctx, byName[name]); err != nil && !apierrors.IsInvalid(err) {
 			return nil, err
 		}
 	}
 	result := object.DeepCopy()
-	result.Object["spec"] = without(object.Object, q.leftOut)["spec"]
+	result.Object["spec"] = without(object.Object, s.defaults)["spec"]
 	return result, nil
 }
 
-// query is what has been found out of an object.
-type query struct {
+// search is what has been found out of an object.
+type search struct {
 	object *unstructured.Unstructured
 	create Create
-	// leftOut are defaults. Kept is never asked about.
-	leftOut, kept []fieldpath.Path
+	// defaults are defaults. Kept is never asked about.
+	defaults, kept []fieldpath.Path
 	// conditional are fields that may be defaults once other fields are set.
 	conditional []fieldpath.Path
 	// requests is how often the API server was asked.
@@ -79,33 +79,33 @@ type query struct {
 	isAccepted bool
 }
 
-// leaveOut finds out which of the fields are defaults.
-func (q *query) leaveOut(ctx context.Context, fields []fieldpath.Path) error {
+// findDefaults finds out which of the fields are defaults.
+func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) error {
 	request := &unstructured.Unstructured{Object: map[string]any{}}
-	request.SetGroupVersionKind(q.object.GroupVersionKind())
-	request.SetNamespace(q.object.GetNamespace())
+	request.SetGroupVersionKind(s.object.GroupVersionKind())
+	request.SetNamespace(s.object.GetNamespace())
 	request.SetGenerateName("import-")
-	request.SetLabels(q.object.GetLabels())
-	request.SetAnnotations(q.object.GetAnnotations())
+	request.SetLabels(s.object.GetLabels())
+	request.SetAnnotations(s.object.GetAnnotations())
 	for range maxRounds {
-		request.Object["spec"] = without(q.object.Object, slices.Concat(q.leftOut, fields, q.kept))["spec"]
-		answer, err := q.create(ctx, request.DeepCopy())
-		q.requests++
-		missed := refused(fields, err)
+		request.Object["spec"] = without(s.object.Object, slices.Concat(s.defaults, fields, s.kept))["spec"]
+		response, err := s.create(ctx, request.DeepCopy())
+		s.requests++
+		missed := rejectedFields(fields, err)
 		switch {
 		case err == nil:
 			missed = filter(fields, func(f fieldpath.Path) bool {
-				return !reflect.DeepEqual(ownership.ValueAt(q.object.Object, f), ownership.ValueAt(answer.Object, f))
+				return !reflect.DeepEqual(ownership.ValueAt(s.object.Object, f), ownership.ValueAt(response.Object, f))
 			})
-			q.conditional = append(q.conditional, filter(missed, func(f fieldpath.Path) bool { return mayBeConditional(f, answer) })...)
+			s.conditional = append(s.conditional, filter(missed, func(f fieldpath.Path) bool { return mayBeConditional(f, response) })...)
 			if len(missed) == 0 {
-				q.leftOut = append(q.leftOut, fields...)
+				s.defaults = append(s.defaults, fields...)
 				return nil
 			}
 		case len(missed) == 0:
-			return q.halve(ctx, fields, err)
+			return s.bisect(ctx, fields, err)
 		case len(missed) > 1:
-			q.conditional = append(q.conditional, missed...)
+			s.conditional = append(s.conditional, missed...)
 		}
 		fields = filter(fields, func(f fieldpath.Path) bool { return !slices.ContainsFunc(missed, f.Equals) })
 	}
@@ -118,34 +118,34 @@ func mayBeConditional(f fieldpath.Path, response *unstructured.Unstructured) boo
 	return ownership.ValueAt(response.Object, f[:len(f)-1]) == nil || len(f) == 2 && ownership.ValueAt(response.Object, f) == nil
 }
 
-// halve leaves out one half of the fields at a time, since a policy's denial does not name those that it demands. They stay.
-func (q *query) halve(ctx context.Context, fields []fieldpath.Path, denial error) error {
+// bisect leaves out one half of the fields at a time, since a policy's denial does not name those that it demands. They stay.
+func (s *search) bisect(ctx context.Context, fields []fieldpath.Path, denial error) error {
 	status := apierrors.APIStatus(nil)
 	if len(fields) == 0 || !errors.As(denial, &status) || status.Status().Code >= http.StatusInternalServerError {
 		return denial
 	}
-	if !q.isAccepted {
-		if err := q.leaveOut(ctx, nil); err != nil {
+	if !s.isAccepted {
+		if err := s.findDefaults(ctx, nil); err != nil {
 			return err
 		}
-		q.isAccepted = true
+		s.isAccepted = true
 	}
-	if len(fields) == 1 || q.requests > maxRequests {
+	if len(fields) == 1 || s.requests > maxRequests {
 		return nil
 	}
 	middle := len(fields) / 2
-	if err := q.leaveOut(ctx, fields[:middle]); err != nil {
+	if err := s.findDefaults(ctx, fields[:middle]); err != nil {
 		return err
 	}
-	return q.leaveOut(ctx, fields[middle:])
+	return s.findDefaults(ctx, fields[middle:])
 }
 
 func filter(fields []fieldpath.Path, keep func(fieldpath.Path) bool) []fieldpath.Path {
 	return slices.DeleteFunc(slices.Clone(fields), func(f fieldpath.Path) bool { return !keep(f) })
 }
 
-// refused returns the fields that a refusal is about: those in the named ones, or else those nearest to them.
-func refused(leftOut []fieldpath.Path, err error) []fieldpath.Path {
+// rejectedFields returns the fields that a refusal is about: those in the named ones, or else those nearest to them.
+func rejectedFields(omitted []fieldpath.Path, err error) []fieldpath.Path {
 	status := apierrors.APIStatus(nil)
 	if !errors.As(err, &status) || status.Status().Details == nil {
 		return nil
@@ -153,7 +153,7 @@ func refused(leftOut []fieldpath.Path, err error) []fieldpath.Path {
 	var found []fieldpath.Path
 	for _, cause := range status.Status().Details.Causes {
 		for name := cause.Field; name != "" && name != "spec"; name = name[:max(0, strings.LastIndexAny(name, ".["))] {
-			near := filter(leftOut, func(f fieldpath.Path) bool { return isWithin(f, name) })
+			near := filter(omitted, func(f fieldpath.Path) bool { return isWithin(f, name) })
 			if len(near) > 0 {
 				found = append(found, near...)
 				break

@@ -18,11 +18,11 @@ import (
 
 // server plays an API server that knows what a Service has by default, and what it needs.
 func server(_ context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	answer := object.DeepCopy()
-	spec, _ := answer.Object["spec"].(map[string]any)
+	response := object.DeepCopy()
+	spec, _ := response.Object["spec"].(map[string]any)
 	if spec == nil {
 		spec = map[string]any{}
-		answer.Object["spec"] = spec
+		response.Object["spec"] = spec
 	}
 	isHeadless := spec["clusterIP"] == "None"
 	if spec["clusterIP"] != nil && !isHeadless {
@@ -41,7 +41,7 @@ func server(_ context.Context, object *unstructured.Unstructured) (*unstructured
 	}
 	if probe, is := spec["probe"].(map[string]any); is {
 		if probe["port"] == nil {
-			return nil, refusal(validation.Required(validation.NewPath("spec", "probe", "port"), ""))
+			return nil, invalid(validation.Required(validation.NewPath("spec", "probe", "port"), ""))
 		}
 		if probe["period"] == nil {
 			probe["period"] = int64(10)
@@ -49,12 +49,12 @@ func server(_ context.Context, object *unstructured.Unstructured) (*unstructured
 	}
 	ports, _ := spec["ports"].([]any)
 	if len(ports) == 0 && !isHeadless {
-		return nil, refusal(validation.Required(validation.NewPath("spec", "ports"), ""))
+		return nil, invalid(validation.Required(validation.NewPath("spec", "ports"), ""))
 	}
 	for n, item := range ports {
 		port := item.(map[string]any)
 		if port["port"] == nil {
-			return nil, refusal(validation.Required(validation.NewPath("spec", "ports").Index(n).Child("port"), ""))
+			return nil, invalid(validation.Required(validation.NewPath("spec", "ports").Index(n).Child("port"), ""))
 		}
 		if port["protocol"] == nil {
 			port["protocol"] = "TCP"
@@ -63,10 +63,10 @@ func server(_ context.Context, object *unstructured.Unstructured) (*unstructured
 			port["targetPort"] = port["port"]
 		}
 	}
-	return answer, nil
+	return response, nil
 }
 
-func refusal(problem *validation.Error) error {
+func invalid(problem *validation.Error) error {
 	return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, "web", validation.ErrorList{problem})
 }
 
@@ -100,8 +100,8 @@ func TestWithout(t *testing.T) {
 	}
 }
 
-// TestPolicies: what a policy demands stays, and nothing else does because of it.
-func TestPolicies(t *testing.T) {
+// TestFieldsThatPolicyRequiresAreKept: what a policy demands stays, and nothing else does because of it.
+func TestFieldsThatPolicyRequiresAreKept(t *testing.T) {
 	live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t,
 		"{type: ClusterIP, a: 1, limits: {cpu: 1, memory: 2}, probe: {port: 80, period: 10}, ports: [{port: 80, protocol: TCP, targetPort: 80}, {port: 81, protocol: TCP}]}")}}
 	live.SetLabels(map[string]string{"team": "a"})
@@ -112,9 +112,9 @@ func TestPolicies(t *testing.T) {
 		"bad request":     apierrors.NewBadRequest("denied by a policy"),
 		"without a field": apierrors.NewInvalid(schema.GroupKind{}, "web", nil),
 	} {
-		asked := 0
+		requests := 0
 		got, err := Without(t.Context(), live, func(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-			asked++
+			requests++
 			memory := ownership.ValueAt(object.Object, fieldpath.MakePathOrDie("spec", "limits", "memory"))
 			protocol := ownership.ValueAt(object.Object, fieldpath.MakePathOrDie("spec", "ports", 0, "protocol"))
 			if object.GetLabels()["team"] == "" || object.GetAnnotations()["contact"] == "" || memory == nil || protocol == nil {
@@ -126,25 +126,25 @@ func TestPolicies(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		if diff := cmp.Diff(want, got.Object["spec"]); diff != "" || asked > 40 {
-			t.Errorf("%s, after %d requests (-want +got):\n%s", name, asked, diff)
+		if diff := cmp.Diff(want, got.Object["spec"]); diff != "" || requests > 40 {
+			t.Errorf("%s, after %d requests (-want +got):\n%s", name, requests, diff)
 		}
 	}
 }
 
-func TestWithoutAnswer(t *testing.T) {
+func TestWithoutFailsIfObjectItselfIsRejected(t *testing.T) {
 	live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t, "{type: X}")}}
-	for name, answer := range map[string]error{
+	for name, response := range map[string]error{
 		"forbidden":        apierrors.NewForbidden(schema.GroupResource{}, "web", nil),
-		"invalid metadata": refusal(validation.Invalid(validation.NewPath("metadata"), "", "")),
+		"invalid metadata": invalid(validation.Invalid(validation.NewPath("metadata"), "", "")),
 	} {
-		asked := 0
+		requests := 0
 		_, err := Without(t.Context(), live, func(context.Context, *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-			asked++
-			return nil, answer
+			requests++
+			return nil, response
 		})
-		if !errors.Is(err, answer) || asked != 2 { // the second is for the object as it is
-			t.Errorf("%s: %v after %d requests", name, err, asked)
+		if !errors.Is(err, response) || requests != 2 { // the second is for the object as it is
+			t.Errorf("%s: %v after %d requests", name, err, requests)
 		}
 	}
 }

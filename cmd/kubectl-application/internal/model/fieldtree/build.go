@@ -38,9 +38,9 @@ func Build(content map[string]any, entries []metav1.ManagedFieldsEntry, kind *ty
 	managed, err := managedfields.Parse(entries)
 	tree := &Tree{Entries: managed, Problems: split(err), Tracked: len(entries) > 0}
 	b := builder{found: fieldpath.NewSet()}
-	claims := make([]claimsOf, 0, len(managed))
+	claims := make([]entryClaims, 0, len(managed))
 	for i, entry := range managed {
-		claims = append(claims, claimsOf{owner: i, set: entry.Fields})
+		claims = append(claims, entryClaims{owner: i, set: entry.Fields})
 	}
 	var ref schema.TypeRef
 	if kind != nil {
@@ -49,7 +49,7 @@ func Build(content map[string]any, entries []metav1.ManagedFieldsEntry, kind *ty
 	tree.Root = &Node{}
 	tree.APIVersion, _ = content["apiVersion"].(string)
 	b.fill(tree.Root, withoutManagedFields(content), ref, claims)
-	settle(tree.Root)
+	setStates(tree.Root)
 	for i, entry := range managed {
 		for path := range entry.Fields.Difference(b.found).All() {
 			tree.Absent = append(tree.Absent, Claim{Owner: i, Path: path.Copy()})
@@ -66,7 +66,7 @@ type builder struct {
 }
 
 // fill adds to the node what is in its value, and who claims it.
-func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []claimsOf) {
+func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []entryClaims) {
 	atom := b.resolve(ref)
 	switch content := content.(type) {
 	case map[string]any:
@@ -96,15 +96,15 @@ func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []cl
 	node.Whole = len(node.Children) > 0 && len(node.Owners) > 0 && len(beneath) == 0
 }
 
-func (b *builder) add(parent, child *Node, content any, element fieldpath.PathElement, ref schema.TypeRef, beneath []claimsOf) {
+func (b *builder) add(parent, child *Node, content any, element fieldpath.PathElement, ref schema.TypeRef, beneath []entryClaims) {
 	child.Path = append(slices.Clone(parent.Path), element)
-	deeper := make([]claimsOf, 0, len(beneath))
+	deeper := make([]entryClaims, 0, len(beneath))
 	for _, c := range beneath {
 		if c.set.Members.Has(element) {
 			child.Owners = append(child.Owners, c.owner)
 		}
 		if set, ok := c.set.Children.Get(element); ok {
-			deeper = append(deeper, claimsOf{owner: c.owner, set: set})
+			deeper = append(deeper, entryClaims{owner: c.owner, set: set})
 		}
 	}
 	if len(child.Owners) > 0 {
@@ -161,8 +161,8 @@ func fieldType(fields *schema.Map, name string) schema.TypeRef {
 	return fields.ElementType
 }
 
-// settle gives every node its state, and hands the owners of what is owned as a whole on to what is in it.
-func settle(node *Node) {
+// setStates gives every node its state, and hands the owners of what is owned as a whole on to what is in it.
+func setStates(node *Node) {
 	for _, child := range node.Children {
 		if node.Whole || node.Inside {
 			child.Inside = true
@@ -170,7 +170,7 @@ func settle(node *Node) {
 				child.Owners = node.Owners
 			}
 		}
-		settle(child)
+		setStates(child)
 	}
 	switch {
 	case len(node.Owners) > 0:
@@ -182,8 +182,8 @@ func settle(node *Node) {
 	}
 }
 
-// claimsOf one entry are what it owns beneath a field.
-type claimsOf struct {
+// entryClaims one entry are what it owns beneath a field.
+type entryClaims struct {
 	owner int
 	set   *fieldpath.Set
 }

@@ -22,7 +22,7 @@ type elements struct {
 }
 
 // elements returns how a list names its items, and their type. The list is nil if there is no schema for it.
-func (b *builder) elements(list *schema.List, beneath []claimsOf) (elements, schema.TypeRef) {
+func (b *builder) elements(list *schema.List, beneath []entryClaims) (elements, schema.TypeRef) {
 	switch {
 	case list == nil:
 		return claimedElements(beneath), schema.TypeRef{}
@@ -43,7 +43,7 @@ func (b *builder) elements(list *schema.List, beneath []claimsOf) (elements, sch
 }
 
 // claimedElements reads off the claims what a schema would say.
-func claimedElements(beneath []claimsOf) elements {
+func claimedElements(beneath []entryClaims) elements {
 	var e elements
 	seen := map[string]bool{}
 	note := func(element fieldpath.PathElement) {

@@ -20,7 +20,7 @@ const (
 	status   = "kube-controller-manager Update status"
 )
 
-const fr46Deployment = `
+const deploymentManifest = `
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -121,7 +121,7 @@ status:
   - {type: Available, status: "True"}
 `
 
-const fr46Service = `
+const serviceManifest = `
 apiVersion: v1
 kind: Service
 metadata:
@@ -152,7 +152,7 @@ spec:
   - {port: 53, protocol: UDP, targetPort: dns}
 `
 
-const fr46Application = `
+const applicationManifest = `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:
@@ -183,9 +183,9 @@ spec:
   - {name: B, value: "2"}
 `
 
-// TestFR46 is about the owners of what is in keyed lists, and of everything else that ownership viewers got wrong: each
+// TestFieldsHaveExactlyTheirRecordedOwners is about the owners of what is in keyed lists, and of everything else that ownership viewers got wrong: each
 // field has exactly the owners that managedFields name.
-func TestFR46(t *testing.T) {
+func TestFieldsHaveExactlyTheirRecordedOwners(t *testing.T) {
 	const app = `.spec.template.spec.containers[name="app"]`
 	for _, test := range []struct {
 		name, manifest string
@@ -194,7 +194,7 @@ func TestFR46(t *testing.T) {
 	}{
 		{
 			name:     "Deployment",
-			manifest: fr46Deployment,
+			manifest: deploymentManifest,
 			owners: map[string][]string{
 				`.metadata.annotations`:                     {envtool},
 				`.metadata.annotations.example.com/a.b/c`:   {operator},
@@ -240,7 +240,7 @@ func TestFR46(t *testing.T) {
 		},
 		{
 			name:     "Service",
-			manifest: fr46Service,
+			manifest: serviceManifest,
 			owners: map[string][]string{
 				`.spec.selector`:                                 {operator},
 				`.spec.ports[port=53,protocol="TCP"]`:            {operator},
@@ -255,7 +255,7 @@ func TestFR46(t *testing.T) {
 		},
 		{
 			name:     "Application",
-			manifest: fr46Application,
+			manifest: applicationManifest,
 			owners: map[string][]string{
 				`.spec.image`:               {"author Apply"},
 				`.spec.env[name="A"]`:       {"author Apply"},
@@ -299,8 +299,8 @@ func TestFR46(t *testing.T) {
 }
 
 // What is owned as a whole is one field to ownership, and shows its owner at every line.
-func TestFR46Whole(t *testing.T) {
-	object := parse(t, fr46Deployment)
+func TestFieldsInsideAtomicValueInheritItsOwner(t *testing.T) {
+	object := parse(t, deploymentManifest)
 	for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
 		t.Run(schema, func(t *testing.T) {
 			tree := build(object, kind)

@@ -42,7 +42,7 @@ func readRecordings(t testing.TB) map[string]*unstructured.Unstructured {
 }
 
 // Each claim of each manager is found at exactly its field, and no field has an owner that does not claim it.
-func TestRecordings(t *testing.T) {
+func TestRecordedObjectsShowEveryClaim(t *testing.T) {
 	for name, object := range readRecordings(t) {
 		for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
 			t.Run(name+" "+schema, func(t *testing.T) {
@@ -57,7 +57,7 @@ func TestRecordings(t *testing.T) {
 }
 
 // Where the schema is known, fields end where the API server's own end.
-func TestRecordedLeaves(t *testing.T) {
+func TestLeavesMatchAPIServerFieldSet(t *testing.T) {
 	for name, object := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
 			kind := kindOf(t, object)

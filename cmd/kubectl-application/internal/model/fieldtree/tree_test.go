@@ -29,7 +29,7 @@ func TestFieldsThatNeverHaveOwners(t *testing.T) {
 }
 
 // An empty struct that somebody applied, and that the API server filled with defaults, is not theirs as a whole.
-func TestDefaultsInAnEmptyStruct(t *testing.T) {
+func TestDefaultsInAppliedEmptyStructAreUnowned(t *testing.T) {
 	object := parse(t, `
 apiVersion: apps/v1
 kind: Deployment
@@ -79,7 +79,7 @@ data: {k: v}
 
 // FR-44: an entry of a version that nobody knows any more is about the fields that still have its names; the rest of it is
 // not lost either.
-func TestFR44EntriesOfUnknownVersions(t *testing.T) {
+func TestEntriesOfUnknownVersionsAreKept(t *testing.T) {
 	object := parse(t, `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -99,7 +99,7 @@ spec: {image: "web:1", replicas: 2}
 }
 
 // A custom resource has no schema here: its lists are named as its claims name them.
-func TestCustomResource(t *testing.T) {
+func TestListKeysAreInferredWithoutSchema(t *testing.T) {
 	object := parse(t, `
 apiVersion: example.com/v1
 kind: Gadget
@@ -159,7 +159,7 @@ spec:
 }
 
 func TestKeyComesFirst(t *testing.T) {
-	object := parse(t, fr46Deployment)
+	object := parse(t, deploymentManifest)
 	var names []string
 	for _, child := range node(build(object, kindOf(t, object)), `.spec.template.spec.containers[name="app"]`).Children {
 		names = append(names, child.Name)
@@ -188,7 +188,7 @@ func TestKeepField(t *testing.T) {
 		{field: ".spec.replicas.x"},
 		{field: ""},
 	} {
-		object := parse(t, fr46Deployment)
+		object := parse(t, deploymentManifest)
 		tree := build(object, kindOf(t, object))
 		found := tree.KeepField(test.field)
 		var got []string
@@ -205,7 +205,7 @@ func TestKeepField(t *testing.T) {
 }
 
 func TestKeepManager(t *testing.T) {
-	object := parse(t, fr46Deployment)
+	object := parse(t, deploymentManifest)
 	tree := build(object, kindOf(t, object))
 	if !tree.KeepManager("dns-proxy") {
 		t.Fatal("nothing is left")
@@ -237,7 +237,7 @@ func TestKeepManager(t *testing.T) {
 // Two filters leave what both ask for.
 func TestKeepFieldAndManager(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
-	object := parse(t, fr46Deployment)
+	object := parse(t, deploymentManifest)
 	tree := build(object, kindOf(t, object))
 	if !tree.KeepField(image) || !tree.KeepManager("application-operator") {
 		t.Fatal("nothing is left")

@@ -116,9 +116,9 @@ func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstru
 	if err != nil {
 		return nil, fmt.Errorf("comparing with the annotation %s: %w", corev1.LastAppliedConfigAnnotation, err)
 	}
-	answer := live.DeepCopy()
-	err = c.DryRunPatch(ctx, answer, client.RawPatch(types.MergePatchType, patch), tools.ClientSideManager)
-	return answer, err
+	response := live.DeepCopy()
+	err = c.DryRunPatch(ctx, response, client.RawPatch(types.MergePatchType, patch), tools.ClientSideManager)
+	return response, err
 }
 
 // overwritten returns the live Application after a forced apply. It migrates the entries of client-side apply for every manager, and no

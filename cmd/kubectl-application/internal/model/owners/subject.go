@@ -58,18 +58,18 @@ func (s *Subject) Name() string {
 }
 
 // ReadOne reads one object of an Application. Unlike state.Read it does not plan, so it also works for a child that cannot be planned.
-func ReadOne(ctx context.Context, c *kube.Client, name string, which appobject.ID) (*Subject, error) {
+func ReadOne(ctx context.Context, c *kube.Client, name string, id appobject.ID) (*Subject, error) {
 	app, application, err := c.Application(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	object, err := appobject.Read(ctx, c, application, which)
+	object, err := appobject.Read(ctx, c, application, id)
 	if err != nil {
-		return nil, withoutChild(err, which, app)
+		return nil, explainMissingChild(err, id, app)
 	}
-	s := New(object, notesAbout(application, object, which)...)
+	s := New(object, notesAbout(application, object, id)...)
 	s.Application = app
-	if which == appobject.Status && !s.Tree.KeepField(".status") {
+	if id == appobject.Status && !s.Tree.KeepField(".status") {
 		return nil, fmt.Errorf("%s has no status yet: the operator writes it, so see whether it runs", s.Name())
 	}
 	return s, nil
@@ -83,7 +83,7 @@ func ReadChildren(ctx context.Context, c *kube.Client, name string) ([]*Subject,
 	}
 	subjects := Children(found)
 	if len(subjects) == 0 && found.Err() == nil {
-		return nil, fmt.Errorf("there are no children of Application %s yet%s", name, whyNot(found.App))
+		return nil, fmt.Errorf("there are no children of Application %s yet%s", name, noChildrenReason(found.App))
 	}
 	return subjects, found.Err()
 }
@@ -102,21 +102,21 @@ func Children(found *state.State) []*Subject {
 }
 
 // notesAbout warns about an object that has the name of a child, but that the Application does not control.
-func notesAbout(application, object *unstructured.Unstructured, which appobject.ID) []string {
-	if !which.IsChild() || kube.Controls(application, object) {
+func notesAbout(application, object *unstructured.Unstructured, id appobject.ID) []string {
+	if !id.IsChild() || kube.Controls(application, object) {
 		return nil
 	}
 	return []string{fmt.Sprintf("Application %s does not control it, so the operator leaves it alone.", application.GetName())}
 }
 
-func withoutChild(err error, which appobject.ID, app *v1alpha1.Application) error {
-	if row := which.Row(); row != nil && apierrors.IsNotFound(err) && !row.Wanted(app) {
+func explainMissingChild(err error, id appobject.ID, app *v1alpha1.Application) error {
+	if row := id.Row(); row != nil && apierrors.IsNotFound(err) && !row.Wanted(app) {
 		return fmt.Errorf("there is no %s of Application %s, because its spec does not set %s: %w", row.Kind.Kind, app.Name, row.Field, err)
 	}
 	return err
 }
 
-func whyNot(app *v1alpha1.Application) string {
+func noChildrenReason(app *v1alpha1.Application) string {
 	if app.Status.Message == "" {
 		return ": the operator has not reported on it either, so see whether it runs"
 	}

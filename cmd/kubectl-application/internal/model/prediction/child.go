@@ -67,8 +67,8 @@ type GivenUp struct {
 // Differs reports whether the child is not, and does not stay, as the Application wants it.
 func (o *Outcome) Differs() bool { return o.Effect != Unchanged || len(o.Conflicts) > 0 }
 
-// attempts is how often a child is looked at anew that somebody has changed between the look and the dry run.
-const attempts = 5
+// maxAttempts is how often a child is looked at anew that somebody has changed between the look and the dry run.
+const maxAttempts = 5
 
 // operator is who applies the children.
 var (
@@ -87,9 +87,9 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 		if err != nil {
 			return nil, err
 		}
-		outcome, err := predict(ctx, c, child, attempt < attempts)
+		outcome, err := predict(ctx, c, child, attempt < maxAttempts)
 		switch {
-		case apierrors.IsConflict(err) && attempt < attempts:
+		case apierrors.IsConflict(err) && attempt < maxAttempts:
 			continue
 		case apierrors.IsConflict(err):
 			return nil, fmt.Errorf("%s in namespace %s changes all the time: try again later", child.Reference(), c.Namespace)
@@ -103,14 +103,14 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 // predict is Child for a child as it was read. Pinned, the dry run fails if it is another by now.
 func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
 	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
-	hindrance := child.Hindrance()
+	skipReason := child.Hindrance()
 	switch {
 	case child.Intent == nil && (child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)):
 		return nil, nil
 	case child.Intent == nil && child.Object.Row().IsOptional() && !record.MayBeApplied(child.Live):
 		return nil, nil // a user has tied it to the Application for garbage collection
-	case hindrance != "":
-		outcome.Effect, outcome.Reason = LeftAlone, "it "+hindrance
+	case skipReason != "":
+		outcome.Effect, outcome.Reason = LeftAlone, "it "+skipReason
 		return outcome, nil
 	case child.Intent == nil:
 		outcome.Effect, outcome.After = Deleted, nil
@@ -132,7 +132,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 		outcome.Effect = Unchanged
 		return outcome, nil
 	}
-	kept, err := dryRun(ctx, c, outcome, plan, pinned)
+	handedOver, err := dryRun(ctx, c, outcome, plan, pinned)
 	if err != nil {
 		return outcome, err
 	}
@@ -141,15 +141,15 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 		outcome.Effect = Created
 		return outcome, nil
 	}
-	outcome.GivenUp, err = givenUp(outcome, plan, kept)
+	outcome.GivenUp, err = releasedFields(outcome, plan, handedOver)
 	if err == nil && len(outcome.GivenUp) == 0 {
-		err = outcome.settle(plan)
+		err = outcome.detectNoOp(plan)
 	}
 	return outcome, err
 }
 
-// settle says so where an apply would change no value, however often it is sent.
-func (o *Outcome) settle(plan *plan.Plan) error {
+// detectNoOp says so where an apply would change no value, however often it is sent.
+func (o *Outcome) detectNoOp(plan *plan.Plan) error {
 	before, errBefore := WithoutBookkeeping(o.Before).MarshalJSON()
 	after, errAfter := WithoutBookkeeping(o.After).MarshalJSON()
 	if err := errors.Join(errBefore, errAfter); err != nil || !bytes.Equal(before, after) {
@@ -183,23 +183,23 @@ func leaves(fields *fieldpath.Set) []string {
 // fields that are handed over.
 func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Plan, pinned bool) (*fieldpath.Set, error) {
 	child := outcome.Child
-	short, err := shorten(plan, child)
+	combined, err := combineSteps(plan, child)
 	if err != nil {
 		return nil, err
 	}
-	if short.intent == nil {
-		return short.handedOver, nil
+	if combined.intent == nil {
+		return combined.handedOver, nil
 	}
 	// The client puts the answer into config.
-	config := short.intent.Object()
+	config := combined.intent.Object()
 	if child.Live != nil {
 		config.SetUID(child.Live.GetUID())
 		if pinned {
 			config.SetResourceVersion(child.Live.GetResourceVersion())
 		}
 	}
-	if short.net != nil {
-		config = short.net
+	if combined.net != nil {
+		config = combined.net
 		config.SetManagedFields(child.Live.GetManagedFields()) // they are the API server's to change
 	}
 	// To set this takes a right that the operator has, and its users have not, where the API server enforces
@@ -208,7 +208,7 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Pl
 	if isNewOwner {
 		setBlocking(config, child.App, nil)
 	}
-	if short.net == nil {
+	if combined.net == nil {
 		err = c.DryRunApply(ctx, wire.NewConfiguration(config, config), operator.Name)
 	} else {
 		patch := client.MergeFrom(child.Live)
@@ -218,13 +218,13 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Pl
 		err = c.DryRunPatch(ctx, config, patch, operator.Name)
 	}
 	if err != nil {
-		return nil, refusal(err)
+		return nil, explainRejection(err)
 	}
 	if isNewOwner {
 		setBlocking(config, child.App, new(true))
 	}
 	outcome.After = config
-	return short.handedOver, nil
+	return combined.handedOver, nil
 }
 
 // setBlocking sets blockOwnerDeletion in a child's reference to its Application.
@@ -238,16 +238,16 @@ func setBlocking(child *unstructured.Unstructured, app *v1alpha1.Application, bl
 	child.SetOwnerReferences(references)
 }
 
-// refusal says whom an error stems from that the user of a diff may not expect.
-func refusal(err error) error {
+// explainRejection says whom an error stems from that the user of a diff may not expect.
+func explainRejection(err error) error {
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
 		return fmt.Errorf("the API server would refuse what the operator applies: %w", err)
 	}
 	return err
 }
 
-// givenUp returns the fields that the operator would give up, and what becomes of them.
-func givenUp(outcome *Outcome, plan *plan.Plan, kept *fieldpath.Set) ([]GivenUp, error) {
+// releasedFields returns the fields that the operator would give up, and what becomes of them.
+func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set) ([]GivenUp, error) {
 	var all []GivenUp
 	var failure error
 	managed, _ := managedfields.Parse(outcome.Child.Live.GetManagedFields())
@@ -255,19 +255,19 @@ func givenUp(outcome *Outcome, plan *plan.Plan, kept *fieldpath.Set) ([]GivenUp,
 		if ownership.IsKey(path) {
 			return
 		}
-		then, err := fallback(outcome, path, managed, kept)
+		then, err := effectOfRelease(outcome, path, managed, handedOver)
 		failure = errors.Join(failure, err)
 		all = append(all, GivenUp{Field: path.String(), Path: path.Copy(), Then: then})
 	})
 	return all, failure
 }
 
-func fallback(outcome *Outcome, path fieldpath.Path, managed managedfields.Entries, kept *fieldpath.Set) (string, error) {
+func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfields.Entries, handedOver *fieldpath.Set) (string, error) {
 	_, exists, err := outcome.Child.Intent.LiveValue(outcome.After, path)
 	if err != nil {
 		return "", err
 	}
-	if kept.Has(path) {
+	if handedOver.Has(path) {
 		return fmt.Sprintf("keeps its value, held by %q until somebody else writes it", handover.Name), nil
 	}
 	if !exists {

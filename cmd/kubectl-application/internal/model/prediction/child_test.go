@@ -17,22 +17,22 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestChangedMeanwhile: what others change between the read and the dry run is not told as the Application's doing, unless the object never
+// TestChildIsReadAgainAfterConcurrentWrite: what others change between the read and the dry run is not told as the Application's doing, unless the object never
 // rests.
-func TestChangedMeanwhile(t *testing.T) {
+func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 	for name, tc := range map[string]struct{ writes, want int }{
 		"no concurrent write":        {want: 1},
 		"one concurrent write":       {writes: 1, want: 2},
-		"constant concurrent writes": {writes: 100, want: attempts},
+		"constant concurrent writes": {writes: 100, want: maxAttempts},
 	} {
 		t.Run(name, func(t *testing.T) {
 			server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())
 			apply(t, server, appobject.Deployment, application(t, "{image: ours, replicas: 3, env: [{name: A, value: old-secret}, {name: B, value: gone}], args: [kept]}"))
-			version, asked := 1, 0
+			version, dryRuns := 1, 0
 			c := &kube.Client{Namespace: "shop", WithWatch: interceptor.NewClient(nil, interceptor.Funcs{
 				Apply: func(_ context.Context, _ client.WithWatch, config runtime.ApplyConfiguration, _ ...client.ApplyOption) error {
-					asked++
-					if asked <= tc.writes {
+					dryRuns++
+					if dryRuns <= tc.writes {
 						version++
 					}
 					read := config.(*wire.Configuration).Object().GetResourceVersion()
@@ -48,8 +48,8 @@ func TestChangedMeanwhile(t *testing.T) {
 				before.SetResourceVersion(strconv.Itoa(version))
 				return children.New(app, appobject.Deployment, before)
 			})
-			if err != nil || outcome.Effect != Changed || asked != tc.want {
-				t.Errorf("after %d dry runs: %v, %v", asked, outcome, err)
+			if err != nil || outcome.Effect != Changed || dryRuns != tc.want {
+				t.Errorf("after %d dry runs: %v, %v", dryRuns, outcome, err)
 			}
 		})
 	}

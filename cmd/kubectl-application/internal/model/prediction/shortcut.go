@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// shortcut stands for all steps of a plan, since the dry runs of several applies cannot build on each other.
-type shortcut struct {
+// combinedStep stands for all steps of a plan, since the dry runs of several applies cannot build on each other.
+type combinedStep struct {
 	// intent is the operator's last step. Nil means that no step of the operator changes anything.
 	intent *ownership.Intent
 	// net is what the last step leads to after the others. Nil means that there are no others: the intent can be applied.
@@ -23,9 +23,9 @@ type shortcut struct {
 	handedOver *fieldpath.Set
 }
 
-// shorten makes one step of a plan for a child.
-func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
-	s := &shortcut{handedOver: fieldpath.NewSet()}
+// combineSteps makes one step of a plan for a child.
+func combineSteps(plan *plan.Plan, child *children.Child) (*combinedStep, error) {
+	s := &combinedStep{handedOver: fieldpath.NewSet()}
 	claimed := fieldpath.NewSet()
 	for _, step := range plan.Steps {
 		switch {
@@ -38,15 +38,15 @@ func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
 			s.handedOver = s.handedOver.Union(step.Fields())
 		}
 	}
-	migrated := child.Migrated()
+	migrated := child.WithoutScalerClaim()
 	if s.intent == nil || claimed.Empty() && s.handedOver.Empty() && migrated == child {
 		return s, nil
 	}
-	recorded, err := s.recorded(migrated, claimed)
+	prepared, err := s.withEarlierClaims(migrated, claimed)
 	if err != nil {
 		return nil, err
 	}
-	merged, conflicts, err := s.intent.Merge(recorded.Live)
+	merged, conflicts, err := s.intent.Merge(prepared.Live)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("predicting several applies: %w", err)
@@ -57,9 +57,9 @@ func shorten(plan *plan.Plan, child *children.Child) (*shortcut, error) {
 	return s, nil
 }
 
-// recorded returns the child with the owners that the steps before the last one lead to. They change no value that the last
+// withEarlierClaims returns the child with the owners that the steps before the last one lead to. They change no value that the last
 // one does not change as well: the operator owns what it has claimed, and the hand-over manager what it keeps.
-func (s *shortcut) recorded(child *children.Child, claimed *fieldpath.Set) (*children.Child, error) {
+func (s *combinedStep) withEarlierClaims(child *children.Child, claimed *fieldpath.Set) (*children.Child, error) {
 	rewrite, err := ownership.NewRewrite(child.Live)
 	if err != nil {
 		return nil, err

@@ -17,9 +17,9 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestSeveralSteps: the steps of a plan lead where their net effect does. Beside what the operator first claims, no step
+// TestCombinedStepEqualsAllSteps: the steps of a plan lead where their net effect does. Beside what the operator first claims, no step
 // could hold what it wants.
-func TestSeveralSteps(t *testing.T) {
+func TestCombinedStepEqualsAllSteps(t *testing.T) {
 	const (
 		identity  = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "
 		container = "template: {spec: {containers: [{name: app, %}]}}}}"
@@ -27,31 +27,31 @@ func TestSeveralSteps(t *testing.T) {
 	)
 	inContainer := func(text string) string { return strings.Replace(container, "%", text, 1) }
 	for name, tc := range map[string]struct {
-		live, owned, handedOver, wanted string
-		steps                           int
+		live, owned, handedOver, desired string
+		steps                            int
 	}{
 		"a default that excludes a desired field": {
 			live: identity + "{replicas: 2, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}}", owned: `{"f:spec":{"f:replicas":{}}}`,
-			wanted: identity + "{replicas: 3, strategy: {type: Recreate}}}", steps: 2,
+			desired: identity + "{replicas: 3, strategy: {type: Recreate}}}", steps: 2,
 		},
 		"a variable whose valueFrom becomes a value": {
 			live:  identity + "{" + inContainer("image: a, env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"),
-			owned: strings.Replace(itemOwned, "%", `"f:image":{}`, 1), wanted: identity + "{" + inContainer("image: a, env: [{name: A, value: x}]"), steps: 2,
+			owned: strings.Replace(itemOwned, "%", `"f:image":{}`, 1), desired: identity + "{" + inContainer("image: a, env: [{name: A, value: x}]"), steps: 2,
 		},
 		"a port of the same name": {
 			live:  identity + "{" + inContainer("image: a, ports: [{containerPort: 9090, protocol: TCP, name: app}]"),
-			owned: strings.Replace(itemOwned, "%", `"f:image":{}`, 1), wanted: identity + "{" + inContainer("image: a, ports: [{containerPort: 8080, name: app}]"), steps: 2,
+			owned: strings.Replace(itemOwned, "%", `"f:image":{}`, 1), desired: identity + "{" + inContainer("image: a, ports: [{containerPort: 8080, name: app}]"), steps: 2,
 		},
 		"replicas that are handed over": {
-			live: identity + "{replicas: 2, paused: true}}", owned: `{"f:spec":{"f:replicas":{},"f:paused":{}}}`, wanted: identity + "{paused: true}}", steps: 2,
+			live: identity + "{replicas: 2, paused: true}}", owned: `{"f:spec":{"f:replicas":{},"f:paused":{}}}`, desired: identity + "{paused: true}}", steps: 2,
 		},
 		"replicas that are taken back": {
 			live: identity + "{replicas: 2, paused: true}}", owned: `{"f:spec":{"f:paused":{}}}`, handedOver: `{"f:spec":{"f:replicas":{}}}`,
-			wanted: identity + "{replicas: 4, paused: true}}", steps: 3,
+			desired: identity + "{replicas: 4, paused: true}}", steps: 3,
 		},
 		"replicas that leave the spec while a default excludes a desired field": {
 			live: identity + "{replicas: 2, strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1}}}}", owned: `{"f:spec":{"f:replicas":{}}}`,
-			wanted: identity + "{strategy: {type: Recreate}}}", steps: 3,
+			desired: identity + "{strategy: {type: Recreate}}}", steps: 3,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -73,7 +73,7 @@ func TestSeveralSteps(t *testing.T) {
 				t.Fatal(err)
 			}
 			before := live(t, server)
-			intent, err := ownership.NewIntent(schemas, operator, object(t, tc.wanted))
+			intent, err := ownership.NewIntent(schemas, operator, object(t, tc.desired))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -81,7 +81,7 @@ func TestSeveralSteps(t *testing.T) {
 			if err != nil || len(plan.Steps) != tc.steps {
 				t.Fatalf("the plan is %+v, %v", plan, err)
 			}
-			short, err := shorten(plan, &children.Child{App: &v1alpha1.Application{}, Object: appobject.Deployment, Live: before, Intent: intent})
+			combined, err := combineSteps(plan, &children.Child{App: &v1alpha1.Application{}, Object: appobject.Deployment, Live: before, Intent: intent})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -91,18 +91,18 @@ func TestSeveralSteps(t *testing.T) {
 				}
 			}
 			after := live(t, server)
-			if diff := cmp.Diff(bare(after), bare(short.net)); diff != "" {
+			if diff := cmp.Diff(specOf(after), specOf(combined.net)); diff != "" {
 				t.Errorf("the net effect differs from that of all steps (-steps +net):\n%s", diff)
 			}
-			if cmp.Equal(bare(before), bare(after)) && !strings.Contains(name, "handed over") {
+			if cmp.Equal(specOf(before), specOf(after)) && !strings.Contains(name, "handed over") {
 				t.Error("nothing has changed")
 			}
 		})
 	}
 }
 
-// bare returns what is compared of an object.
-func bare(object *unstructured.Unstructured) any { return object.Object["spec"] }
+// specOf returns what is compared of an object.
+func specOf(object *unstructured.Unstructured) any { return object.Object["spec"] }
 
 func object(t *testing.T, text string) *unstructured.Unstructured {
 	t.Helper()

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestOnlyAnInvalidSpecHoldsOthersBack(t *testing.T) {
+func TestOnlyAnInvalidSpecBlocksOtherChildren(t *testing.T) {
 	nodePort := func(detail string) error {
 		return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, "web", field.ErrorList{field.Invalid(field.NewPath("spec", "ports").Index(0).Child("nodePort"), 80, detail)})
 	}

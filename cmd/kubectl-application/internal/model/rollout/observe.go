@@ -27,7 +27,7 @@ func observe(s *state.State) observation {
 	isNameTaken := len(s.Unreadable) > 0
 	for _, child := range s.Children {
 		isNameTaken = isNameTaken || child.Hindrance() != ""
-		if child.Intent == nil || s.HasNewer || child.Hindrance() != "" {
+		if child.Intent == nil || s.HasUnknownFields || child.Hindrance() != "" {
 			continue
 		}
 		if plan, err := child.Plan(); err == nil {

@@ -47,7 +47,7 @@ func add(application *unstructured.Unstructured, field desired.Source, value any
 		return nil, err
 	}
 	e := &Edit{Edited: application.DeepCopy()}
-	e.take(Step{Path: field.Path, After: value})
+	e.applyStep(Step{Path: field.Path, After: value})
 	return e, nil
 }
 
@@ -80,12 +80,12 @@ func edit(application *unstructured.Unstructured, steps ...Step) (*Edit, error) 
 		if ownership.ValueAt(e.Edited.Object, required) == nil {
 			return nil, fmt.Errorf("the Application %s has no %s", application.GetName(), words.Path(required))
 		}
-		e.take(step)
+		e.applyStep(step)
 	}
 	return e, nil
 }
 
-func (e *Edit) take(step Step) {
+func (e *Edit) applyStep(step Step) {
 	step.Before = ownership.ValueAt(e.Edited.Object, step.Path)
 	Put(e.Edited, step.Path, step.After)
 	e.Steps = append(e.Steps, step)

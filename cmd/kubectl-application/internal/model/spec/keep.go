@@ -21,10 +21,10 @@ import (
 type How struct {
 	// Unset: nothing, so that the fields are left to their owners. Else it is to want the live values.
 	Unset bool
-	// Accepts returns what the API server would make of an edited Application. It may be nil.
-	Accepts func(*unstructured.Unstructured) (*unstructured.Unstructured, error)
-	// Try is that of the children.
-	Try func(*unstructured.Unstructured) error
+	// DryRunEdit returns what the API server would make of an edited Application. It may be nil.
+	DryRunEdit func(*unstructured.Unstructured) (*unstructured.Unstructured, error)
+	// DryRunApply is that of the children.
+	DryRunApply func(*unstructured.Unstructured) error
 }
 
 // Kept is an Application whose spec agrees with its children.
@@ -47,9 +47,9 @@ type Left struct {
 func Keep(application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, how How) (*Kept, error) {
 	k := &Kept{Edit: Edit{Edited: application}}
 	for _, child := range all {
-		asking := *child
-		asking.Try = how.Try
-		if err := k.keep(&asking, selection, how); err != nil {
+		withDryRun := *child
+		withDryRun.DryRunApply = how.DryRunApply
+		if err := k.keep(&withDryRun, selection, how); err != nil {
 			return nil, err
 		}
 	}
@@ -67,37 +67,37 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, how Ho
 		if child, err = child.After(k.Edited); err != nil {
 			return err
 		}
-		contested, err := selection.Contested(child)
+		conflicting, err := selection.Conflicts(child)
 		if err != nil {
 			return err
 		}
-		contested = slices.DeleteFunc(contested, func(c ownership.FieldConflict) bool { return slices.Contains(seen, c.Field) })
-		if isFirst && k.together(child, contested, how) {
+		conflicting = slices.DeleteFunc(conflicting, func(c ownership.FieldConflict) bool { return slices.Contains(seen, c.Field) })
+		if isFirst && k.resolveBatch(child, conflicting, how) {
 			continue
 		}
-		settled := false
-		for _, field := range contested {
+		resolved := false
+		for _, field := range conflicting {
 			seen = append(seen, field.Field)
-			if settled = k.settle(child, field, how); settled {
+			if resolved = k.resolveOne(child, field, how); resolved {
 				break // and with it others may be
 			}
 			k.Left = append(k.Left, Left{child.Object, field.Field})
 		}
-		if !settled {
+		if !resolved {
 			return k.unsetShared(child, selection, how)
 		}
 	}
 }
 
-// together settles fields by one edit, the first that comes into question for each of them, since that takes no longer than one of a
+// resolveBatch settles fields by one edit, the first that comes into question for each of them, since that takes no longer than one of a
 // single field. Where it does not settle all, halves are tried. It reports whether anything was settled.
-func (k *Kept) together(child *children.Child, fields []ownership.FieldConflict, how How) bool {
+func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, how How) bool {
 	if len(fields) < 2 {
 		return false
 	}
 	all, tried := &Edit{Edited: k.Edited}, make([]string, 0, len(fields))
 	for _, field := range fields {
-		for edit := range (&contest{application: all.Edited, child: child, field: field}).ways(how) {
+		for edit := range (&conflict{application: all.Edited, child: child, field: field}).candidates(how) {
 			all = &Edit{Edited: edit.Edited, Steps: append(all.Steps, edit.Steps...)}
 			tried = append(tried, field.Field)
 			break
@@ -106,19 +106,19 @@ func (k *Kept) together(child *children.Child, fields []ownership.FieldConflict,
 	if len(tried) == 0 {
 		return false
 	}
-	if k.ends(child, all, how, tried...) {
+	if k.endsConflicts(child, all, how, tried...) {
 		k.add(all)
 		return true
 	}
 	half := len(fields) / 2
-	first := k.together(child, fields[:half], how)
-	return k.together(child, fields[half:], how) || first
+	first := k.resolveBatch(child, fields[:half], how)
+	return k.resolveBatch(child, fields[half:], how) || first
 }
 
-// settle takes the first edit that ends the conflict about a field, if there is one.
-func (k *Kept) settle(child *children.Child, field ownership.FieldConflict, how How) bool {
-	for edit := range (&contest{application: k.Edited, child: child, field: field}).ways(how) {
-		if k.ends(child, edit, how, field.Field) {
+// resolveOne takes the first edit that ends the conflict about a field, if there is one.
+func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, how How) bool {
+	for edit := range (&conflict{application: k.Edited, child: child, field: field}).candidates(how) {
+		if k.endsConflicts(child, edit, how, field.Field) {
 			k.add(edit)
 			return true
 		}
@@ -126,24 +126,24 @@ func (k *Kept) settle(child *children.Child, field ownership.FieldConflict, how 
 	return false
 }
 
-// ends reports whether an edit settles fields, also as the API server would store it: an older CustomResourceDefinition, or a policy,
+// endsConflicts reports whether an edit settles fields, also as the API server would store it: an older CustomResourceDefinition, or a policy,
 // may drop the change.
-func (k *Kept) ends(child *children.Child, edit *Edit, how How, fields ...string) bool {
+func (k *Kept) endsConflicts(child *children.Child, edit *Edit, how How, fields ...string) bool {
 	if k.checks++; k.checks > maxChecks {
 		return false
 	}
-	if !isSettled(child, edit.Edited, fields) {
+	if !isResolved(child, edit.Edited, fields) {
 		return false
 	}
-	if how.Accepts == nil {
+	if how.DryRunEdit == nil {
 		return true
 	}
-	stored, err := how.Accepts(edit.Edited)
-	return err == nil && isSettled(child, stored, fields)
+	stored, err := how.DryRunEdit(edit.Edited)
+	return err == nil && isResolved(child, stored, fields)
 }
 
-// isSettled reports whether fields are not contested, and the child still wanted, under an edited Application.
-func isSettled(child *children.Child, edited *unstructured.Unstructured, fields []string) bool {
+// isResolved reports whether fields are not contested, and the child still wanted, under an edited Application.
+func isResolved(child *children.Child, edited *unstructured.Unstructured, fields []string) bool {
 	child, err := child.After(edited)
 	if err != nil || child.Intent == nil {
 		return false
@@ -191,8 +191,8 @@ func lostBetween(before, after *children.Child) (lost []fieldpath.Path) {
 	isOperator := func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }
 	managed := managedfields.Recorded(before.Live)
 	others := managed.Filter(func(e managedfields.Entry) bool { return !isOperator(e) }).AllFields()
-	unwanted := before.Intent.Fields().Difference(after.Intent.Fields())
-	managed.Filter(isOperator).AllFields().Intersection(unwanted).Leaves().Iterate(func(path fieldpath.Path) {
+	removed := before.Intent.Fields().Difference(after.Intent.Fields())
+	managed.Filter(isOperator).AllFields().Intersection(removed).Leaves().Iterate(func(path fieldpath.Path) {
 		if !ownership.IsKey(path) && !managedfields.Holds(others, path) && !path.Equals(fieldpath.MakePathOrDie("spec", "replicas")) {
 			lost = append(lost, path.Copy())
 		}
@@ -217,8 +217,8 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 	return edit
 }
 
-// contest is a contested field, for which the spec is to change.
-type contest struct {
+// conflict is a contested field, for which the spec is to change.
+type conflict struct {
 	application *unstructured.Unstructured
 	child       *children.Child
 	field       ownership.FieldConflict
@@ -226,11 +226,11 @@ type contest struct {
 	path, against fieldpath.Path
 }
 
-// ways returns the edits that may end the conflict, the best first.
-func (c *contest) ways(how How) iter.Seq[*Edit] {
+// candidates returns the edits that may end the conflict, the best first.
+func (c *conflict) candidates(how How) iter.Seq[*Edit] {
 	return func(yield func(*Edit) bool) {
 		c.path, c.against = c.field.Conflicts[0].Path, c.field.Conflicts[0].AgainstPath
-		all := []func() []*Edit{c.wantLive, c.wantNothing}
+		all := []func() []*Edit{c.copyLiveValue, c.removeFromSpec}
 		if how.Unset {
 			all = all[1:]
 		} else if c.field.Conflicts[0].Owner() == managedfields.Autoscaler {
@@ -246,8 +246,8 @@ func (c *contest) ways(how How) iter.Seq[*Edit] {
 	}
 }
 
-// places are the fields of the child that the spec may have to change for: what excludes a wanted field need not be wanted.
-func (c *contest) places() []fieldpath.Path {
+// affectedPaths are the fields of the child that the spec may have to change for: what excludes a wanted field need not be wanted.
+func (c *conflict) affectedPaths() []fieldpath.Path {
 	if c.against == nil || children.Within(c.path, c.against) {
 		return []fieldpath.Path{c.path}
 	}
@@ -255,9 +255,9 @@ func (c *contest) places() []fieldpath.Path {
 }
 
 // sources returns the fields of the spec that the places are copies of, each with the live value.
-func (c *contest) each(do func(source desired.Source, live any) (*Edit, error)) []*Edit {
+func (c *conflict) each(do func(source desired.Source, live any) (*Edit, error)) []*Edit {
 	var edits []*Edit
-	for _, path := range c.places() {
+	for _, path := range c.affectedPaths() {
 		source, exists := c.child.Source(path)
 		if exists = exists && source.Held; c.against == nil {
 			source, exists = desired.SourcesOf(c.child.App).ToSet(c.child.Object.GroupVersionKind().Kind, path)
@@ -272,11 +272,11 @@ func (c *contest) each(do func(source desired.Source, live any) (*Edit, error)) 
 	return edits
 }
 
-func (c *contest) wantNothing() []*Edit {
+func (c *conflict) removeFromSpec() []*Edit {
 	return c.each(func(source desired.Source, _ any) (*Edit, error) { return drop(c.application, source) })
 }
 
-func (c *contest) wantLive() []*Edit {
+func (c *conflict) copyLiveValue() []*Edit {
 	edits := c.each(func(source desired.Source, live any) (*Edit, error) {
 		if !source.Held {
 			return add(c.application, source, live)
@@ -290,23 +290,23 @@ func (c *contest) wantLive() []*Edit {
 }
 
 // exchange returns the edit by which the spec wants what excludes a wanted field instead of that, or nil.
-func (c *contest) exchange() *Edit {
+func (c *conflict) exchange() *Edit {
 	if c.against == nil {
 		return nil
 	}
 	source, exists := c.child.Source(c.against)
-	standing, last := Excluding(c.path, c.against), len(c.against)-1
-	if !exists || !source.Held || len(standing) != len(c.against) || !standing[:last].Equals(c.against[:last]) {
+	excluding, last := ExcludingSubtree(c.path, c.against), len(c.against)-1
+	if !exists || !source.Held || len(excluding) != len(c.against) || !excluding[:last].Equals(c.against[:last]) {
 		return nil
 	}
-	steps := c.otherItem(source, standing[last])
+	steps := c.rekeyItem(source, excluding[last])
 	if c.against[last].Key == nil {
-		live := ownership.ValueAt(c.child.Live.Object, standing)
+		live := ownership.ValueAt(c.child.Live.Object, excluding)
 		if !source.Copied || live == nil || ownership.ValueAt(c.child.Live.Object, c.against) != nil {
 			return nil
 		}
 		// First the new one: what is left empty goes.
-		steps = []Step{{Path: append(source.Path[:len(source.Path)-1].Copy(), standing[last]), After: live}, {Path: source.Path}}
+		steps = []Step{{Path: append(source.Path[:len(source.Path)-1].Copy(), excluding[last]), After: live}, {Path: source.Path}}
 	}
 	edit, err := edit(c.application, steps...)
 	if err != nil || len(steps) == 0 {
@@ -315,9 +315,9 @@ func (c *contest) exchange() *Edit {
 	return edit
 }
 
-// Excluding returns what has to go for a field to go that excludes another: with the last field of a probe's handler, the
+// ExcludingSubtree returns what has to go for a field to go that excludes another: with the last field of a probe's handler, the
 // handler.
-func Excluding(path, against fieldpath.Path) fieldpath.Path {
+func ExcludingSubtree(path, against fieldpath.Path) fieldpath.Path {
 	common := 0
 	for common < len(path) && common < len(against) && path[common].Equals(against[common]) {
 		common++

@@ -13,14 +13,14 @@ var (
 	servicePortField = fieldpath.MakePathOrDie("spec", "servicePort")
 )
 
-// otherItem returns the steps that make the list item of a port that of another.
-func (c *contest) otherItem(source desired.Source, item fieldpath.PathElement) []Step {
+// rekeyItem returns the steps that make the list item of a port that of another.
+func (c *conflict) rekeyItem(source desired.Source, item fieldpath.PathElement) []Step {
 	var steps []Step
 	if item.Key == nil {
 		return nil
 	}
 	if !source.Copied {
-		return c.otherNumber(item)
+		return c.changePortNumber(item)
 	}
 	// By its place: by its keys it cannot be found once one of them has changed.
 	place := source.Path
@@ -36,9 +36,9 @@ func (c *contest) otherItem(source desired.Source, item fieldpath.PathElement) [
 	return steps
 }
 
-// otherNumber returns the steps by which the contested child has another number for the port of the spec. The other child keeps its
+// changePortNumber returns the steps by which the contested child has another number for the port of the spec. The other child keeps its
 // own, since traffic goes through both.
-func (c *contest) otherNumber(item fieldpath.PathElement) []Step {
+func (c *conflict) changePortNumber(item fieldpath.PathElement) []Step {
 	var number any
 	for _, key := range *item.Key {
 		if key.Name == "port" || key.Name == "containerPort" {

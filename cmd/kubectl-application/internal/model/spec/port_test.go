@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// TestOtherNumber: a port that somebody has changed in one child is kept there, and the other child still has its own.
-func TestOtherNumber(t *testing.T) {
+// TestKeptPortNumberDoesNotChangeOtherChild: a port that somebody has changed in one child is kept there, and the other child still has its own.
+func TestKeptPortNumberDoesNotChangeOtherChild(t *testing.T) {
 	for name, c := range map[string]struct {
 		object appobject.ID
 		spec   string
@@ -38,8 +38,8 @@ func TestOtherNumber(t *testing.T) {
 				key = "port"
 			}
 			got := map[string]any{}
-			contested := &contest{child: &children.Child{Object: c.object, App: app}}
-			for _, step := range contested.otherNumber(fieldpath.PathElement{Key: fieldpath.KeyByFields(key, int64(9090), "protocol", "TCP")}) {
+			conflicting := &conflict{child: &children.Child{Object: c.object, App: app}}
+			for _, step := range conflicting.changePortNumber(fieldpath.PathElement{Key: fieldpath.KeyByFields(key, int64(9090), "protocol", "TCP")}) {
 				got[step.Path.String()] = step.After
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-const everything = `
+const fullApplication = `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata: {name: web, namespace: shop, uid: u-1}
@@ -74,14 +74,14 @@ func TestEdits(t *testing.T) {
 		object appobject.ID
 		path   string
 		value  any
-		// stays: the spec cannot do without it.
-		stays, impossible bool
+		// required: the spec cannot do without it.
+		required, impossible bool
 	}{
 		{path: ".spec.replicas", value: int64(5)},
-		{path: container + ".image", value: "x", stays: true},
+		{path: container + ".image", value: "x", required: true},
 		{path: container + ".args", value: []any{"a"}},
 		{path: container + ".resources.limits.cpu", value: "2"},
-		{path: container + ".readinessProbe.httpGet.port", value: int64(1), stays: true},
+		{path: container + ".readinessProbe.httpGet.port", value: int64(1), required: true},
 		{path: container + `.env[name="A"].value`, value: "y"},
 		{path: container + `.env[name="Z"].value`, value: "y", impossible: true},
 		{path: ".metadata.annotations.example.com/a~b", value: "y"},
@@ -91,7 +91,7 @@ func TestEdits(t *testing.T) {
 		{path: proxy + `.ports[containerPort=9,protocol="TCP"].hostPort`, value: int64(7)},
 		{path: container + `.env[name="C"].value`, value: "d"},
 		{object: appobject.Service, path: ".spec.sessionAffinity", value: "None"},
-		{object: appobject.Service, path: ".spec.type", value: "NodePort", stays: true},
+		{object: appobject.Service, path: ".spec.type", value: "NodePort", required: true},
 		{object: appobject.Service, path: ".spec.type", value: "ExternalName", impossible: true},
 		{object: appobject.Service, path: `.spec.ports[port=8080,protocol="TCP"].name`, value: "web", impossible: true},
 		{path: `.spec.template.spec.containers[name="other"].image`, value: "x", impossible: true},
@@ -111,15 +111,15 @@ func TestEdits(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if value := wanted(t, set.Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
+			if value := desiredValue(t, set.Edited, c.object, c.path); !reflect.DeepEqual(value, c.value) {
 				t.Errorf("after setting the field, the desired value is %v", value)
 			}
 			drop, err := drop(before, field)
-			if (err != nil) != c.stays {
+			if (err != nil) != c.required {
 				t.Fatalf("removing the field returned %v", err)
 			}
 			if err == nil {
-				if value := wanted(t, drop.Edited, c.object, c.path); value != nil {
+				if value := desiredValue(t, drop.Edited, c.object, c.path); value != nil {
 					t.Errorf("after removing the field, the desired value is still %v", value)
 				}
 			}
@@ -130,8 +130,8 @@ func TestEdits(t *testing.T) {
 	}
 }
 
-// TestNothingEmptyIsLeft: an empty map in a partial object would be a value of its own.
-func TestNothingEmptyIsLeft(t *testing.T) {
+// TestDropRemovesEmptyParents: an empty map in a partial object would be a value of its own.
+func TestDropRemovesEmptyParents(t *testing.T) {
 	dropped, err := drop(application(t), source(t, appobject.Service, ".spec.sessionAffinity"))
 	if err != nil {
 		t.Fatal(err)
@@ -141,8 +141,8 @@ func TestNothingEmptyIsLeft(t *testing.T) {
 	}
 }
 
-// wanted returns what the operator wants of a field of a child.
-func wanted(t *testing.T, application *unstructured.Unstructured, object appobject.ID, path string) any {
+// desiredValue returns what the operator wants of a field of a child.
+func desiredValue(t *testing.T, application *unstructured.Unstructured, object appobject.ID, path string) any {
 	t.Helper()
 	app, err := kube.AsApplication(application)
 	if err != nil {
@@ -162,7 +162,7 @@ func wanted(t *testing.T, application *unstructured.Unstructured, object appobje
 
 func application(t *testing.T) *unstructured.Unstructured {
 	t.Helper()
-	return object(t, everything)
+	return object(t, fullApplication)
 }
 
 func object(t *testing.T, text string) *unstructured.Unstructured {

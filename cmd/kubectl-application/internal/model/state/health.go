@@ -80,7 +80,7 @@ func OfSynced(app *v1alpha1.Application) string {
 	return synced.Reason
 }
 
-// IsOfRoute reports whether the condition Reachable, which may be nil, has a reason of the route.
-func IsOfRoute(reachable *metav1.Condition) bool {
+// HasRouteReason reports whether the condition Reachable, which may be nil, has a reason of the route.
+func HasRouteReason(reachable *metav1.Condition) bool {
 	return reachable != nil && slices.Contains([]string{v1alpha1.ReasonRouteMissing, v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected}, reachable.Reason)
 }

@@ -29,8 +29,8 @@ type State struct {
 	Service    *corev1.Service
 	// Invalid says why the operator applies nothing of the spec. It is nil as a rule.
 	Invalid error
-	// HasNewer: the spec has fields that this plugin does not know, so only the operator can tell whether they are applied.
-	HasNewer bool
+	// HasUnknownFields: the spec has fields that this plugin does not know, so only the operator can tell whether they are applied.
+	HasUnknownFields bool
 	// Unreadable says of which objects it is not known whether they are there, and why.
 	Unreadable map[appobject.ID]error
 	// ReplicaSets and Pods are those of the Deployment, once they are read.
@@ -54,17 +54,17 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 	}
 	content := map[string]any{"spec": application.Object["spec"]}
 	newer := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(content, &v1alpha1.Application{}, true)
-	s := &State{App: app, Application: application, HasNewer: newer != nil, Unreadable: map[appobject.ID]error{}}
+	s := &State{App: app, Application: application, HasUnknownFields: newer != nil, Unreadable: map[appobject.ID]error{}}
 	for _, object := range children.Objects {
-		there, err := live(object)
+		liveObject, err := live(object)
 		if err != nil && !isDispensable(err, app, object) {
 			s.Unreadable[object] = err
 			continue
 		}
-		child, err := children.New(app, object, there)
+		child, err := children.New(app, object, liveObject)
 		if errors.As(err, new(*partial.InvalidError)) {
 			s.Invalid, err = err, nil
-			child = &children.Child{Object: object, App: app, Live: there}
+			child = &children.Child{Object: object, App: app, Live: liveObject}
 		}
 		if err != nil {
 			return nil, err
@@ -72,7 +72,7 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 		if child.Intent != nil || child.Live != nil {
 			s.Children = append(s.Children, child)
 		}
-		if err := s.convert(there); err != nil {
+		if err := s.storeTyped(liveObject); err != nil {
 			return nil, err
 		}
 	}
@@ -109,8 +109,8 @@ func (s *State) Controlled() []*children.Child {
 	})
 }
 
-// convert keeps a child by its Go type as well.
-func (s *State) convert(live *unstructured.Unstructured) error {
+// storeTyped keeps a child by its Go type as well.
+func (s *State) storeTyped(live *unstructured.Unstructured) error {
 	switch {
 	case live == nil:
 		return nil

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// TestReadAllPods: however many Applications there are, a request for each kind is enough.
-func TestReadAllPods(t *testing.T) {
+// TestReadAllPodsSendsOneRequestPerKind: however many Applications there are, a request for each kind is enough.
+func TestReadAllPodsSendsOneRequestPerKind(t *testing.T) {
 	owned := func(name string, owner types.UID) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Name: name, Namespace: "shop", UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{UID: owner, Controller: new(true)}}}
 	}
@@ -53,7 +53,7 @@ func TestReadPods(t *testing.T) {
 		&corev1.Pod{ObjectMeta: meta("web-1-a", "web-1")}, &corev1.Pod{ObjectMeta: meta("other-1-a", "other-1")}, &corev1.Pod{ObjectMeta: meta("job-a", "job")},
 	).Build()
 	forbidden := errors.New("forbidden")
-	blind := interceptor.NewClient(cluster, interceptor.Funcs{
+	restricted := interceptor.NewClient(cluster, interceptor.Funcs{
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			if _, is := list.(*appsv1.ReplicaSetList); is {
 				return forbidden
@@ -67,7 +67,7 @@ func TestReadPods(t *testing.T) {
 		want    []string
 	}{
 		"all permissions":                   {cluster: cluster, want: []string{"web-1-a"}},
-		"no permission to list ReplicaSets": {cluster: blind, err: forbidden, want: []string{"job-a", "other-1-a", "web-1-a"}},
+		"no permission to list ReplicaSets": {cluster: restricted, err: forbidden, want: []string{"job-a", "other-1-a", "web-1-a"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := &State{Deployment: &appsv1.Deployment{ObjectMeta: meta("web", "app"), Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}}}

@@ -36,10 +36,10 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("wait until the Application is gone", "wait", "--for=delete", application)
 	case s.Invalid != nil, !r.InSync && r.Synced == v1alpha1.ReasonInvalid && s.App.Status.ObservedGeneration == s.App.Generation:
 		return do("correct the spec", "edit", application)
-	case len(r.Conflicts) > 0 && !r.InSync && holdsUp(s.App):
+	case len(r.Conflicts) > 0 && !r.InSync && conflictsBlockSync(s.App):
 		return do("resolve the conflicts", "application", "resolve", name)
-	case foreign(s) != nil:
-		return hindered(foreign(s), do)
+	case skippedChild(s) != nil:
+		return nextForSkippedChild(skippedChild(s), do)
 	case s.App.Spec.Paused:
 		return do("unpause the Application", "patch", application, "--type=merge", `--patch={"spec":{"paused":false}}`)
 	case s.App.Status.ObservedGeneration != s.App.Generation:
@@ -59,11 +59,11 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 		return do("see why the pod is not ready", "describe", "pod/"+unready(s.Pods))
 	case r.Rollout == state.Stuck || r.Rollout == state.NotAvailable:
 		return do("see why pods are missing", "describe", "replicasets", "--selector="+s.App.Status.Selector)
-	case r.Rollout == state.Paused && wantsPaused(s):
+	case r.Rollout == state.Paused && isPausedBySpec(s):
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
 		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
-	case state.IsOfRoute(r.Reachable):
+	case state.HasRouteReason(r.Reachable):
 		return do("see the Gateway's answer to the route", "describe", "httproute/"+name)
 	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
 		return do("see why the load balancer has no address", "describe", "service/"+s.App.ServiceName())
@@ -85,15 +85,15 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 
 func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Service }
 
-// wantsPaused reports whether it is the Application that pauses its Deployment: the operator would pause it again.
-func wantsPaused(s *state.State) bool {
+// isPausedBySpec reports whether it is the Application that pauses its Deployment: the operator would pause it again.
+func isPausedBySpec(s *state.State) bool {
 	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
 		return child.Object == appobject.Deployment && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
 	})
 }
 
-// foreign returns the first wanted child of which an object of the name is in the way, or nil.
-func foreign(s *state.State) *children.Child {
+// skippedChild returns the first wanted child of which an object of the name is in the way, or nil.
+func skippedChild(s *state.State) *children.Child {
 	for _, child := range s.Children {
 		if child.Intent != nil && child.Hindrance() != "" {
 			return child
@@ -102,8 +102,8 @@ func foreign(s *state.State) *children.Child {
 	return nil
 }
 
-// hindered returns what helps where the operator leaves alone an object that has a child's name.
-func hindered(child *children.Child, do func(string, ...string) *Next) *Next {
+// nextForSkippedChild returns what helps where the operator leaves alone an object that has a child's name.
+func nextForSkippedChild(child *children.Child, do func(string, ...string) *Next) *Next {
 	if child.Verdict(child.Live).Decision == adoption.Wait {
 		return do(fmt.Sprintf("wait until the old %s is gone", child.Reference()), "wait", "--for=delete", child.Reference())
 	}

@@ -19,9 +19,9 @@ type Trouble struct {
 	Container string `json:"container,omitempty"`
 }
 
-// troubles groups the pods that do not run and will not by themselves, by the reason.
+// podProblems groups the pods that do not run and will not by themselves, by the reason.
 // A pod that is still being created counts if it has a warning among the Events, which are keyed by pod name.
-func troubles(pods []corev1.Pod, events map[string]string) []Trouble {
+func podProblems(pods []corev1.Pod, events map[string]string) []Trouble {
 	var all []Trouble
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range pods {

@@ -55,7 +55,7 @@ type Report struct {
 	// Unreadable is set if the Deployment could not be read.
 	Unreadable bool `json:"-"`
 
-	hasNewer bool
+	hasUnknownFields bool
 }
 
 // List returns the reports on Applications, problems first. The error names the parts that are unknown.
@@ -63,23 +63,23 @@ func List(target func(namespace string) shell.Target, states []*state.State, red
 	reports := make([]*Report, 0, len(states))
 	failed := state.Err(states...)
 	for _, s := range states {
-		contested, err := conflicts.Of(s)
+		conflicting, err := conflicts.Of(s)
 		if redact {
-			conflicts.Redact(contested)
+			conflicts.Redact(conflicting)
 		}
 		failed = errors.Join(failed, err)
-		reports = append(reports, New(target(s.App.Namespace), s, contested))
+		reports = append(reports, New(target(s.App.Namespace), s, conflicting))
 	}
-	slices.SortStableFunc(reports, func(a, b *Report) int { return b.trouble() - a.trouble() })
+	slices.SortStableFunc(reports, func(a, b *Report) int { return b.urgency() - a.urgency() })
 	return reports, failed
 }
 
 // New returns the report on an Application that has the given conflicts.
-func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *Report {
+func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) *Report {
 	r := &Report{
 		Namespace: s.App.Namespace, Name: s.App.Name, Image: s.App.Spec.Image,
-		Phase: s.App.Status.Phase, Synced: state.OfSynced(s.App), Conflicts: contested,
-		Unreadable: s.Unreadable[appobject.Deployment] != nil, hasNewer: s.HasNewer,
+		Phase: s.App.Status.Phase, Synced: state.OfSynced(s.App), Conflicts: conflicting,
+		Unreadable: s.Unreadable[appobject.Deployment] != nil, hasUnknownFields: s.HasUnknownFields,
 	}
 	if synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced); synced != nil {
 		r.Message, r.Since = synced.Message, &synced.LastTransitionTime
@@ -87,7 +87,7 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 			r.Message = "" // what matched was another spec
 		}
 		r.InSync = synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation && s.App.DeletionTimestamp.IsZero() &&
-			(len(contested) == 0 || !holdsUp(s.App)) && !slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
+			(len(conflicting) == 0 || !conflictsBlockSync(s.App)) && !slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
 	}
 	if !r.InSync && r.Synced == v1alpha1.ReasonSynced {
 		r.Synced, r.Message, r.Since = r.Synced+" (no longer)", "", nil
@@ -106,10 +106,10 @@ func New(target shell.Target, s *state.State, contested []conflicts.Conflict) *R
 		ready != nil && ready.Status != metav1.ConditionTrue && ready.ObservedGeneration == s.App.Generation {
 		r.Waiting = ready.Message
 	}
-	r.Pods, r.Events = troubles(s.Pods, s.PodEvents), eventsOf(s)
+	r.Pods, r.Events = podProblems(s.Pods, s.PodEvents), eventsOf(s)
 	r.Address, r.Reachable, r.Endpoints = s.App.Status.Address, state.Reachable(s.App), s.Endpoints
 	if r.InSync {
-		r.Warnings = warnings(target, s, contested)
+		r.Warnings = warnings(target, s, conflicting)
 	}
 	r.Next = next(target, s, r)
 	return r
@@ -154,9 +154,9 @@ func (r *Report) Images() string {
 	return fmt.Sprintf("%s (spec: %s)", r.LiveImage, r.Image)
 }
 
-// holdsUp reports whether a contested field keeps an Application from being in sync. Under conflictPolicy Yield that is so only where
+// conflictsBlockSync reports whether a contested field keeps an Application from being in sync. Under conflictPolicy Yield that is so only where
 // the operator says it: a whole container is contested, or a field was left to a manager that will never release it.
-func holdsUp(app *v1alpha1.Application) bool {
+func conflictsBlockSync(app *v1alpha1.Application) bool {
 	stalled := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionStalled)
 	reasons := []string{v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldConflict, v1alpha1.ReasonOwnershipLost}
 	return app.Spec.ConflictPolicy != v1alpha1.ConflictYield ||
@@ -170,15 +170,15 @@ func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) 
 		return false
 	case child.Live == nil || child.Hindrance() != "":
 		return true
-	case r.Synced != v1alpha1.ReasonSynced, r.hasNewer:
+	case r.Synced != v1alpha1.ReasonSynced, r.hasUnknownFields:
 		return false // an apply would not change what others, a policy or fields unknown here make of it
 	}
-	plan, err := child.During(deployment).Plan()
+	plan, err := child.DuringRollout(deployment).Plan()
 	return err != nil || len(plan.Steps) > 0
 }
 
-// trouble ranks Applications in a list: those that need somebody come first.
-func (r *Report) trouble() int {
+// urgency ranks Applications in a list: those that need somebody come first.
+func (r *Report) urgency() int {
 	switch {
 	case !r.InSync:
 		return 4
@@ -210,7 +210,7 @@ func (r *Report) SyncedSeverity() state.Severity {
 
 // Problem returns the Cause of an Application that needs attention, and nothing for another.
 func (r *Report) Problem() string {
-	if r.trouble() == 0 && r.Synced != v1alpha1.ReasonPaused {
+	if r.urgency() == 0 && r.Synced != v1alpha1.ReasonPaused {
 		return ""
 	}
 	return r.Cause()

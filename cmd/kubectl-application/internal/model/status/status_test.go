@@ -50,8 +50,8 @@ var (
 	running = []corev1.ContainerState{{Running: &corev1.ContainerStateRunning{}}}
 )
 
-// TestNext: what is in the way comes first, with the one command that helps.
-func TestNext(t *testing.T) {
+// TestNextRecommendsCommandForFirstProblem: what is in the way comes first, with the one command that helps.
+func TestNextRecommendsCommandForFirstProblem(t *testing.T) {
 	foreign := func(selector string) func(*state.State) {
 		return func(s *state.State) {
 			content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&appsv1.Deployment{
@@ -66,7 +66,7 @@ func TestNext(t *testing.T) {
 			statustest.NotSynced(v1alpha1.ReasonResourceExists, "exists")(s)
 		}
 	}
-	going := func(s *state.State) {
+	terminating := func(s *state.State) {
 		foreign("web")(s)
 		s.App.UID = "app"
 		live := s.Children[0].Live
@@ -75,17 +75,17 @@ func TestNext(t *testing.T) {
 	}
 	const application = "applications.application.mycompany.io/web"
 	for want, tc := range map[string]struct {
-		change    func(*state.State)
-		contested int
+		change      func(*state.State)
+		conflicting int
 	}{
 		"": {},
 		"kubectl wait --for=delete " + application:                                           {change: func(s *state.State) { s.App.DeletionTimestamp = &metav1.Time{Time: statustest.Now} }},
-		"kubectl application resolve web":                                                    {change: statustest.NotSynced(v1alpha1.ReasonFieldConflict, ""), contested: 1},
+		"kubectl application resolve web":                                                    {change: statustest.NotSynced(v1alpha1.ReasonFieldConflict, ""), conflicting: 1},
 		"kubectl annotate deployment/web application.mycompany.io/adopt=web":                 {change: foreign("web")},
-		"kubectl wait --for=delete deployment/web":                                           {change: going},
+		"kubectl wait --for=delete deployment/web":                                           {change: terminating},
 		"kubectl patch " + application + ` --type=merge --patch='{"spec":{"paused":false}}'`: {change: func(s *state.State) { s.App.Spec.Paused = true }},
 		"kubectl wait --for=condition=Ready " + application:                                  {change: func(s *state.State) { s.App.Generation++ }},
-		"kubectl edit " + application:                                                        {change: statustest.NotSynced(v1alpha1.ReasonInvalid, ""), contested: 1},
+		"kubectl edit " + application:                                                        {change: statustest.NotSynced(v1alpha1.ReasonInvalid, ""), conflicting: 1},
 		"kubectl application diff web":                                                       {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
 		"kubectl logs pod/web-a --container=app":                                             {change: statustest.Waiting("CrashLoopBackOff", true)},
 		"kubectl describe pod/web-a":                                                         {change: statustest.Waiting("ImagePullBackOff", false)},
@@ -106,7 +106,7 @@ func TestNext(t *testing.T) {
 			s.Pods = []corev1.Pod{pod("evicted", corev1.PodFailed, nil, nil), pod("unschedulable", corev1.PodPending, nil, nil)}
 		}},
 	} {
-		r := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.contested))
+		r := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.conflicting))
 		got := ""
 		if r.Next != nil {
 			got = r.Next.Command
@@ -117,8 +117,8 @@ func TestNext(t *testing.T) {
 	}
 }
 
-// TestNextUnderYield: what is left to others holds nothing up, unless the operator says so.
-func TestNextUnderYield(t *testing.T) {
+// TestYieldedConflictsComeFirstOnlyIfStalledByThem: what is left to others holds nothing up, unless the operator says so.
+func TestYieldedConflictsComeFirstOnlyIfStalledByThem(t *testing.T) {
 	for reason, want := range map[string]string{
 		v1alpha1.ReasonForbidden:     "kubectl application diff web",
 		v1alpha1.ReasonFieldConflict: "kubectl application resolve web",
@@ -134,8 +134,8 @@ func TestNextUnderYield(t *testing.T) {
 	}
 }
 
-// TestLiveImage: what is held up does not run yet, whatever the spec says.
-func TestLiveImage(t *testing.T) {
+// TestImagesShowsLiveImageThatDiffersFromSpec: what is held up does not run yet, whatever the spec says.
+func TestImagesShowsLiveImageThatDiffersFromSpec(t *testing.T) {
 	for live, want := range map[string]string{"registry.example/web:1.4": "registry.example/web:1.4", "old": "old (spec: registry.example/web:1.4)"} {
 		r := New(shell.Target{}, statustest.State(func(s *state.State) {
 			s.Deployment.Spec.Template.Spec.Containers = []corev1.Container{{Name: "proxy", Image: "envoy"}, {Name: "app", Image: live}}
@@ -146,9 +146,9 @@ func TestLiveImage(t *testing.T) {
 	}
 }
 
-// TestPausedBySpec: what the Application pauses, the operator would pause again.
-// TestWaiting: why an Application is not Ready is told until all pods are available, whatever the operator has said last.
-func TestWaiting(t *testing.T) {
+// TestNextEditsApplicationIfSpecPausesDeployment: what the Application pauses, the operator would pause again.
+// TestWaitingIsShownUntilAllPodsAreAvailable: why an Application is not Ready is told until all pods are available, whatever the operator has said last.
+func TestWaitingIsShownUntilAllPodsAreAvailable(t *testing.T) {
 	const reason = "Deployment web waits for its pods to become available"
 	for unavailable, want := range map[int32]string{1: reason, 0: ""} {
 		s := statustest.State(func(s *state.State) {
@@ -163,7 +163,7 @@ func TestWaiting(t *testing.T) {
 	}
 }
 
-func TestPausedBySpec(t *testing.T) {
+func TestNextEditsApplicationIfSpecPausesDeployment(t *testing.T) {
 	r := New(shell.Target{}, statustest.State(func(s *state.State) {
 		statustest.PausedRollout(s)
 		s.App.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"paused": true}}`)}
@@ -186,7 +186,7 @@ func TestInSync(t *testing.T) {
 		stalled(s, v1alpha1.ReasonFieldsYielded)
 	}
 	// The operator is down, and has reported that all was well.
-	instead := func(live *unstructured.Unstructured) func(s *state.State) {
+	withLive := func(live *unstructured.Unstructured) func(s *state.State) {
 		return func(s *state.State) {
 			child, err := children.New(s.App, appobject.Deployment, live)
 			if err != nil {
@@ -199,30 +199,30 @@ func TestInSync(t *testing.T) {
 	applied, unset := applied(t, nil), applied(t, func(container map[string]any) { delete(container, "ports") })
 	mutated := func(s *state.State) { s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated }
 	for name, tc := range map[string]struct {
-		change    func(*state.State)
-		contested int
-		want      bool
+		change      func(*state.State)
+		conflicting int
+		want        bool
 	}{
 		"in sync":                        {want: true},
 		"Synced is False":                {change: statustest.NotSynced(v1alpha1.ReasonForbidden, "")},
-		"conflict since the last report": {contested: 1},
-		"yielded conflict":               {change: yields, contested: 1, want: true},
-		"yielded conflict that stalls the Application":     {change: func(s *state.State) { yields(s); stalls(s) }, contested: 1},
-		"Deployment that matches the spec":                 {change: instead(applied), want: true},
-		"field removed since the last report":              {change: instead(unset)},
-		"field removed by a policy":                        {change: func(s *state.State) { instead(unset)(s); mutated(s) }, want: true},
-		"missing Deployment":                               {change: instead(nil)},
-		"Deployment that the Application does not control": {change: instead(foreign)},
+		"conflict since the last report": {conflicting: 1},
+		"yielded conflict":               {change: yields, conflicting: 1, want: true},
+		"yielded conflict that stalls the Application":     {change: func(s *state.State) { yields(s); stalls(s) }, conflicting: 1},
+		"Deployment that matches the spec":                 {change: withLive(applied), want: true},
+		"field removed since the last report":              {change: withLive(unset)},
+		"field removed by a policy":                        {change: func(s *state.State) { withLive(unset)(s); mutated(s) }, want: true},
+		"missing Deployment":                               {change: withLive(nil)},
+		"Deployment that the Application does not control": {change: withLive(foreign)},
 		"status of an older generation":                    {change: func(s *state.State) { s.App.Generation++ }},
 	} {
-		if got := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.contested)); got.InSync != tc.want || (got.Next == nil) != tc.want {
+		if got := New(shell.Target{}, statustest.State(tc.change), statustest.Conflicts(tc.conflicting)); got.InSync != tc.want || (got.Next == nil) != tc.want {
 			t.Errorf("%s: %t, next %v", name, got.InSync, got.Next)
 		}
 	}
 }
 
-// TestNewerField: what a newer operator applies for a field that this plugin does not know is not to be given up.
-func TestNewerField(t *testing.T) {
+// TestUnknownSpecFieldDoesNotCountAsOutOfSync: what a newer operator applies for a field that this plugin does not know is not to be given up.
+func TestUnknownSpecFieldDoesNotCountAsOutOfSync(t *testing.T) {
 	live := applied(t, func(container map[string]any) { delete(container, "ports") })
 	for field, want := range map[string]bool{"port": false, "future": true} {
 		app := statustest.State(nil).App

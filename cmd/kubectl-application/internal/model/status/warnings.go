@@ -27,9 +27,9 @@ type Warning struct {
 }
 
 // warnings returns the warnings about an Application that is in sync, the most urgent first.
-func warnings(target shell.Target, s *state.State, contested []conflicts.Conflict) []Warning {
+func warnings(target shell.Target, s *state.State, conflicting []conflicts.Conflict) []Warning {
 	var all []Warning
-	for _, w := range []*Warning{competingAutoscaler(target, s), yielded(target, s, contested), shared(target, s)} {
+	for _, w := range []*Warning{competingAutoscaler(target, s), yielded(target, s, conflicting), shared(target, s)} {
 		if w != nil {
 			all = append(all, *w)
 		}
@@ -42,9 +42,9 @@ func warnings(target shell.Target, s *state.State, contested []conflicts.Conflic
 			})
 		}
 		parts := slices.DeleteFunc(child.Leftovers(), func(part fieldpath.Path) bool { // a yielded part replaces one of the spec
-			return slices.ContainsFunc(contested, func(c conflicts.Conflict) bool { return c.Object == child.Object && children.Within(c.Path, part) })
+			return slices.ContainsFunc(conflicting, func(c conflicts.Conflict) bool { return c.Object == child.Object && children.Within(c.Path, part) })
 		})
-		if len(parts) > 0 && !s.HasNewer {
+		if len(parts) > 0 && !s.HasUnknownFields {
 			all = append(all, Warning{
 				Message: fmt.Sprintf("%s has fields that are not in the spec, and that no release removes: %s.", child.Reference(), listPaths(parts)),
 				Remedy:  Next{Why: "add these fields to the spec or, if they are not needed, remove them", Command: conflicts.RemoveCommand(target, child, parts)},
@@ -59,7 +59,7 @@ var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 // competingAutoscaler warns if both an autoscaler and the spec set the replicas of the Deployment.
 func competingAutoscaler(target shell.Target, s *state.State) *Warning {
 	deployment, err := s.Child(appobject.Deployment)
-	if err != nil || !deployment.IsManaged() || !deployment.Wants(replicasPath) {
+	if err != nil || !deployment.IsManaged() || !deployment.IsDesired(replicasPath) {
 		return nil
 	}
 	who := "An autoscaler"
@@ -79,10 +79,10 @@ func competingAutoscaler(target shell.Target, s *state.State) *Warning {
 }
 
 // yielded warns about a yielded image, and about yielded fields that no manager will release.
-func yielded(target shell.Target, s *state.State, contested []conflicts.Conflict) *Warning {
+func yielded(target shell.Target, s *state.State, conflicting []conflicts.Conflict) *Warning {
 	var fields []fieldpath.Path
-	for i := range contested {
-		c := &contested[i]
+	for i := range conflicting {
+		c := &conflicting[i]
 		isAbandoned := slices.ContainsFunc(c.Owners, func(o conflicts.Owner) bool { return o.Identity().IsOneTime() || o.Identity() == record.Kept })
 		if c.Object.IsChild() && (isAbandoned || c.Path.Equals(desired.ImagePath(s.App))) {
 			fields = append(fields, c.Path)

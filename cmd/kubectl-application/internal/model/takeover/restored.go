@@ -47,7 +47,7 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 		}
 	}
 	if len(r.Steps) > 0 && s.Deployment == nil {
-		return r, awaitsDeployment(ctx, c, s)
+		return r, checkOrphanedReplicaSets(ctx, c, s)
 	}
 	return r, nil
 }
@@ -56,8 +56,8 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 func (r *Restored) add(child *children.Child) error {
 	consenting := *child
 	consenting.Live = WithConsent(child.Live, child.App)
-	if hindrance := consenting.Hindrance(); hindrance != "" {
-		return fmt.Errorf("%s %s", child.Reference(), hindrance)
+	if skipReason := consenting.Hindrance(); skipReason != "" {
+		return fmt.Errorf("%s %s", child.Reference(), skipReason)
 	}
 	difference, err := child.Intent.Compare(child.Live)
 	if err != nil {
@@ -71,8 +71,8 @@ func (r *Restored) add(child *children.Child) error {
 	return nil
 }
 
-// awaitsDeployment fails if pods were restored without their Deployment. A new one would adopt them, and scale them to its own count.
-func awaitsDeployment(ctx context.Context, c *kube.Client, s *state.State) error {
+// checkOrphanedReplicaSets fails if pods were restored without their Deployment. A new one would adopt them, and scale them to its own count.
+func checkOrphanedReplicaSets(ctx context.Context, c *kube.Client, s *state.State) error {
 	replicaSets := &appsv1.ReplicaSetList{}
 	if err := c.List(ctx, replicaSets, client.InNamespace(c.Namespace), client.MatchingLabels(s.App.Selector().MatchLabels)); err != nil {
 		return err

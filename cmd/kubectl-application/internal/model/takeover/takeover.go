@@ -53,7 +53,7 @@ func WithDefaults(ctx context.Context, c *kube.Client, child *children.Child) (*
 		return nil, err
 	}
 	desired.Object["spec"] = replaced.Object["spec"]
-	if !child.Wants(fieldpath.MakePathOrDie("spec", "replicas")) {
+	if !child.IsDesired(fieldpath.MakePathOrDie("spec", "replicas")) {
 		unstructured.RemoveNestedField(desired.Object, "spec", "replicas") // left to others, even while it equals the default
 	}
 	return desired, nil

@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// TestTrackedByLabel: the label by which Argo CD knows its objects can have any name.
-func TestTrackedByLabel(t *testing.T) {
+// TestArgoCDIsRecognizedByItsFieldManager: the label by which Argo CD knows its objects can have any name.
+func TestArgoCDIsRecognizedByItsFieldManager(t *testing.T) {
 	for manager, want := range map[string]bool{"argocd-controller": true, "argocd-server": false, "kubectl": false} {
 		object := &unstructured.Unstructured{Object: map[string]any{}}
 		object.SetLabels(map[string]string{"app.kubernetes.io/instance": "shop"})
@@ -20,8 +20,8 @@ func TestTrackedByLabel(t *testing.T) {
 	}
 }
 
-// TestTrackedByHelmRelease: what Flux has Helm install goes by Helm's annotation, and not by Flux' own.
-func TestTrackedByHelmRelease(t *testing.T) {
+// TestHelmReleaseNeedsHelmKeepAnnotation: what Flux has Helm install goes by Helm's annotation, and not by Flux' own.
+func TestHelmReleaseNeedsHelmKeepAnnotation(t *testing.T) {
 	object := &unstructured.Unstructured{Object: map[string]any{}}
 	object.SetLabels(map[string]string{"app.kubernetes.io/managed-by": "Helm", "helm.toolkit.fluxcd.io/name": "shop", "helm.toolkit.fluxcd.io/namespace": "flux-system"})
 	if got := Warnings(object); len(got) != 1 || !strings.Contains(got[0], "helm.sh/resource-policy: keep") {

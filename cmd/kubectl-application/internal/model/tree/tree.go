@@ -36,16 +36,16 @@ type Row struct {
 const revisionAnnotation = "deployment.kubernetes.io/revision"
 
 // Of returns the tree of an Application that has the given conflicts.
-func Of(found *state.State, contested []conflicts.Conflict) Row {
+func Of(found *state.State, conflicting []conflicts.Conflict) Row {
 	app := found.App
 	return Row{
 		Name:      "Application/" + app.Name,
 		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
 		Status:    applicationStatus(app),
 		Severity:  state.SeverityOf(state.OfSynced(app)),
-		Contested: strconv.Itoa(len(contested)),
+		Contested: strconv.Itoa(len(conflicting)),
 		Created:   app.CreationTimestamp.Time,
-		Children:  slices.Concat(deploymentRow(found, contested), serviceRow(found, contested), observedRows(found, contested)),
+		Children:  slices.Concat(deploymentRow(found, conflicting), serviceRow(found, conflicting), observedRows(found, conflicting)),
 	}
 }
 
@@ -64,42 +64,42 @@ func applicationStatus(app *v1alpha1.Application) string {
 	return string(app.Status.Phase) + ", " + synced
 }
 
-// count returns how many fields are contested in the object of this kind.
-func count(contested []conflicts.Conflict, kind string) string {
+// countConflicts returns how many fields are contested in the object of this kind.
+func countConflicts(conflicting []conflicts.Conflict, kind string) string {
 	n := 0
-	for i := range contested {
-		if contested[i].Kind == kind {
+	for i := range conflicting {
+		if conflicting[i].Kind == kind {
 			n++
 		}
 	}
 	return strconv.Itoa(n)
 }
 
-func deploymentRow(found *state.State, contested []conflicts.Conflict) []Row {
+func deploymentRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 	deployment := found.Deployment
 	if deployment == nil {
-		return absentRow(found, contested, appobject.Deployment, true)
+		return absentRow(found, conflicting, appobject.Deployment, true)
 	}
 	return []Row{{
 		Name:      "Deployment/" + deployment.Name,
 		Ready:     fmt.Sprintf("%d/%d", deployment.Status.ReadyReplicas, ptr.Deref(deployment.Spec.Replicas, 1)),
-		Status:    strange(found.App, deployment, state.OfDeployment(deployment)),
+		Status:    markForeign(found.App, deployment, state.OfDeployment(deployment)),
 		Severity:  state.SeverityOf(state.OfDeployment(deployment)),
-		Contested: count(contested, "Deployment"),
+		Contested: countConflicts(conflicting, "Deployment"),
 		Created:   deployment.CreationTimestamp.Time,
 		Children:  replicaSetRows(found),
 	}}
 }
 
-func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
+func serviceRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 	service := found.Service
 	if service == nil {
-		return absentRow(found, contested, appobject.Service, found.App.Spec.Expose != "")
+		return absentRow(found, conflicting, appobject.Service, found.App.Spec.Expose != "")
 	}
 	row := Row{
 		Name:      "Service/" + service.Name,
-		Status:    strange(found.App, service, serviceStatus(service)),
-		Contested: count(contested, "Service"),
+		Status:    markForeign(found.App, service, serviceStatus(service)),
+		Contested: countConflicts(conflicting, "Service"),
 		Created:   service.CreationTimestamp.Time,
 	}
 	if found.Endpoints != nil {
@@ -108,30 +108,30 @@ func serviceRow(found *state.State, contested []conflicts.Conflict) []Row {
 	if address := found.App.Status.Address; address != "" && address != service.Spec.ClusterIP && found.App.Spec.Route == nil {
 		row.Status += ", at " + address
 	}
-	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue && !state.IsOfRoute(reachable) {
+	if reachable := state.Reachable(found.App); reachable != nil && reachable.Status != metav1.ConditionTrue && !state.HasRouteReason(reachable) {
 		row.Status, row.Severity = row.Status+", "+reachable.Reason, state.SeverityOf(reachable.Reason)
 	}
 	return []Row{row}
 }
 
 // observedRows returns the rows of the children that describe themselves.
-func observedRows(found *state.State, contested []conflicts.Conflict) (rows []Row) {
+func observedRows(found *state.State, conflicting []conflicts.Conflict) (rows []Row) {
 	for _, object := range appobject.Children {
 		child, err := found.Child(object)
 		if object.Row().Observe == nil {
 			continue
 		}
 		if err != nil || child.Live == nil {
-			rows = append(rows, absentRow(found, contested, object, object.Row().Wanted(found.App))...)
+			rows = append(rows, absentRow(found, conflicting, object, object.Row().Wanted(found.App))...)
 			continue
 		}
 		o, kind := child.Observe(found.Deployment), child.Live.GetKind()
-		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: count(contested, kind), Created: child.Live.GetCreationTimestamp().Time}
+		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: countConflicts(conflicting, kind), Created: child.Live.GetCreationTimestamp().Time}
 		if o.Warning != "" {
 			problem, _, _ := strings.Cut(o.Warning, ":")
 			row.Status, row.Severity = row.Status+", "+cmp.Or(o.Unreachable, problem), state.Notice
 		}
-		row.Status = strange(found.App, child.Live, row.Status)
+		row.Status = markForeign(found.App, child.Live, row.Status)
 		rows = append(rows, row)
 	}
 	return rows
@@ -149,13 +149,13 @@ func serviceStatus(service *corev1.Service) string {
 }
 
 // absentRow tells why there is nothing to be seen of a child, if there should be something.
-func absentRow(found *state.State, contested []conflicts.Conflict, object appobject.ID, wanted bool) []Row {
+func absentRow(found *state.State, conflicting []conflicts.Conflict, object appobject.ID, isDesired bool) []Row {
 	kind := object.GroupVersionKind().Kind
-	r := Row{Name: kind + "/" + object.Name(found.App), Contested: count(contested, kind)}
+	r := Row{Name: kind + "/" + object.Name(found.App), Contested: countConflicts(conflicting, kind)}
 	switch {
 	case found.Unreadable[object] != nil:
 		r.Status = "not readable"
-	case wanted:
+	case isDesired:
 		r.Status = "does not exist"
 	default:
 		return nil
@@ -163,8 +163,8 @@ func absentRow(found *state.State, contested []conflicts.Conflict, object appobj
 	return []Row{r}
 }
 
-// strange says so if the object is of the child's name only.
-func strange(app *v1alpha1.Application, object metav1.Object, status string) string {
+// markForeign says so if the object is of the child's name only.
+func markForeign(app *v1alpha1.Application, object metav1.Object, status string) string {
 	if metav1.IsControlledBy(object, app) {
 		return status
 	}

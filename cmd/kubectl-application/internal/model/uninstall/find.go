@@ -27,7 +27,7 @@ const collector = "garbage collector"
 func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
 	all, err := state.List(ctx, c, kube.Scope{})
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-		err = undefined(ctx, c)
+		err = confirmNoCRD(ctx, c)
 	}
 	if err != nil {
 		return nil, err
@@ -36,15 +36,15 @@ func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
 	for _, s := range all {
 		losses = append(losses, lossOf(s))
 	}
-	abandoned, err := left(ctx, c, all)
+	abandoned, err := abandonedChildren(ctx, c, all)
 	return append(losses, abandoned...), errors.Join(state.Err(all...), err)
 }
 
-// left returns the children of Applications that are gone. The garbage collector deletes them, but only while it can look up
+// abandonedChildren returns the children of Applications that are gone. The garbage collector deletes them, but only while it can look up
 // whether their owner exists: without the definition it leaves them.
-func left(ctx context.Context, c *kube.Client, there []*state.State) ([]Loss, error) {
+func abandonedChildren(ctx context.Context, c *kube.Client, existing []*state.State) ([]Loss, error) {
 	owners := map[types.UID]bool{}
-	for _, s := range there {
+	for _, s := range existing {
 		owners[s.App.UID] = true
 	}
 	found := map[client.ObjectKey]Loss{}
@@ -86,8 +86,8 @@ func isApplication(owner *metav1.OwnerReference) bool {
 	return err == nil && group.Group == v1alpha1.GroupName && owner.Kind == v1alpha1.Kind
 }
 
-// undefined makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
-func undefined(ctx context.Context, c *kube.Client) error {
+// confirmNoCRD makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
+func confirmNoCRD(ctx context.Context, c *kube.Client) error {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
 	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": kube.ApplicationResource.String()}); err != nil {

@@ -42,7 +42,7 @@ func application(t *testing.T, name string, owner types.UID, change func(*v1alph
 	return s
 }
 
-func TestLoss(t *testing.T) {
+func TestChildrenAreKeptOnlyWithOrphanPolicyAndFinalizer(t *testing.T) {
 	orphan := func(finalizers ...string) func(*v1alpha1.Application) {
 		return func(app *v1alpha1.Application) {
 			app.Spec.DeletionPolicy, app.Finalizers = v1alpha1.DeletionOrphan, finalizers
@@ -67,8 +67,8 @@ func TestLoss(t *testing.T) {
 	}
 }
 
-// TestLossOfDeleted: whatever has a finalizer holds up the rest.
-func TestLossOfDeleted(t *testing.T) {
+// TestTerminatingApplicationWaitsForItsFinalizers: whatever has a finalizer holds up the rest.
+func TestTerminatingApplicationWaitsForItsFinalizers(t *testing.T) {
 	now := metav1.Now()
 	l := lossOf(application(t, "web", uid, func(app *v1alpha1.Application) {
 		app.DeletionTimestamp, app.Finalizers = &now, []string{metav1.FinalizerOrphanDependents, "example.com/backup"}

@@ -54,16 +54,16 @@ type Scenario struct {
 var Scenarios = map[string]Scenario{
 	"none": {Spec: Spec, Others: func(*testing.T, *fieldserver.Server) {}},
 	"scaled": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(5) })
+		update(t, s, "kubectl", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(5) })
 	}},
 	"autoscaled": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kube-controller-manager", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(9) })
+		update(t, s, "kube-controller-manager", func(d map[string]any) { d["spec"].(map[string]any)["replicas"] = int64(9) })
 	}},
 	"image": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
+		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
 	}},
 	"yield": {Spec: Spec + "  conflictPolicy: Yield\n", Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
+		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
 	}},
 	"renamed": {Spec: Spec + "  conflictPolicy: Yield\n  containerName: web\n", Others: func(t *testing.T, s *fieldserver.Server) {
 		before := Child(t, "none", Scenario{Spec: Spec, Others: func(*testing.T, *fieldserver.Server) {}})
@@ -73,12 +73,12 @@ var Scenarios = map[string]Scenario{
 		Forced(t, s, "tuner", app+"tty: true"+end)
 	}},
 	"env": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			container(d)["env"].([]any)[1].(map[string]any)["value"] = `their "secret"`
 		})
 	}},
 	"empty-value": {Spec: "spec: {image: nginx:1.29, env: [{name: FLAG, value: ''}]}", Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-set", func(d map[string]any) { container(d)["env"].([]any)[0].(map[string]any)["value"] = "x" })
+		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["env"].([]any)[0].(map[string]any)["value"] = "x" })
 	}},
 	"many": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
 		Forced(t, s, "helm", app+`image: "nginx:1.31", args: [--verbose, --trace-everything-that-there-is-to-trace], resources: {limits: {cpu: 2000m}}`+end)
@@ -88,53 +88,53 @@ var Scenarios = map[string]Scenario{
 		Forced(t, s, "labeller", "spec: {template: {metadata: {labels: {owner: me}}}}")
 	}},
 	"service-type": {Object: appobject.Service, Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "NodePort" })
+		update(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "NodePort" })
 	}},
 	"service-external": {Object: appobject.Service, Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "ExternalName" })
+		update(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "ExternalName" })
 	}},
 	"partial": {Spec: partialSpec, Others: func(t *testing.T, s *fieldserver.Server) {
 		Forced(t, s, "sidecar-injector", `spec: {template: {spec: {containers: [{name: proxy, image: "envoy:2", env: [{name: TOKEN, value: their-secret}]}]}}}`)
 	}},
 	"source-for-value": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			variable := container(d)["env"].([]any)[1].(map[string]any)
 			delete(variable, "value")
 			variable["valueFrom"] = map[string]any{"configMapKeyRef": map[string]any{"name": "c", "key": "k"}}
 		})
 	}},
 	"handler": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			probe := container(d)["livenessProbe"].(map[string]any)
 			delete(probe, "httpGet")
 			probe["exec"] = map[string]any{"command": []any{"true"}}
 		})
 	}},
 	"container-port": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			container(d)["ports"].([]any)[0].(map[string]any)["containerPort"] = int64(9090)
 		})
 	}},
 	"service-port": {Object: appobject.Service, Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			d["spec"].(map[string]any)["ports"].([]any)[0].(map[string]any)["port"] = int64(9090)
 		})
 	}},
 	"variable-twice": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-patch", func(d map[string]any) {
+		update(t, s, "kubectl-patch", func(d map[string]any) {
 			container(d)["env"] = append(container(d)["env"].([]any), map[string]any{"name": "GREETING", "value": "theirs"})
 		})
 	}},
 	"selector": {Object: appobject.Service, Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["selector"].(map[string]any)["x"] = "y" })
+		update(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["selector"].(map[string]any)["x"] = "y" })
 	}},
 	"value-for-source": {Spec: "spec: {image: nginx:1.29, env: [{name: A, valueFrom: {configMapKeyRef: {name: c, key: k}}}]}", Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-set", func(d map[string]any) {
+		update(t, s, "kubectl-set", func(d map[string]any) {
 			container(d)["env"] = []any{map[string]any{"name": "A", "value": "x"}}
 		})
 	}},
 	"long-values": {Spec: "spec: {image: nginx:1.29, args: [--configuration=/etc/program/configuration.yaml, --verbosity=2]}", Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-edit", func(d map[string]any) {
+		update(t, s, "kubectl-edit", func(d map[string]any) {
 			container(d)["args"] = []any{"--configuration=/etc/program/configuration.yaml", "--verbosity=7"}
 		})
 	}},
@@ -142,7 +142,7 @@ var Scenarios = map[string]Scenario{
 		Forced(t, s, "blank", "spec: {template: {spec: {containers: [{name: app, env: null}]}}}")
 	}},
 	"wiped": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		updated(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
+		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
 	}},
 }
 
@@ -225,7 +225,7 @@ func Application(t *testing.T, spec string) *unstructured.Unstructured {
 	return object
 }
 
-func updated(t *testing.T, s *fieldserver.Server, manager string, change func(map[string]any)) {
+func update(t *testing.T, s *fieldserver.Server, manager string, change func(map[string]any)) {
 	t.Helper()
 	if err := s.Update(manager, change); err != nil {
 		t.Fatal(err)
