@@ -1,2 +1,3 @@
-// Package appobject names the objects of an Application, as the flag --object does, and provides their schemas.
+// Package appobject identifies an Application and its children by the values of the flag --object, and provides their
+// schemas.
 package appobject

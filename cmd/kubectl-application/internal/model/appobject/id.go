@@ -11,10 +11,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// ID names one of the objects of an Application. It is the value of the flag --object.
+// ID identifies an Application, its status, or one of its children. It is the value of the flag --object.
 type ID string
 
-// The objects of an Application. Status is the Application itself, of which only the status is shown.
+// The IDs that code refers to by name. Status identifies the Application too, but selects only its status.
 const (
 	Deployment  ID = "deployment"
 	Service     ID = "service"
@@ -22,7 +22,7 @@ const (
 	Status      ID = "status"
 )
 
-// Children are the objects that the operator makes, in the order in which it applies them.
+// Children lists the IDs of all children, in the order in which the operator applies them.
 var Children = func() (objects []ID) {
 	for _, row := range desired.Table {
 		objects = append(objects, ID(row.ID))
@@ -30,10 +30,10 @@ var Children = func() (objects []ID) {
 	return objects
 }()
 
-// All lists all objects of an Application.
+// All lists every valid value of --object.
 var All = append(slices.Clone(Children), Application, Status)
 
-// Row returns the row of a child in desired.Table, and nil for another object.
+// Row returns the child's row in desired.Table, or nil if the object is not a child.
 func (o ID) Row() *desired.Child {
 	if n := slices.Index(Children, o); n >= 0 {
 		return desired.Table[n]
@@ -41,7 +41,7 @@ func (o ID) Row() *desired.Child {
 	return nil
 }
 
-// IsChild reports whether the object is one that the operator makes.
+// IsChild reports whether the operator creates the object for an Application.
 func (o ID) IsChild() bool { return o.Row() != nil }
 
 // GroupVersionKind returns the kind of the object.
@@ -52,7 +52,7 @@ func (o ID) GroupVersionKind() schema.GroupVersionKind {
 	return v1alpha1.SchemeGroupVersion.WithKind(v1alpha1.Kind)
 }
 
-// Name returns the name of the object.
+// Name returns the metadata.name that the object has for the given Application.
 func (o ID) Name(app *v1alpha1.Application) string {
 	if o.IsChild() {
 		return o.Row().Name(app)
@@ -60,10 +60,10 @@ func (o ID) Name(app *v1alpha1.Application) string {
 	return app.Name
 }
 
-// String returns the name. With Set and Type it makes an ID the value of a flag.
+// String returns the ID as a flag value. String, Set and Type implement pflag.Value.
 func (o *ID) String() string { return string(*o) }
 
-// Set accepts the name of any object.
+// Set parses a flag value. It rejects a value that is not in All.
 func (o *ID) Set(value string) error {
 	if !slices.Contains(All, ID(value)) {
 		return fmt.Errorf("must be one of %s", strings.Join(Names(All...), ", "))
@@ -72,10 +72,10 @@ func (o *ID) Set(value string) error {
 	return nil
 }
 
-// Type is what the help calls the value.
+// Type returns the valid values, which the help text prints after the flag's name.
 func (o *ID) Type() string { return strings.Join(Names(All...), "|") }
 
-// Names returns the objects as values of a flag.
+// Names converts IDs to flag values.
 func Names(objects ...ID) []string {
 	names := make([]string, 0, len(objects))
 	for _, object := range objects {

@@ -6,7 +6,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// ParsePath parses the path of one of the object's fields, in the API server's notation. The error says where the path leaves the schema.
+// ParsePath parses a field path in the API server's notation. The error names the part of the path that does not match
+// the object's schema.
 func ParsePath(object ID, path string) (fieldpath.Path, error) {
 	return ownership.ParsePath(TypesOf(object), object.GroupVersionKind(), path)
 }

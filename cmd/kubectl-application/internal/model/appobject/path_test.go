@@ -51,7 +51,7 @@ func TestParsePath(t *testing.T) {
 	}
 }
 
-// People may write keys in any order.
+// Users may write the keys of a list item in any order.
 func TestParsePathSortsKeys(t *testing.T) {
 	got, err := ParsePath(Deployment, inApp+`.ports[protocol="UDP",containerPort=53]`)
 	if err != nil {
@@ -62,7 +62,7 @@ func TestParsePathSortsKeys(t *testing.T) {
 	}
 }
 
-// A shell takes away the quotes that people do not quote.
+// A shell strips the double quotes from a path unless the user quotes the whole argument.
 func TestParsePathWithoutQuotes(t *testing.T) {
 	for text, want := range map[string]string{
 		inApp + ".env[name=1].value":                         inApp + `.env[name="1"].value`,
@@ -95,7 +95,7 @@ func TestParsePathErrors(t *testing.T) {
 	}
 }
 
-// Every path of a real field set, of either kind, survives being written and read.
+// Every path of a Deployment's field set is unchanged after it is printed and parsed.
 func TestParsePathRoundTrip(t *testing.T) {
 	object := &unstructured.Unstructured{}
 	content, err := yaml.YAMLToJSON([]byte(`apiVersion: apps/v1

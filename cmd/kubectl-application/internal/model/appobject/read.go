@@ -11,9 +11,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// Read reads one object of an Application. For Application and Status that is the Application as it was
-// given, so that all parts of an answer stem from one read. An optional child that is not in use, or whose kind the cluster lacks, is not
-// found.
+// Read reads one object of an Application. For the IDs Application and Status it returns the application argument, so
+// that all of a command's output is based on one version. It returns NotFound for an optional child that is not in use,
+// or whose kind is not installed in the cluster.
 func Read(ctx context.Context, c *kube.Client, application *unstructured.Unstructured, object ID) (*unstructured.Unstructured, error) {
 	if !object.IsChild() {
 		return application, nil

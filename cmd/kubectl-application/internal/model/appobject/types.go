@@ -16,12 +16,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// TypesOf returns the schemas of the object's kind: those of the operator for Applications and their children, else those of Kubernetes.
+// TypesOf returns a type converter that has the schema of the object's kind.
 func TypesOf(object ID) apimanagedfields.TypeConverter {
 	return typesOf(object.GroupVersionKind())
 }
 
-// SchemaOf returns an empty value of the kind, for its schema, or nil if the kind is neither Kubernetes' nor ours.
+// SchemaOf returns an empty typed value that carries the schema of a kind. It returns nil unless the kind is built into
+// Kubernetes, or is that of an Application or a child.
 func SchemaOf(gvk schema.GroupVersionKind) *typed.TypedValue {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(gvk)
@@ -39,7 +40,8 @@ func typesOf(gvk schema.GroupVersionKind) apimanagedfields.TypeConverter {
 	return allTypes()
 }
 
-// Schemas are asked for again and again. To build those of all kinds takes longer than most commands.
+// The type converters are built on first use and cached. Building the converter for all built-in kinds takes longer
+// than most commands do, so the operator's kinds have a smaller one.
 var (
 	operatorTypes = sync.OnceValue(func() apimanagedfields.TypeConverter { return schemas.NewTypeConverter(kube.Scheme()) })
 	allTypes      = sync.OnceValue(func() apimanagedfields.TypeConverter { return applyconfigurations.NewTypeConverter(kube.Scheme()) })

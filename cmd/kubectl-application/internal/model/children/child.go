@@ -28,23 +28,23 @@ import (
 // Objects are the children that an Application can have, in the order in which the operator applies them.
 var Objects = appobject.Children
 
-// Child is one child of an Application: as the spec wants it, and as it is.
+// Child pairs the desired state of one child of an Application with its live object.
 type Child struct {
 	Object appobject.ID
 	App    *v1alpha1.Application
-	// Intent is what the operator applies, or nil if the spec wants no such child.
+	// Intent holds the fields that the operator applies. It is nil if the spec does not ask for this child.
 	Intent *ownership.Intent
-	// Live is the object of the child's name, whoever controls it, or nil if there is none.
+	// Live is the object that has the child's name, or nil if none exists. The Application may not be its controller.
 	Live *unstructured.Unstructured
-	// DryRunApply lets the API server check an apply of the operator's in a dry run. It is nil where it is not to be asked.
+	// DryRunApply sends an apply of the operator to the API server as a dry run. If it is nil, no dry runs are sent.
 	DryRunApply func(*unstructured.Unstructured) error
 
-	// values reads those of the live object that it was made for.
+	// values caches a lookup of live values. It is valid while valuesOf equals Live.
 	values   func(fieldpath.Path) (any, bool)
 	valuesOf *unstructured.Unstructured
 }
 
-// New returns the child of an Application. Live is nil if there is no object of its name.
+// New builds the intent for one child of an Application. Live is nil if no object has the child's name.
 func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
 	intent, err := Wanted(app, object)
 	if err == nil && intent != nil {
@@ -54,12 +54,12 @@ func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unst
 		return nil, err
 	}
 	if intent == nil && live != nil && object.Row().IsOptional() && !metav1.IsControlledBy(live, app) {
-		live = nil // the user's own
+		live = nil // a user's object that happens to have the child's name
 	}
 	return &Child{Object: object, App: app, Intent: intent, Live: live}, nil
 }
 
-// Wanted returns what the operator applies for an Application, or nil if it wants no such child.
+// Wanted returns the operator's intent for a child, or nil if the spec does not ask for that child.
 func Wanted(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
 	if !slices.Contains(Objects, object) {
 		return nil, fmt.Errorf("%s is not a child of an Application", object)
@@ -74,11 +74,12 @@ func Wanted(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, 
 	return intents[object.GroupVersionKind().Kind], err
 }
 
-// Plan plans how the operator would get the child to what is wanted, under the Application's conflict policy.
+// Plan returns the applies that would bring the child to its desired state, and their conflicts, under the
+// Application's conflict policy.
 func (c *Child) Plan() (*plan.Plan, error) {
 	planned, err := plan.For(appobject.TypesOf(c.Object), c.Intent, asObject(c.WithoutScalerClaim().Live), c.App.Spec.ConflictPolicy)
 	if err != nil || c.Live == nil || len(planned.Steps) == 0 {
-		return planned, err // without an apply, none meets anything
+		return planned, err // without an apply, the API server has nothing to reject
 	}
 	if rejections := c.rejectedConflicts(planned.Steps[len(planned.Steps)-1].Intent, planned.Conflicts); len(rejections) > 0 {
 		planned.Conflicts = mergeConflicts(planned.Conflicts, rejections)
@@ -89,8 +90,8 @@ func (c *Child) Plan() (*plan.Plan, error) {
 	return planned, nil
 }
 
-// WithoutScalerClaim returns the child without the claim of a retired autoscaler, which the operator drops before it applies. Otherwise it returns
-// the child itself.
+// WithoutScalerClaim returns the child as it is after the operator has dropped the replica claim of the Application's
+// former autoscaler, which the operator does before it applies. Without such a claim it returns c.
 func (c *Child) WithoutScalerClaim() *Child {
 	if c.Live != nil && desired.HasRetiredScaler(c.App) {
 		if entries, isClaimed := record.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
@@ -100,7 +101,8 @@ func (c *Child) WithoutScalerClaim() *Child {
 	return c
 }
 
-// Observe describes a live child whose row can do so. The Deployment may be nil.
+// Observe summarizes the state of the live child. The result is empty if the child does not exist, or its row in
+// desired.Table has no Observe function. The Deployment may be nil.
 func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 	row := c.Object.Row()
 	live := row.Kind.New()
@@ -110,7 +112,8 @@ func (c *Child) Observe(deployment *appsv1.Deployment) desired.Observation {
 	return row.Observe(live, deployment)
 }
 
-// DuringRollout returns the child with the interim state that the operator applies during the rollout of a Deployment.
+// DuringRollout returns a copy of the child with the intent that the operator applies while the Deployment rolls out.
+// Only the intent of a Service differs, so that it reaches both old and new pods.
 func (c *Child) DuringRollout(deployment *appsv1.Deployment) *Child {
 	during := *c
 	if c.Object == appobject.Service {
@@ -121,12 +124,12 @@ func (c *Child) DuringRollout(deployment *appsv1.Deployment) *Child {
 	return &during
 }
 
-// IsDesired reports whether the Application wants a field, or anything in it.
+// IsDesired reports whether the intent contains a field, or any field inside it.
 func (c *Child) IsDesired(path fieldpath.Path) bool {
 	return managedfields.Holds(c.Intent.Fields(), path)
 }
 
-// WithRecord returns the child as it would be with other managedFields.
+// WithRecord returns a copy of the child whose live object has the given managedFields.
 func (c *Child) WithRecord(entries []metav1.ManagedFieldsEntry) *Child {
 	other := *c
 	other.Live = c.Live.DeepCopy()
@@ -134,12 +137,12 @@ func (c *Child) WithRecord(entries []metav1.ManagedFieldsEntry) *Child {
 	return &other
 }
 
-// Source returns the field of the spec that a field of the child comes from, or could come from.
+// Source returns the field of the Application's spec that sets, or could set, a field of the child.
 func (c *Child) Source(path fieldpath.Path) (desired.Source, bool) {
 	return desired.SourcesOf(c.App).Of(c.Object.GroupVersionKind().Kind, path)
 }
 
-// Reference names the child for kubectl and for people: deployment/web.
+// Reference returns the child as TYPE/NAME, such as deployment/web, for messages and kubectl commands.
 func (c *Child) Reference() string {
 	if !c.Object.IsChild() {
 		return kube.ApplicationResource.String() + "/" + c.App.Name
@@ -147,7 +150,8 @@ func (c *Child) Reference() string {
 	return string(c.Object) + "/" + c.Object.Name(c.App)
 }
 
-// Hindrance says why the operator leaves an existing object alone, or nothing if it applies to it.
+// Hindrance returns the reason why the operator does not write to the live object. It is empty if the operator may
+// write to it, or if it does not exist.
 func (c *Child) Hindrance() string {
 	if c.Live == nil {
 		return ""
@@ -155,18 +159,18 @@ func (c *Child) Hindrance() string {
 	return printable.Text(c.Verdict(c.Live).Reason)
 }
 
-// Verdict returns what the Application may do with an object of the child's name.
+// Verdict decides whether the Application may manage or adopt an object that has the child's name.
 func (c *Child) Verdict(live *unstructured.Unstructured) adoption.Verdict {
 	if c.Object != appobject.Deployment {
 		return adoption.Of(live, c.App)
 	}
 	deployment := &appsv1.Deployment{}
-	// What is no Deployment has no selector to agree with.
+	// A failed conversion leaves the selector empty, and an empty selector does not match the Application's.
 	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(live.Object, deployment)
 	return adoption.Of(deployment, c.App)
 }
 
-// asObject keeps a nil pointer from becoming an interface that is not nil.
+// asObject converts a nil pointer to a nil interface value.
 func asObject(live *unstructured.Unstructured) ownership.Object {
 	if live == nil {
 		return nil
@@ -174,7 +178,7 @@ func asObject(live *unstructured.Unstructured) ownership.Object {
 	return live
 }
 
-// After returns the child as the spec of an edited Application wants it.
+// After returns the child with its intent rebuilt from an edited Application.
 func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
 	app, err := kube.AsApplication(edited)
 	if err != nil {
@@ -187,8 +191,8 @@ func (c *Child) After(edited *unstructured.Unstructured) (*Child, error) {
 	return after, err
 }
 
-// LiveAt returns what the live object has at a path, or nil. It may be a map or list that is no field of its own to the wish.
-// Of list items with the same key the last one counts, as it does for a container's variables.
+// LiveAt returns the live value at a path, or nil. The path may also lead to a whole map or list. If several list items
+// have the same key, the last one counts, as it does for a container's environment variables.
 func (c *Child) LiveAt(path fieldpath.Path) any {
 	if last := len(path) - 1; last > 0 && path[last].Key != nil {
 		items, _ := ownership.ValueAt(c.Live.Object, path[:last]).([]any)
@@ -200,7 +204,7 @@ func (c *Child) LiveAt(path fieldpath.Path) any {
 	}
 	if c.valuesOf != c.Live {
 		c.valuesOf = c.Live
-		c.values, _ = c.Intent.LiveValues(c.Live) // what does not fit the kind is read as it is
+		c.values, _ = c.Intent.LiveValues(c.Live) // if the object does not fit its schema, the raw value is used
 	}
 	if c.values != nil {
 		if live, exists := c.values(path); exists {
@@ -210,7 +214,7 @@ func (c *Child) LiveAt(path fieldpath.Path) any {
 	return ownership.ValueAt(c.Live.Object, path)
 }
 
-// WantedAt is LiveAt for what the Application wants.
+// WantedAt returns the desired value at a path, or nil.
 func (c *Child) WantedAt(path fieldpath.Path) any {
 	if value, exists := c.Intent.Value(path); exists {
 		return value

@@ -25,8 +25,9 @@ func (c *Child) Target() (*ownership.Intent, error) {
 	return plan.Target, nil
 }
 
-// Leftovers returns the parts of the pods and ports that the spec does not have and that no controller looks after: those that a kubectl
-// command added, such as a variable that "rollout undo" brought back, and list items without an owner.
+// Leftovers returns the parts of the pod template or the Service's ports that are not in the spec, and that no
+// controller manages. These are list items without an owner, and fields that a kubectl command added, such as a
+// variable that "rollout undo" restored.
 func (c *Child) Leftovers() []fieldpath.Path {
 	if !c.IsManaged() {
 		return nil
@@ -42,8 +43,8 @@ func (c *Child) Leftovers() []fieldpath.Path {
 	return c.PartsOf(candidates, slices.DeleteFunc(foreign, isOneTime).AllFields())
 }
 
-// PartsOf groups fields of the pods and ports into the largest parts that the spec has nothing in. It omits the API server's defaults, and
-// parts that contain one of the fields in use.
+// PartsOf groups fields of the pod template or the Service's ports into the largest subtrees that contain no desired
+// field. It omits the API server's defaults, and subtrees that contain a field of inUse.
 func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 	found := fieldpath.NewSet()
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
@@ -52,7 +53,7 @@ func (c *Child) PartsOf(fields, inUse *fieldpath.Set) (parts []fieldpath.Path) {
 			return
 		}
 		n := len(leftoverRoots[root]) + 1
-		for n < len(path) && (c.IsDesired(path[:n]) || path[n].Key != nil) { // a list is named by its items
+		for n < len(path) && (c.IsDesired(path[:n]) || path[n].Key != nil) { // name the items of a keyed list, not the whole list
 			n++
 		}
 		if !managedfields.Holds(inUse, path[:n]) {

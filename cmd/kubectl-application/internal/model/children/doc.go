@@ -1,3 +1,3 @@
-// Package children sees the children of an Application as the operator does: what it wants of them, whether it may touch
-// them, and how it would get there.
+// Package children models the children of an Application as the operator does: their desired state, whether the
+// operator may write to them, and the applies that it would send.
 package children

@@ -14,9 +14,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-// met returns the conflicts that no live object shows: the API server refuses an apply because of what others own beside the wanted
-// fields. The operator has met and reported them. They last until the spec changes or their owners let go. Yielded are those that
-// a live object does show.
+// rejectedConflicts returns the conflicts that a comparison with the live object cannot find: the API server rejects
+// the apply because a field of another manager is incompatible with a desired field. The operator reports them in the
+// status, and they last until the spec changes or the owner releases the field. If c.DryRunApply is set, a dry run
+// confirms them. Yielded are the conflicts that the comparison did find.
 func (c *Child) rejectedConflicts(apply *ownership.Intent, yielded []ownership.Conflict) []ownership.Conflict {
 	reported := c.reportedConflicts()
 	if len(reported) == 0 || c.DryRunApply == nil {
@@ -29,7 +30,7 @@ func (c *Child) rejectedConflicts(apply *ownership.Intent, yielded []ownership.C
 		return nil
 	}
 	if status := apierrors.APIStatus(nil); apierrors.IsInvalid(err) && errors.As(err, &status) && status.Status().Details != nil {
-		// The answer tells what is wanted beside each field as well, which the report does not.
+		// Unlike the status, the rejection also reveals the desired field that each conflicting field excludes.
 		if explained, complete, err := plan.ExplainRefusal(apply, c.Live, status.Status().Details.Causes, yielded); err == nil && complete {
 			return explained.Conflicts()
 		}
@@ -37,7 +38,8 @@ func (c *Child) rejectedConflicts(apply *ownership.Intent, yielded []ownership.C
 	return reported
 }
 
-// reported returns the conflicts that the operator has reported and that still last, although no live object shows them.
+// reportedConflicts returns the conflicts in the Application's current status that concern fields outside the intent,
+// and whose managers still own those fields.
 func (c *Child) reportedConflicts() (found []ownership.Conflict) {
 	synced := meta.FindStatusCondition(c.App.Status.Conditions, v1alpha1.ConditionSynced)
 	if synced == nil || synced.ObservedGeneration != c.App.Generation {
@@ -48,7 +50,7 @@ func (c *Child) reportedConflicts() (found []ownership.Conflict) {
 		reported := &c.App.Status.Conflicts[i]
 		path, err := appobject.ParsePath(c.Object, reported.Field)
 		if err != nil || reported.Kind != c.Object.GroupVersionKind().Kind || c.IsDesired(path) {
-			continue // whether a wanted field is contested, its live value tells
+			continue // for a desired field, the live value shows whether it conflicts
 		}
 		owner := managedfields.Manager{Name: reported.Manager, Operation: reported.Operation, Subresource: reported.Subresource}
 		for _, entry := range managed {
@@ -60,7 +62,7 @@ func (c *Child) reportedConflicts() (found []ownership.Conflict) {
 	return found
 }
 
-// mergeConflicts adds conflicts that were met to those that a plan knows, which may be among them.
+// mergeConflicts returns the sorted conflicts of both lists. It skips those in found that known contains.
 func mergeConflicts(known, found []ownership.Conflict) []ownership.Conflict {
 	found = slices.DeleteFunc(found, func(m ownership.Conflict) bool {
 		return slices.ContainsFunc(known, func(k ownership.Conflict) bool { return k.Field == m.Field && k.Owner() == m.Owner() })

@@ -6,8 +6,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Configurations returns the apply configurations of an Application, the Deployment first. Without a uid, which an
-// Application has from the API server, they have no owner reference.
+// Configurations returns the apply configurations of an Application's children, the Deployment first. They have no
+// owner reference if the Application has no UID, as when it comes from a file.
 func Configurations(app *v1alpha1.Application) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	for _, object := range Objects {

@@ -9,24 +9,25 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-// Selection chooses among the contested fields of an Application. The zero value means all.
+// Selection selects some of an Application's conflicting fields. The zero value selects all.
 type Selection struct {
-	// Object is the one that they are of.
+	// Object, if set, limits the selection to one object.
 	Object appobject.ID
-	// Fields are the paths of fields, by object. What is in them, and what excludes them, is meant as well.
+	// Fields, if set, lists the selected field paths of each object. A path also selects the fields inside it, and the
+	// fields that are incompatible with it.
 	Fields map[appobject.ID][]string
-	// Manager is the name of their owner.
+	// Manager, if set, limits the selection to the fields that this manager owns.
 	Manager string
-	// Former: nothing of the spec shall be the manager's any more, contested or not.
+	// Former is set if Manager must lose all its claims in the children's specs, whether or not they conflict.
 	Former bool
 }
 
-// Includes reports whether anything of an object may be selected.
+// Includes reports whether the selection can contain fields of an object.
 func (s *Selection) Includes(object appobject.ID) bool {
 	return (s.Object == "" || s.Object == object) && (s.Fields == nil || len(s.Fields[object]) > 0)
 }
 
-// Conflicts returns the selected fields of a child that are contested, each with the selected owners.
+// Conflicts returns the selected conflicts of a child, grouped by field.
 func (s *Selection) Conflicts(child *Child) ([]ownership.FieldConflict, error) {
 	if child.Intent == nil || child.Live == nil || child.Hindrance() != "" || !s.Includes(child.Object) {
 		return nil, nil
@@ -55,7 +56,7 @@ func isWithin(path fieldpath.Path, parents []fieldpath.Path) bool {
 	return slices.ContainsFunc(parents, func(parent fieldpath.Path) bool { return Within(path, parent) })
 }
 
-// Within reports whether a path leads to a field or into it.
+// Within reports whether path equals field or lies inside it.
 func Within(path, field fieldpath.Path) bool {
 	return len(path) >= len(field) && path[:len(field)].Equals(field)
 }

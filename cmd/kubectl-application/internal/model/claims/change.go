@@ -20,16 +20,16 @@ import (
 
 var (
 	operator = managedfields.Applier(v1alpha1.FieldManager)
-	// handover holds replicas for the operator until somebody takes them.
+	// handover owns the replica count after it has left the spec, until another manager scales.
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
 
-// IsOperator selects the managers whose claims are the operator's.
+// IsOperator reports whether a manager is the operator or its hand-over manager.
 func IsOperator(m managedfields.Manager) bool { return m == operator || m == handover }
 
 func isOther(m managedfields.Manager) bool { return !IsOperator(m) }
 
-// Change is one patch: of the managedFields of an object, or of the spec of an Application.
+// Change is one planned patch, either of an object's managedFields or of an Application's spec.
 type Change struct {
 	Verb   Verb
 	Child  *children.Child
@@ -39,9 +39,10 @@ type Change struct {
 	Kept          *spec.Kept
 	// After is the child with the patched managedFields.
 	After *children.Child
-	// FollowsKeep is set if the change moves the claims on kept fields. The keep succeeds without it.
+	// FollowsKeep is set if the change moves the claims on fields that a keep copies into the spec. The keep succeeds
+	// even if this change fails.
 	FollowsKeep bool
-	// Failed is set once such a change could not be sent.
+	// Failed is set if the change has FollowsKeep and its patch has failed.
 	Failed bool
 	// move is set if the change only moves claims.
 	move *claimMove
@@ -52,7 +53,8 @@ func (c *Change) IsEmpty() bool {
 	return len(c.ManagedFields) == 0 && (c.Kept == nil || len(c.Kept.Steps) == 0)
 }
 
-// MovesTo returns the manager that receives the claims, if the change only moves claims on fields that have the spec's value.
+// MovesTo returns the manager that receives the claims, if the change only moves claims on fields that have the spec's
+// value.
 func (c *Change) MovesTo() (managedfields.Manager, bool) {
 	if c.move == nil {
 		return managedfields.Manager{}, false
@@ -63,17 +65,17 @@ func (c *Change) MovesTo() (managedfields.Manager, bool) {
 // FieldChange is the effect of a Change on one field.
 type FieldChange struct {
 	Path fieldpath.Path
-	// From lose their claim, sorted.
+	// From lists the managers that lose their claim, sorted.
 	From []managedfields.Manager
-	// To gains one, if not nil.
+	// To is the manager that gains a claim, or nil.
 	To *managedfields.Manager
 	// Live is the current value, which the patch does not change. Wanted is the desired value, or nil.
 	Live, Wanted any
-	// Beside is set if the spec does not have the field, so that its value stays without an owner.
+	// Beside is set if the field is not in the spec, so that it keeps its value but has no owner after the change.
 	Beside bool
 }
 
-// SameAs reports whether another change has the same effect, so that the confirmation holds for it, too.
+// SameAs reports whether another change has the same effect, so that the user's confirmation also covers it.
 func (c *Change) SameAs(other *Change) bool {
 	if c.Kept != nil {
 		return reflect.DeepEqual(c.Kept.Steps, other.Kept.Steps)
@@ -84,7 +86,7 @@ func (c *Change) SameAs(other *Change) bool {
 	})
 }
 
-// RefusalError says why a transfer is not done, and what to do instead.
+// RefusalError explains why the plugin rejects a requested change of ownership, and names the alternative.
 type RefusalError struct {
 	Reason string
 }
@@ -95,7 +97,7 @@ func refuse(format string, args ...any) error {
 	return &RefusalError{Reason: fmt.Sprintf(format, args...)}
 }
 
-// beginRewrite starts a rewrite of managedFields. It fails unless the operator applies to the child.
+// beginRewrite starts a rewrite of a child's managedFields. It fails unless the operator manages the child.
 func beginRewrite(child *children.Child) (*ownership.Rewrite, error) {
 	switch {
 	case child.Intent == nil:
@@ -118,7 +120,7 @@ func beginRewrite(child *children.Child) (*ownership.Rewrite, error) {
 	return rewrite, err
 }
 
-// finishRewrite turns a rewrite into a change.
+// finishRewrite returns the Change that stores a rewrite. The change is empty if no field gains or loses an owner.
 func finishRewrite(verb Verb, child *children.Child, rewrite *ownership.Rewrite, fields []FieldChange) (*Change, error) {
 	change := &Change{Verb: verb, Child: child, Fields: fields, After: child}
 	if !slices.ContainsFunc(fields, func(f FieldChange) bool { return len(f.From) > 0 || f.To != nil }) {
@@ -136,14 +138,17 @@ func finishRewrite(verb Verb, child *children.Child, rewrite *ownership.Rewrite,
 	return change, nil
 }
 
-// field reads a path, and refuses one that nobody could own for itself.
+// parseField parses a field path from the command line. It rejects list indexes and the keys of list items, which a
+// manager cannot own separately.
 func parseField(child *children.Child, text string) (fieldpath.Path, error) {
 	path, err := appobject.ParsePath(child.Object, text)
 	if err != nil {
-		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s", err, words.DidYouMean(text, leaves(child.Intent.Fields())))
+		return nil, refuse("%v: paths look like .spec.template.spec.containers[name=\"app\"].image, as \"kubectl application owners\" prints them%s",
+			err, words.DidYouMean(text, leaves(child.Intent.Fields())))
 	}
 	if slices.ContainsFunc(path, func(element fieldpath.PathElement) bool { return element.Index != nil }) {
-		return nil, refuse("%s: an entry of a list cannot be named by its place: use its keys, as in [name=\"app\"], or name the whole list", words.Path(path))
+		return nil, refuse("%s: an entry of a list cannot be named by its place: use its keys, as in [name=\"app\"], or name the whole list",
+			words.Path(path))
 	}
 	if ownership.IsKey(path) {
 		return nil, refuse("%s is the key of a list item: all that have a part in the item own it together", words.Path(path))
@@ -151,7 +156,7 @@ func parseField(child *children.Child, text string) (fieldpath.Path, error) {
 	return path, nil
 }
 
-// leavesBelow returns the fields within a field, keys of list items left out.
+// leavesBelow returns the sorted paths of the fields inside parent, without the keys of list items.
 func leavesBelow(fields *fieldpath.Set, parent fieldpath.Path) []string {
 	var within []string
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
@@ -163,7 +168,7 @@ func leavesBelow(fields *fieldpath.Set, parent fieldpath.Path) []string {
 	return within
 }
 
-// entriesOf returns the readable entries of a child's managedFields.
+// entriesOf returns the entries of a child's managedFields that can be parsed.
 func entriesOf(child *children.Child) managedfields.Entries {
 	managed, _ := managedfields.Parse(child.Live.GetManagedFields())
 	return managed

@@ -131,7 +131,7 @@ func TestTake(t *testing.T) {
 	})
 }
 
-// TestTakeAndGiveFieldsOfPartialDeployment: fields of spec.deployment are taken and released like all others.
+// Fields that come from spec.deployment can be taken and given like any other field.
 func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 	const (
 		with    = "{image: ours, deployment: {spec: {template: {spec: {containers: [{name: proxy, image: ours, args: [ours]}]}}}}}"
@@ -145,7 +145,8 @@ func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 	expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
 	expectEqual(t, "image after the take", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
 
-	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil || !strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
+	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil ||
+		!strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
 		t.Errorf("give without a recipient: got %v", err)
 	}
 	sendTo(t, w)(Release(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
@@ -159,7 +160,7 @@ func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 	}
 }
 
-// TestTakeFieldThatExcludesDesiredField: the operator wants no value there, but the field has to go for another one.
+// The spec does not set valueFrom, but the field must be removed before the desired value can be applied.
 func TestTakeFieldThatExcludesDesiredField(t *testing.T) {
 	valueFrom := app + `.env[name="A"].valueFrom.configMapKeyRef`
 	for _, selection := range []*children.Selection{childtest.Select(valueFrom), childtest.Select(variable), {}, {Manager: "kubectl-edit"}} {
@@ -176,7 +177,7 @@ func TestTakeFieldThatExcludesDesiredField(t *testing.T) {
 	}
 }
 
-// TestTakeRemovesRenamedContainer: what keeps the old container has to go as a whole.
+// Another manager's claims keep the container with the old name alive, so the take must include all of them.
 func TestTakeRemovesRenamedContainer(t *testing.T) {
 	const renamed = "{image: ours, containerName: web, conflictPolicy: Yield}"
 	w := childtest.New(t)
@@ -190,7 +191,7 @@ func TestTakeRemovesRenamedContainer(t *testing.T) {
 	expectEqual(t, "the old container", valueAndOwners(t, w, app+".tty"), "<nil>: nobody")
 }
 
-// TestTakeWholeMapOrList: a manager may own a map or a list as such, and not what is in it.
+// A manager can own a map or a list without owning any of its elements.
 func TestTakeWholeMapOrList(t *testing.T) {
 	for name, fields := range map[string]string{
 		"a list with keys": `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:name":{},"f:env":{}}}}}}}`,
@@ -199,7 +200,7 @@ func TestTakeWholeMapOrList(t *testing.T) {
 		const spec = "{image: ours, env: [{name: A, value: ours}], deployment: {metadata: {annotations: {a: b}}}}"
 		w := childtest.New(t)
 		w.Reconcile("{image: ours}")
-		// As the API server records a manifest in which nothing follows the name of the field.
+		// The API server records such an entry for a manifest in which the field is null.
 		if err := w.Server.Rewrite(append(w.Child(spec).Live.GetManagedFields(), metav1.ManagedFieldsEntry{
 			Manager: "blank", Operation: metav1.ManagedFieldsOperationApply, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
 		})); err != nil {
@@ -334,7 +335,8 @@ func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 	}
 }
 
-// FuzzTransfer: whatever stands in managedFields, a transfer has a patch of JSON or a reason, and takes nothing beside the field.
+// FuzzTransfer checks that, for any managedFields, take and give return either an error or entries that can be encoded,
+// and that take removes no claim on another field.
 func FuzzTransfer(f *testing.F) {
 	for _, fields := range []string{
 		`{"f:spec":{"f:replicas":{}}}`, `{"f:spec":{".":{},"f:replicas":{".":{},"f:x":{}}}}`, `{}`, `null`, `{"f:spec":3}`,
@@ -347,7 +349,7 @@ func FuzzTransfer(f *testing.F) {
 	var base *children.Child
 	f.Fuzz(func(t *testing.T, manager, operation, subresource, version, fields, path, to string) {
 		if !json.Valid([]byte(fields)) {
-			return // an object has come as JSON
+			return // objects from the API server are always valid JSON
 		}
 		once.Do(func() { base = childtest.New(t).Overwrite("gitops", theirs).Child(ourSpec) })
 		child := base.WithRecord(append(base.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
@@ -368,7 +370,7 @@ func FuzzTransfer(f *testing.F) {
 			return
 		}
 		if _, err := managedfields.Parse(child.Live.GetManagedFields()); err != nil {
-			return // it has been made anew
+			return // Take rebuilds managedFields that cannot be parsed
 		}
 		before, after := entriesOf(child), entriesOf(taken.After)
 		for _, entry := range before {

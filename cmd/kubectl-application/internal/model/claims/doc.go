@@ -1,3 +1,3 @@
-// Package claims plans how take, keep, resolve, release and transfer change the ownership of fields. A plan edits the managedFields of
-// an object, which changes no value, or the spec of an Application. Package write sends it.
+// Package claims plans how take, keep, resolve, give and transfer change the ownership of fields. A plan edits either
+// an object's managedFields, which changes no value, or an Application's spec. Package write sends the patches.
 package claims

@@ -12,7 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// StillSharing returns the managers other than kubectl's that own a field which the keep copies into the spec.
+// StillSharing returns the managers that own a field which the keep copies into the spec, and that may write the field
+// again.
 func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 	at := slices.IndexFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && !c.IsEmpty() })
 	if at < 0 {
@@ -32,7 +33,8 @@ func (p *Plan) StillSharing() (managers []managedfields.Manager) {
 			continue
 		}
 		for _, entry := range entriesOf(child) {
-			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) && !entry.Fields.Intersection(matchingAfter.Difference(matchingBefore)).Empty() {
+			if isOther(entry.Manager) && operatorrecord.MayKeepWriting(entry.Manager) &&
+				!entry.Fields.Intersection(matchingAfter.Difference(matchingBefore)).Empty() {
 				managers = append(managers, entry.Manager)
 			}
 		}
@@ -52,7 +54,8 @@ func hasKeptClaims(child *children.Child) bool {
 	return child.Live != nil && !entriesOf(child).Fields(operatorrecord.Kept).Empty()
 }
 
-// Remaining returns the fields of a change's child that still conflict after the whole plan, and whether they block its updates.
+// Remaining returns the fields of a change's child that still conflict after the whole plan, and whether they block the
+// child's updates.
 func (p *Plan) Remaining(change *Change) (conflicting []ownership.FieldConflict, isBlocked bool) {
 	after := change.After
 	for _, later := range p.Changes {

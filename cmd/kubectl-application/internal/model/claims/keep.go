@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// Keep plans the patch that gives the spec the live values of the selected fields.
+// Keep plans the patch that copies the live values of the selected fields into the spec.
 func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change, error) {
 	kept, err := spec.Keep(s.Application, s.Children, selection, how)
 	if err != nil {
@@ -34,7 +34,8 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
 }
 
-// KeepAll plans a keep, with the changes of the claims on the kept fields. Earlier are the changes that precede it.
+// KeepAll plans a keep together with the changes that move the claims on the kept fields. The result starts with the
+// earlier changes, which are sent first.
 func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
 	kept, err := Keep(s, selection, spec.How{Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c)})
 	if err != nil {
@@ -45,15 +46,18 @@ func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *chi
 		claims, err = afterKeep(s, selection, kept, earlier)
 	}
 	if tools.GitOps(s.Application) != nil {
-		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be moved.
+		// Once the spec has the value, an operator with --one-time-field-managers would drop the claim before it can be
+		// moved.
 		return slices.Concat(earlier, claims, []*Change{kept}), err
 	}
 	return slices.Concat(earlier, []*Change{kept}, claims), err
 }
 
-// dryRunEdit returns a function that dry-runs an edit of the Application, and returns the stored result. Its error means that the edit is
-// invalid.
-func dryRunEdit(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
+// dryRunEdit returns a function that sends an edit of the Application as a dry run, and returns the object that would
+// be stored. The function returns an error only if the edit is invalid.
+func dryRunEdit(
+	ctx context.Context, c *kube.Client, application *unstructured.Unstructured,
+) func(*unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	return func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 		response, patch := edited.DeepCopy(), client.MergeFromWithOptions(application, client.MergeFromWithOptimisticLock{})
 		err := c.DryRunPatch(ctx, response, patch, kube.PluginManager)
@@ -67,7 +71,7 @@ func dryRunEdit(ctx context.Context, c *kube.Client, application *unstructured.U
 	}
 }
 
-// dryRunApply returns a func that lets the API server check an apply of the operator's in a dry run.
+// dryRunApply returns a function that sends an apply of the operator as a dry run.
 func dryRunApply(ctx context.Context, c *kube.Client) func(*unstructured.Unstructured) error {
 	return func(object *unstructured.Unstructured) error {
 		return c.DryRunApply(ctx, wire.NewConfiguration(object, object), operator.Name)

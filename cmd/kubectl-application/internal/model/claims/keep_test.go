@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestUnsetNeverLosesLiveValue: what leaves the spec stays in the Deployment, or is refused.
+// "keep --unset" removes a field from the spec only if its value stays in the Deployment. Otherwise it fails.
 func TestUnsetNeverLosesLiveValue(t *testing.T) {
 	const initial = `{image: ours, replicas: 3, args: [ours], env: [{name: A, value: ours}], resources: {limits: {cpu: "1"}}}`
 	for name, tc := range map[string]struct {

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children/childtest"
 )
 
-// TestReportedConflictLastsWhileReportIsValid: a conflict that only an apply meets is one for as long as the report of it holds.
+// Some conflicts show only when the API server rejects an apply. The plugin takes them from the Application's status.
 func TestReportedConflictLastsWhileReportIsValid(t *testing.T) {
 	const limit, requests = app + ".resources.limits.memory", "{image: ours, replicas: 3, resources: {requests: {memory: 128Mi}}}"
 	for name, tc := range map[string]struct {

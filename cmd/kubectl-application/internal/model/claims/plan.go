@@ -9,12 +9,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Request describes one run of take, keep, resolve or release.
+// Request describes one run of take, keep, resolve or give.
 type Request struct {
-	// Selection limits the fields, and so the objects that must be readable.
+	// Selection limits the fields. Only the objects that it includes must be readable.
 	Selection *children.Selection
-	// Changes plans the changes of an Application, in the order in which they are sent. It is called again if an object changes before
-	// its patch arrives.
+	// Changes plans the changes of an Application, in the order in which they are sent. It is called again if an object
+	// changes before its patch arrives.
 	Changes func(context.Context, *kube.Client, *state.State) ([]*Change, error)
 }
 
@@ -24,7 +24,7 @@ type Plan struct {
 	Changes []*Change
 }
 
-// Read plans the request for the current state of the named Application.
+// Read reads the named Application and its children, and plans the request for them.
 func (r Request) Read(ctx context.Context, c *kube.Client, name string) (*Plan, error) {
 	s, err := state.Read(ctx, c, name)
 	if err != nil {

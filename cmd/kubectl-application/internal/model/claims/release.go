@@ -15,18 +15,18 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// maxManagerLength is the API server's limit on the name of a manager, in bytes.
+// maxManagerLength is the API server's limit on the name of a field manager, in bytes.
 const maxManagerLength = 128
 
-// Recipient is who shall own what the operator releases.
+// Recipient is the manager that receives fields from the command give.
 type Recipient struct {
 	Name string
-	// Operation chooses between the entries of that name, or the kind of a new one. Empty means the one that there is,
-	// else Apply.
+	// Operation selects among the managedFields entries with that name, or sets the operation of a new entry. It
+	// defaults to the operation of the existing entry, or else to Apply.
 	Operation metav1.ManagedFieldsOperationType
 }
 
-// ReleaseAll plans a Release of the fields that a selection names.
+// ReleaseAll calls Release for each object that has fields in the selection.
 func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
 	for object, fields := range selection.Fields {
 		child, err := s.Child(object)
@@ -42,14 +42,15 @@ func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (c
 	return changes, nil
 }
 
-// Release plans how the operator gives up fields without a change of their values.
+// Release plans the command give, which passes fields of the operator to another manager without changing their values.
 //
-// What the spec wants, the operator would claim again at once. So with a recipient the two come to share such a field,
-// and the operator lets go, by its own next apply, when the field leaves the spec; without a recipient it is refused. What
-// the spec does not want any more, but the operator still owns (it does not run, is paused or held up by a conflict), it
-// loses at once, in favour of the recipient if there is one.
+// A field that is still in the spec needs a recipient, because the operator would claim it again at once. The two
+// managers then share the field until it leaves the spec, and the operator's next apply releases it.
 //
-// The error is a *RefusalError if that cannot be or would make no sense.
+// The operator can still own a field that has left the spec, if it is down, paused or blocked by a conflict. It loses
+// that claim at once, to the recipient if there is one.
+//
+// A request that cannot be met returns a *RefusalError.
 func Release(child *children.Child, fields []string, to *Recipient) (*Change, error) {
 	rewrite, err := beginRewrite(child)
 	if err != nil {
@@ -71,14 +72,16 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 			return nil, refuse("%s is no single field: name one of %s", words.Path(path), strings.Join(within, ", "))
 		}
 		if !owned.Has(path) {
-			return nil, refuse("the operator does not own %s of %s, so there is nothing to release: %s", words.Path(path), child.Reference(), ownedBy(managed, path))
+			return nil, refuse("the operator does not own %s of %s, so there is nothing to release: %s",
+				words.Path(path), child.Reference(), ownedBy(managed, path))
 		}
 		change := FieldChange{Path: path, Live: child.LiveAt(path), Wanted: child.WantedAt(path)}
 		isDesired := child.Intent.Fields().Has(path)
 		claim := claimOn(path, owned)
 		switch {
 		case isDesired && recipient == nil:
-			return nil, refuse("the Application wants %s of %s, so the operator would own it again at once: %s", words.Path(path), child.Reference(), adviceForDesiredField(child, managed, path))
+			return nil, refuse("the Application wants %s of %s, so the operator would own it again at once: %s",
+				words.Path(path), child.Reference(), adviceForDesiredField(child, managed, path))
 		case recipient != nil:
 			if !managed.Fields(*recipient).Has(path) {
 				change.To = recipient
@@ -86,7 +89,7 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 			}
 		}
 		if !isDesired {
-			// What the spec still wants of the list items around the field stays the operator's.
+			// The operator keeps its claims on enclosing list items that are still in the spec.
 			change.From = rewrite.Drop(claim.Difference(child.Intent.Fields()), IsOperator)
 		}
 		changes = append(changes, change)
@@ -94,8 +97,9 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 	return finishRewrite(VerbRelease, child, rewrite, changes)
 }
 
-// claimOn returns what has to be owned for a field to stay: the field itself, and each list item around it with its keys,
-// since an item goes with its last owner. The operator owns these.
+// claimOn returns the paths that a manager must own to keep a field alive: the field, and each enclosing list item with
+// its keys, because an item is removed when its last owner releases it. Items and keys are included only if they are in
+// owned.
 func claimOn(path fieldpath.Path, owned *fieldpath.Set) *fieldpath.Set {
 	claim := fieldpath.NewSet(path)
 	for n := 1; n < len(path); n++ {
@@ -113,7 +117,8 @@ func claimOn(path fieldpath.Path, owned *fieldpath.Set) *fieldpath.Set {
 	return claim
 }
 
-// Manager returns the manager that the recipient is or becomes, or nil for no recipient.
+// Manager resolves the recipient to the manager of an existing entry, or to a new manager. It returns nil for a nil
+// recipient.
 func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manager, error) {
 	if r == nil {
 		return nil, nil
@@ -141,7 +146,7 @@ func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manag
 		}
 		return &manager, nil
 	}
-	// Writes through subresources are about few fields; the entry of the main resource may hold any.
+	// Prefer the entry of the main resource, which can own any field. The entry of a subresource covers only a few.
 	for _, candidate := range candidates {
 		if candidate.Subresource == "" && r.Operation != "" {
 			return &candidate, nil
@@ -161,7 +166,7 @@ func ownedBy(managed managedfields.Entries, path fieldpath.Path) string {
 	return "it belongs to " + words.Managers(owners)
 }
 
-// adviceForDesiredField says what to do about a field that the spec wants.
+// adviceForDesiredField returns the next step for a user who gives away a field of the spec without naming a recipient.
 func adviceForDesiredField(child *children.Child, managed managedfields.Entries, path fieldpath.Path) string {
 	advice := "name who shall have it with --to"
 	source, exists := child.Source(path)
@@ -174,14 +179,17 @@ func adviceForDesiredField(child *children.Child, managed managedfields.Entries,
 	}
 	switch {
 	case exists && source.Removable && len(others) > 0:
-		return fmt.Sprintf("remove %s from the Application, and the operator lets go of it; the value stays, since %s owns it as well", words.Path(source.Path), words.Managers(others))
+		return fmt.Sprintf("remove %s from the Application, and the operator lets go of it; the value stays, since %s owns it as well",
+			words.Path(source.Path), words.Managers(others))
 	case !exists:
 		return advice + "; no field of the Application's spec is about it, so the two will share it"
 	case !source.Removable:
 		return fmt.Sprintf("%s, and the two will share it, since %s cannot be removed from the Application", advice, words.Path(source.Path))
 	case path.Equals(fieldpath.MakePathOrDie("spec", "replicas")):
-		return fmt.Sprintf("remove %s from the Application, and the operator hands it over: the number stays until somebody else writes it. Or %s", words.Path(source.Path), advice)
+		return fmt.Sprintf("remove %s from the Application, and the operator hands it over: the number stays until somebody else writes it. Or %s",
+			words.Path(source.Path), advice)
 	default:
-		return fmt.Sprintf("%s, and then remove %s from the Application. Without another owner the value would go with the spec's, or fall back to the API server's default", advice, words.Path(source.Path))
+		return fmt.Sprintf("%s, and then remove %s from the Application. Without another owner the value would go with the spec's, or fall back to the API server's default",
+			advice, words.Path(source.Path))
 	}
 }

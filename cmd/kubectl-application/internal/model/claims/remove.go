@@ -11,13 +11,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// removable are the parts of a child in which fields can be removed.
+// removable lists the subtrees of a child in which "take --remove" can remove fields.
 var removable = []fieldpath.Path{
 	fieldpath.MakePathOrDie("spec"), fieldpath.MakePathOrDie("metadata", "labels"), fieldpath.MakePathOrDie("metadata", "annotations"),
 }
 
-// TakeToRemove plans "take --remove": the operator becomes the only owner of fields that the spec does not have, so its next apply removes
-// them.
+// TakeToRemove plans "take --remove": the operator becomes the only owner of fields that the spec does not have, so its
+// next apply removes them.
 func TakeToRemove(s *state.State, selection *children.Selection) ([]*Change, error) {
 	var changes []*Change
 	for object, fields := range selection.Fields {

@@ -19,8 +19,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// CheckManager checks the value of --manager. A manager that owns no field gets a warning, because "import --adopt", "keep" or an earlier
-// run may have taken its fields already. It is an error if the name looks misspelt or a conflict remains, which success would hide.
+// CheckManager validates the value of --manager. A manager that owns no field causes only a warning, because "import
+// --adopt", "keep" or an earlier run may have taken its fields already. It causes an error if the name looks misspelt
+// or a conflict remains, because success would hide the problem.
 func CheckManager(s *state.State, selection *children.Selection) (warning string, err error) {
 	name := selection.Manager
 	if name == "" {
@@ -47,7 +48,7 @@ func CheckManager(s *state.State, selection *children.Selection) (warning string
 	return message, nil
 }
 
-// isDroppedByPlugin reports whether a name is that of a manager whose claims "keep" and "rollback" drop without being asked to.
+// isDroppedByPlugin reports whether "keep" and "rollback" drop the named manager's claims automatically.
 func isDroppedByPlugin(name string) bool {
 	manager := managedfields.Manager{Name: name, Operation: metav1.ManagedFieldsOperationUpdate}
 	return manager.IsOneTime() || name == v1alpha1.FieldManagerKept
@@ -57,7 +58,7 @@ func isDroppedByPlugin(name string) bool {
 func otherManagers(s *state.State, conflicting []conflicts.Conflict) (names []string) {
 	for i := range conflicting {
 		for _, owner := range conflicting[i].Owners {
-			names = append(names, owner.Manager) // of cleared managedFields, or of the status
+			names = append(names, owner.Manager) // may have no entry in a child: managedFields were cleared, or it wrote the status
 		}
 	}
 	for _, child := range s.Children {
@@ -74,7 +75,7 @@ func otherManagers(s *state.State, conflicting []conflicts.Conflict) (names []st
 	return slices.Compact(names)
 }
 
-// CheckFields refuses fields that are neither there nor wanted.
+// CheckFields returns an error for a selected field that is neither in the live object nor desired.
 func CheckFields(s *state.State, selection *children.Selection) error {
 	for object, fields := range selection.Fields {
 		if !object.IsChild() {
@@ -93,14 +94,15 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 				return err
 			}
 			if child.LiveAt(path) == nil && child.WantedAt(path) == nil {
-				return refuse("%s has no field %s, and the Application wants none%s", child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
+				return refuse("%s has no field %s, and the Application wants none%s",
+					child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
 			}
 		}
 	}
 	return nil
 }
 
-// known returns the fields that the Application wants or that somebody owns.
+// knownFields returns the fields of a child that are desired or have an owner.
 func knownFields(child *children.Child) *fieldpath.Set {
 	fields := child.Intent.Fields()
 	for _, entry := range entriesOf(child) {
@@ -109,7 +111,7 @@ func knownFields(child *children.Child) *fieldpath.Set {
 	return fields
 }
 
-// leaves returns the paths of fields that can be named: the keys of list items cannot.
+// leaves returns the paths that a user can pass to --field: the leaves of a set, without list items and their keys.
 func leaves(fields *fieldpath.Set) []string {
 	var paths []string
 	fields.Leaves().Iterate(func(path fieldpath.Path) {
@@ -120,7 +122,8 @@ func leaves(fields *fieldpath.Set) []string {
 	return paths
 }
 
-// selectsStatusField reports whether a field of the Application's own status is one of those named, or in it.
+// selectsStatusField reports whether the selection's paths include a conflicting field of the Application's status. A
+// selection without status paths includes all of them.
 func selectsStatusField(selection *children.Selection, c *conflicts.Conflict) bool {
 	status := appobject.Status
 	return len(selection.Fields[status]) == 0 || slices.ContainsFunc(selection.Fields[status], func(text string) bool {

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// TestCheckFields: a misspelt field is an error, and not a success without any work.
+// A misspelt field must be an error. Otherwise the command would do nothing and report success.
 func TestCheckFields(t *testing.T) {
 	w := childtest.New(t).Overwrite("helm", theirs)
 	s := &state.State{App: w.Application(ourSpec), Application: &unstructured.Unstructured{}, Children: []*children.Child{w.Child(ourSpec)}}

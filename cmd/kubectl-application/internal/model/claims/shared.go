@@ -17,14 +17,15 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// claimMove takes claims on fields whose live value the spec has, too. It changes no value, now or at the operator's next apply.
+// claimMove moves claims on fields whose live value equals the desired value. It changes no value, either now or at the
+// operator's next apply.
 type claimMove struct {
 	from   func(managedfields.Manager) bool
 	to     managedfields.Manager
 	fields *fieldpath.Set
 }
 
-// plan returns the change for a child, or nil if there is no such claim.
+// plan returns the change for a child, or nil if the child has no claim to move.
 func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if !child.IsManaged() || len(entriesOf(child)) == 0 {
 		return nil, nil
@@ -54,7 +55,7 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	return change, nil
 }
 
-// matching returns the fields whose live value the spec has, too.
+// matching returns the desired fields of a child whose live value equals the desired value.
 func matching(child *children.Child) (*fieldpath.Set, error) {
 	if !child.IsManaged() {
 		return fieldpath.NewSet(), nil
@@ -80,12 +81,12 @@ func selectedOf(fields *fieldpath.Set, child *children.Child, selection *childre
 	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(named...)))
 }
 
-// isSpared reports whether a manager keeps its shared fields unless the command names it. An autoscaler would write the count again, and
-// application-kept protects a hotfix.
+// isSpared reports whether a manager keeps its shared fields unless --manager names it. An autoscaler would write the
+// replica count again, and application-kept protects a hotfix.
 func isSpared(m managedfields.Manager) bool { return m.IsAutoscaler() || m == operatorrecord.Kept }
 
-// TakeSharedCommand returns the command that takes shared fields from some managers. If all of them are spared by default, it names the
-// first.
+// TakeSharedCommand returns the command that takes shared fields from the given managers. If "take --shared" would
+// spare all of them, the command names the first with --manager.
 func TakeSharedCommand(target shell.Target, name string, managers []managedfields.Manager) string {
 	if len(managers) == 0 || slices.ContainsFunc(managers, func(m managedfields.Manager) bool { return !isSpared(m) }) {
 		return target.Kubectl("application", "take", name, "--shared")
@@ -93,7 +94,8 @@ func TakeSharedCommand(target shell.Target, name string, managers []managedfield
 	return target.Kubectl("application", "take", name, "--shared", "--manager="+managers[0].Name)
 }
 
-// TakeShared plans "take --shared".
+// TakeShared plans "take --shared", which removes other managers' claims on fields that already have their desired
+// values.
 func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error) {
 	from := func(m managedfields.Manager) bool {
 		return selection.Manager == "" && !isSpared(m) || selection.Manager != "" && m.Name == selection.Manager
@@ -118,8 +120,9 @@ func TakeShared(s *state.State, selection *children.Selection) ([]*Change, error
 	return changes, nil
 }
 
-// afterKeep plans what happens to the one-time claims on the kept fields, which would block their next change. It includes the selected
-// fields that the spec had before, so that repeating an interrupted command finishes it. Earlier are the changes that precede the keep.
+// afterKeep plans to move the claims of one-time managers on the kept fields, because they would block the next change
+// of those fields. It also covers selected fields that were in the spec already, so that repeating an interrupted
+// command finishes it. Earlier holds the changes that precede the keep.
 func afterKeep(s *state.State, selection *children.Selection, kept *Change, earlier []*Change) ([]*Change, error) {
 	to := operator
 	if tools.GitOps(s.Application) != nil {
@@ -161,7 +164,8 @@ func afterKeep(s *state.State, selection *children.Selection, kept *Change, earl
 	return changes, nil
 }
 
-// Replan plans a move of claims again, for the current version of its child and the confirmed spec. It returns nil if no claim is left.
+// Replan reads the child again, and plans the same move of claims for the spec that the user confirmed. It returns nil
+// if no claim is left to move.
 func (c *Change) Replan(ctx context.Context, client *kube.Client, application *unstructured.Unstructured) (*Change, error) {
 	live, err := appobject.Read(ctx, client, application, c.Child.Object)
 	if err != nil {
@@ -174,7 +178,7 @@ func (c *Change) Replan(ctx context.Context, client *kube.Client, application *u
 	return c.move.plan(child)
 }
 
-// Losers returns the managers that lose claims by some changes, sorted.
+// Losers returns the sorted managers that lose a claim in any of the changes.
 func Losers(changes ...*Change) (managers []managedfields.Manager) {
 	for _, change := range changes {
 		for i := range change.Fields {

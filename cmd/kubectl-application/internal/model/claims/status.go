@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// statusConflicts returns the selected fields of the Application's own status that are contested.
+// statusConflicts returns the selected conflicts in the Application's status.
 func statusConflicts(s *state.State, selection *children.Selection) ([]conflicts.Conflict, error) {
 	if !selection.Includes(appobject.Status) {
 		return nil, nil
@@ -25,7 +25,8 @@ func statusConflicts(s *state.State, selection *children.Selection) ([]conflicts
 	}), err
 }
 
-// takeStatus plans how others lose their claims on the Application's own status. It returns nil if none is selected.
+// takeStatus plans to remove other managers' claims on the Application's status. It returns nil if no such conflict is
+// selected.
 func takeStatus(s *state.State, selection *children.Selection) (*Change, error) {
 	conflicting, err := statusConflicts(s, selection)
 	if err != nil || len(conflicting) == 0 {

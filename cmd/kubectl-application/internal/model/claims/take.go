@@ -14,12 +14,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// maxRounds bounds the replanning. Taking a list item needs a few rounds.
+// maxRounds limits how often Take plans again. Taking one field of a list item can reveal further conflicts in it.
 const maxRounds = 10
 
-// Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers lose their claims on
-// conflicting fields, and on named fields that they share. A former manager loses all its claims in the child's spec. The change has no
-// patch if there is nothing to take. A request that cannot be met returns a *RefusalError.
+// Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers
+// lose their claims on conflicting fields, and on named fields that they share. If selection.Former is set, the
+// selected manager loses all its claims in the child's spec. The change is empty if there is nothing to take. A request
+// that cannot be met returns a *RefusalError.
 func Take(child *children.Child, selection *children.Selection) (*Change, error) {
 	rewrite, err := beginRewrite(child)
 	if err != nil {
@@ -54,17 +55,17 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 	return finishRewrite(VerbTake, child, rewrite, t.changes)
 }
 
-// taker is the state of one Take.
+// taker holds the state of one call of Take.
 type taker struct {
 	child   *children.Child
 	rewrite *ownership.Rewrite
-	// manager is the name of the only one to take from, if it is not empty.
+	// manager, if not empty, is the only manager that loses claims.
 	manager string
 	changes []FieldChange
 	dropped *fieldpath.Set
 }
 
-// takeConflicts takes the selected conflicting fields, and those that conflict as a result.
+// takeConflicts takes the selected conflicting fields, and the fields that conflict as a result.
 func (t *taker) takeConflicts(selection *children.Selection) error {
 	selected := *selection
 	selected.Fields = maps.Clone(selection.Fields)
@@ -80,7 +81,7 @@ func (t *taker) takeConflicts(selection *children.Selection) error {
 		for _, field := range conflicting {
 			t.take(field)
 			if against := field.Conflicts[0].Against; against != "" && selected.Fields != nil {
-				// What is left of it excludes the same field.
+				// Other parts of the taken subtree may exclude the same desired field, so select that field too.
 				selected.Fields[t.child.Object] = append(slices.Clip(selected.Fields[t.child.Object]), against)
 			}
 		}
@@ -88,8 +89,8 @@ func (t *taker) takeConflicts(selection *children.Selection) error {
 	return nil
 }
 
-// after returns the child as it is once the others have lost their claims so far. The API server takes an object without any
-// owner for one whose owners are lost, so the last claim goes to the operator.
+// after returns the child with the managedFields as rewritten so far. If no entry would remain, the operator receives
+// the dropped claims, because the API server treats an object without entries as one whose owners are unknown.
 func (t *taker) after() (*children.Child, error) {
 	entries, err := t.rewrite.Entries()
 	if err == nil && len(entries) == 0 {
@@ -101,7 +102,7 @@ func (t *taker) after() (*children.Child, error) {
 
 func (t *taker) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
 
-// takeDesired takes the desired fields at or below a path, whatever their values.
+// takeDesired takes the desired fields at or below a path, whether or not they conflict.
 func (t *taker) takeDesired(path fieldpath.Path) {
 	t.child.Intent.Fields().Leaves().Iterate(func(leaf fieldpath.Path) {
 		if children.Within(leaf, path) && (len(leaf) == len(path) || !ownership.IsKey(leaf)) {
@@ -114,8 +115,8 @@ func (t *taker) isSelected(m managedfields.Manager) bool {
 	return isOther(m) && (t.manager == "" || m.Name == t.manager)
 }
 
-// takeRemaining takes the manager's other fields in the child's spec. A manager that updates an object also owns its defaults and list keys, which
-// would keep a part of a container or probe alive after it has left the Application.
+// takeRemaining takes the selected manager's other fields in the child's spec. A manager that writes by Update also
+// owns defaults and list keys, which would keep part of a container or probe alive after it has left the Application.
 func (t *taker) takeRemaining() {
 	former := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return t.isSelected(e.Manager) })
 	owned := former.AllFields()
@@ -147,12 +148,12 @@ func (t *taker) takeRemaining() {
 		}
 		note(path.Copy())
 	})
-	for _, item := range items { // those of which nothing else was owned
+	for _, item := range items { // list items of which the manager owned only the keys
 		note(item)
 	}
 }
 
-// take takes a contested field from those owners that are selected.
+// take takes a conflicting field from its selected owners.
 func (t *taker) take(field ownership.FieldConflict) {
 	first := field.Conflicts[0]
 	from := func(m managedfields.Manager) bool {
@@ -161,7 +162,7 @@ func (t *taker) take(field ownership.FieldConflict) {
 	t.drop(first.Path, from)
 	switch {
 	case first.Owner() == managedfields.ScaledToZero:
-		// Whoever scales to zero leaves no claim that could be taken. With one of its own the operator goes on.
+		// Scaling to zero leaves no claim to take. The operator applies its count again once it owns the field.
 		t.rewrite.Add(fieldpath.NewSet(first.Path), operator, t.version(), now())
 		t.note(first.Path, []managedfields.Manager{managedfields.ScaledToZero})
 	case first.Against == "" && !t.child.IsDesired(first.Path):
@@ -169,8 +170,8 @@ func (t *taker) take(field ownership.FieldConflict) {
 	}
 }
 
-// claimForRemoval makes the operator the owner of a field to remove, because an apply removes only its manager's fields. It gives a whole list item
-// if the other managers would keep only its keys.
+// claimForRemoval makes the operator the owner of a field that must be removed, because an apply removes only its own
+// manager's fields. It claims the whole list item if the other managers would keep only the item's keys.
 func (t *taker) claimForRemoval(path fieldpath.Path, from func(managedfields.Manager) bool) {
 	owned := entriesOf(t.child).Filter(func(e managedfields.Entry) bool { return from(e.Manager) }).AllFields()
 	part := path
@@ -195,7 +196,7 @@ func (t *taker) drop(path fieldpath.Path, from func(managedfields.Manager) bool)
 	t.note(path, t.rewrite.Drop(fieldpath.NewSet(path), from))
 }
 
-// note adds a change of a field, or managers to one that is there.
+// note records that managers lose a field. If the field is recorded already, the managers recorded first are kept.
 func (t *taker) note(path fieldpath.Path, from []managedfields.Manager) {
 	at := slices.IndexFunc(t.changes, func(c FieldChange) bool { return c.Path.Equals(path) })
 	if at < 0 {
@@ -209,7 +210,8 @@ func (t *taker) note(path fieldpath.Path, from []managedfields.Manager) {
 	}
 }
 
-// checkTaken rejects a field that is neither in the spec nor in conflict with it.
+// checkTaken returns an error if nothing was taken at a named path, because the field is neither desired nor
+// conflicting.
 func (t *taker) checkTaken(text string) error {
 	path, err := parseField(t.child, text)
 	if err != nil {
@@ -218,11 +220,12 @@ func (t *taker) checkTaken(text string) error {
 	if slices.ContainsFunc(t.changes, func(c FieldChange) bool { return children.Within(c.Path, path) }) {
 		return nil
 	}
-	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s", words.Path(path), t.child.Reference(), adviceForUnsetField(t.child, path),
+	return refuse("the spec does not set %s of %s, so the operator would not own it: %s%s",
+		words.Path(path), t.child.Reference(), adviceForUnsetField(t.child, path),
 		words.DidYouMean(path.String(), leaves(t.child.Intent.Fields())))
 }
 
-// adviceForUnsetField says how the operator comes to want a field.
+// adviceForUnsetField returns the next step for a user who takes a field that the spec does not set.
 func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 	source, exists := child.Source(path)
 	if !exists {
@@ -259,7 +262,8 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 	return changes, err
 }
 
-// isFormer reports whether a child has a former owner from whom all is to be taken.
+// isFormer reports whether selection.Former is set, and the selected manager has claims on a child that the operator
+// manages.
 func isFormer(child *children.Child, selection *children.Selection) bool {
 	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
 		slices.ContainsFunc(entriesOf(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })

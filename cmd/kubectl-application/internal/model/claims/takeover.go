@@ -13,9 +13,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Takeover removes other managers' claims on the fields of an adopted child that already have their desired values. It includes the
-// server defaults and list keys that those managers own, which would block the removal of a container or a probe. Unlike Take, it
-// leaves conflicting fields and fields outside the spec with their owners, so it never leads to a change of a value.
+// Takeover removes other managers' claims on the fields of an adopted child that already have their desired values. It
+// includes the server defaults and list keys that those managers own, which would block the removal of a container or a
+// probe. Unlike Take, it leaves conflicting fields and fields outside the spec with their owners, so it never leads to
+// a change of a value.
 type Takeover struct {
 	// From are the managers that lose claims, sorted.
 	From []managedfields.Manager
@@ -24,14 +25,15 @@ type Takeover struct {
 	fields *fieldpath.Set
 }
 
-// PlanTakeover plans a Takeover from all managers except the operator and the spared ones. Defaulted is the desired object with the API
-// server's defaults.
+// PlanTakeover plans a Takeover from all managers except the operator and those for which spare returns true. Defaulted
+// is the desired object with the API server's defaults.
 func PlanTakeover(child *children.Child, defaulted *unstructured.Unstructured, spare func(managedfields.Manager) bool) *Takeover {
 	managed := entriesOf(child)
 	t := &Takeover{child: child, fields: matchingFields(managed.AllFields().Union(child.Intent.Fields()), child.Live, defaulted)}
 	for _, entry := range managed {
 		if entry.APIVersion != child.Live.GetAPIVersion() && entry.Subresource == "" {
-			// Such as the CPU target of an autoscaling/v1 manifest. It has another path in this version, and would conflict there.
+			// Also take fields that exist only in the entry's API version, such as the CPU target of autoscaling/v1.
+			// They have another path in the live version, and would conflict there.
 			t.fields = t.fields.Union(entry.Fields.Difference(fieldsIn(entry.Fields, child.Live)))
 		}
 	}
@@ -54,7 +56,8 @@ func (t *Takeover) ManagedFields() ([]metav1.ManagedFieldsEntry, error) {
 	return rewrite.Entries()
 }
 
-// matchingFields returns the fields that have the same value in both objects, and the maps and list items that both objects have.
+// matchingFields returns the fields that have the same value in both objects, and the maps and list items that both
+// objects have.
 func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstructured) *fieldpath.Set {
 	matching := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
@@ -66,12 +69,13 @@ func matchingFields(fields *fieldpath.Set, live, defaulted *unstructured.Unstruc
 	return matching
 }
 
-// fieldsIn returns the fields that an object has.
+// fieldsIn returns the subset of fields that exist in the object.
 func fieldsIn(fields *fieldpath.Set, object *unstructured.Unstructured) *fieldpath.Set {
 	return matchingFields(fields, object, object)
 }
 
-// sharesField reports whether a manager owns any of the fields, other than the parents and list keys of its remaining fields.
+// sharesField reports whether a manager owns any of the fields, other than the parents and list keys of its remaining
+// fields.
 func sharesField(owned, fields *fieldpath.Set) bool {
 	remaining := owned.Difference(fields)
 	return slices.ContainsFunc(managedfields.LeavesWithin(owned.Intersection(fields), nil), func(path fieldpath.Path) bool {

@@ -39,11 +39,15 @@ func TestPlanTakeover(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			entry := func(manager, fields string) metav1.ManagedFieldsEntry {
-				return metav1.ManagedFieldsEntry{Manager: manager, Operation: "Apply", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(inContainer(fields))}
+				return metav1.ManagedFieldsEntry{
+					Manager: manager, Operation: "Apply", APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(inContainer(fields)),
+				}
 			}
 			live := deployment("args: [hotfix], env: [{name: EMPTY}, {name: FOREIGN}]")
 			live.SetManagedFields([]metav1.ManagedFieldsEntry{entry(v1alpha1.FieldManager, key+`"f:image":{}`), entry(tc.manager, tc.owned)})
-			child, err := children.New(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: v1alpha1.ApplicationSpec{Image: "a"}}, appobject.Deployment, live)
+			child, err := children.New(
+				&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: v1alpha1.ApplicationSpec{Image: "a"}},
+				appobject.Deployment, live)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Transfer is the move of fields of any object from one manager to another.
+// Transfer is a planned move of claims on any object from one manager to another.
 type Transfer struct {
 	Live *unstructured.Unstructured
 	From string
@@ -27,8 +27,9 @@ type Transfer struct {
 	fields *fieldpath.Set
 }
 
-// PlanTransfer moves the fields of all entries of a manager, or those within the given paths, to an Apply entry. The status stays with its
-// writer, because an apply of the object cannot own it.
+// PlanTransfer plans to move a manager's claims, from all its entries, to another manager's Apply entry. If paths are
+// given, only the fields within them move. The status stays with its writer, because an apply to the main resource
+// cannot own it.
 func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, to managedfields.Manager, paths []string) (*Transfer, error) {
 	managed, rewrite, err := ownersOf(c, live)
 	if err != nil {
@@ -54,7 +55,8 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 			}
 			unmatched = slices.DeleteFunc(unmatched, isSelected)
 			moved.Insert(path.Copy())
-			if entry.APIVersion == version || ownership.ValueAt(live.Object, path) != nil { // a field of another version only loses its owner
+			// A field that exists only in another API version just loses its owner.
+			if entry.APIVersion == version || ownership.ValueAt(live.Object, path) != nil {
 				claimOn(path, entry.Fields).Iterate(func(path fieldpath.Path) { claimed.Insert(path.Copy()) })
 			}
 		})
@@ -63,8 +65,9 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 			rewrite.Add(claimed, to, version, now())
 		}
 	}
-	for _, text := range unmatched { // after a first run, the recipient has it
-		if !slices.ContainsFunc(managedfields.LeavesWithin(managed.Fields(to), nil), func(path fieldpath.Path) bool { return fieldtree.Selects(text, path) }) {
+	for _, text := range unmatched { // not an error if an earlier run has moved the field
+		if !slices.ContainsFunc(managedfields.LeavesWithin(managed.Fields(to), nil),
+			func(path fieldpath.Path) bool { return fieldtree.Selects(text, path) }) {
 			return nil, refuse("%q does not own %s: \"kubectl application owners\" lists the fields and their managers", from, text)
 		}
 	}
@@ -80,7 +83,8 @@ func PlanTransfer(c *kube.Client, live *unstructured.Unstructured, from string, 
 
 var statusField = fieldpath.FieldNameElement("status")
 
-// ownersOf returns the entries that an apply meets. Without managedFields, the API server gives all fields to before-first-apply.
+// ownersOf returns the entries against which the API server checks an apply, and a rewrite of them. For an object
+// without managedFields, the API server assigns all fields to the manager before-first-apply.
 func ownersOf(c *kube.Client, live *unstructured.Unstructured) (managedfields.Entries, *ownership.Rewrite, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if !errors.Is(err, ownership.ErrNoRecord) {
@@ -106,13 +110,13 @@ func intentOf(c *kube.Client, object *unstructured.Unstructured) (*ownership.Int
 	return ownership.NewIntent(types, operator, object)
 }
 
-// SameAs reports whether another transfer moves the same fields, so that the confirmation holds for it, too.
+// SameAs reports whether another transfer moves the same fields, so that the user's confirmation also covers it.
 func (t *Transfer) SameAs(other *Transfer) bool { return t.fields.Equals(other.fields) }
 
-// Fields returns the paths of the transferred fields, sorted. A list item stands for its keys.
+// Fields returns the sorted paths of the transferred fields. The key fields of a list item are listed as the item.
 func (t *Transfer) Fields() []string { return t.paths(func(fieldpath.Path) bool { return true }) }
 
-// IsOf reports whether a manifest, which may omit its namespace, describes the object.
+// IsOf reports whether a manifest, which may omit its namespace, describes the object of the transfer.
 func (t *Transfer) IsOf(manifest *unstructured.Unstructured) bool {
 	return manifest.GroupVersionKind().GroupKind() == t.Live.GroupVersionKind().GroupKind() && manifest.GetName() == t.Live.GetName() &&
 		conversion.SameNamespace(manifest, t.Live)

@@ -10,15 +10,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Unblocked lists the other edits of a child that the operator applies once the plan has ended the child's last conflict. One conflict
-// blocks all later edits of the spec, which may be long forgotten and may replace all pods.
+// Unblocked lists the pending changes of a child that the operator applies once the plan has ended the child's last
+// conflict. One conflict blocks all later edits of the spec, so the user may have forgotten these changes, and they may
+// replace all pods.
 type Unblocked struct {
 	// Child has the spec and the managedFields after the plan.
 	Child  *children.Child
 	Fields []fieldpath.Path
 }
 
-// Unblocked returns the children whose blocked edits the plan releases.
+// Unblocked returns the children that have pending changes which the plan unblocks.
 func (p *Plan) Unblocked() (all []Unblocked) {
 	for _, child := range p.State.Children {
 		if unblocked := p.unblocked(child); len(unblocked.Fields) > 0 {
@@ -63,7 +64,8 @@ func (p *Plan) unblocked(before *children.Child) Unblocked {
 	return unblocked
 }
 
-// removedFields returns those of the fields that nobody has once the operator gives them up. The count of replicas is handed over.
+// removedFields returns the fields in extra that have no owner left once the operator releases them. It omits the
+// replica count, which is handed over.
 func removedFields(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
 	lost, managed := fieldpath.NewSet(), entriesOf(child)
 	extra.Leaves().Iterate(func(path fieldpath.Path) {
@@ -75,7 +77,8 @@ func removedFields(child *children.Child, extra *fieldpath.Set) *fieldpath.Set {
 	return lost
 }
 
-// fieldsOf returns the leaves of a set, and for keys the list items of which nothing else is in it.
+// fieldsOf returns the leaves of a set without the keys of list items. An item of which the set has only keys is
+// returned as the item.
 func fieldsOf(set *fieldpath.Set) *fieldpath.Set {
 	fields, items := fieldpath.NewSet(), []fieldpath.Path{}
 	set.Leaves().Iterate(func(path fieldpath.Path) {

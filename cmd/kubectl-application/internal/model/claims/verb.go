@@ -8,10 +8,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Verb is the kind of a change, in the words of its Event.
+// Verb is the kind of a change. It holds the action and the reason of the Event that records the change.
 type Verb struct {
 	Action, Reason string
-	// past is the verb of the Event's note.
+	// past is the verb in the past tense, for the Event's note.
 	past string
 }
 
@@ -22,15 +22,15 @@ var (
 	VerbKeep    = Verb{Action: "Keep", Reason: "FieldKept", past: "changed"}
 )
 
-// Describe returns a sentence without its subject, for the note of an Event. It has no values, because readers of Events may lack the
-// right to read them.
+// Describe returns the note of the change's Event, as a sentence without a subject. It contains no field values,
+// because a reader of Events may lack the permission to read them.
 func (c *Change) Describe() string {
 	parts := make([]string, 0, len(c.Fields))
 	for i := range c.Fields {
 		field := &c.Fields[i]
 		switch {
 		case len(field.From) == 0 && field.To == nil:
-			// The operator had it, or shared it, already.
+			// The field's ownership does not change.
 		case c.Verb == VerbTake:
 			parts = append(parts, fmt.Sprintf("%s from %s", words.Path(field.Path), words.Managers(field.From)))
 		case field.To != nil:

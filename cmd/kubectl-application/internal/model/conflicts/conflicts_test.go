@@ -58,7 +58,8 @@ func TestWaysToEndAConflict(t *testing.T) {
 	}
 }
 
-// TestSinceFallsBackToSyncedCondition: a write through scale has no time, but the operator's report does.
+// A write through the scale subresource has no timestamp in managedFields, so the time comes from the operator's
+// report.
 func TestSinceFallsBackToSyncedCondition(t *testing.T) {
 	reported := v1alpha1.FieldConflict{
 		Kind: "Deployment", Name: "web", Field: ".spec.replicas", Manager: "kubectl", Operation: metav1.ManagedFieldsOperationUpdate,
@@ -81,7 +82,9 @@ func TestSinceFallsBackToSyncedCondition(t *testing.T) {
 		conflict, synced := reported, condition
 		tc.change(&conflict, &synced)
 		child.App.Status = v1alpha1.ApplicationStatus{Conflicts: []v1alpha1.FieldConflict{conflict}, Conditions: []metav1.Condition{synced}}
-		found, err := conflicts.Of(&state.State{App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child}})
+		found, err := conflicts.Of(&state.State{
+			App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child},
+		})
 		if err != nil {
 			t.Fatal(err)
 		}

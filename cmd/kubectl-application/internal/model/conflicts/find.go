@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Conflict is one field of a child that others own with a value other than the wanted one.
+// Conflict is a field that other managers own with a value other than the desired one.
 type Conflict struct {
 	Namespace   string `json:"namespace"`
 	Application string `json:"application,omitempty"`
@@ -29,52 +29,55 @@ type Conflict struct {
 	Kind   string                  `json:"kind"`
 	Name   string                  `json:"name"`
 	Field  string                  `json:"field"`
-	// Excludes is the wanted field that cannot be as wanted beside this one, if that is another one.
+	// Excludes is set if the conflict is indirect: it is the desired field that is incompatible with Field.
 	Excludes string `json:"excludes,omitempty"`
-	// Wanted is the value that the operator would apply, at Excludes if that is set. It is not known of fields of the
+	// Wanted is the desired value, of Excludes if that is set and otherwise of Field. It is unknown for fields of the
 	// Application's status.
 	Wanted any `json:"wanted,omitempty"`
-	// Live is the value that the field has. It is absent if the field is.
+	// Live is the current value, or nil if the field is not set.
 	Live   any     `json:"live,omitempty"`
 	Owners []Owner `json:"owners"`
-	// Redacted says that Wanted and Live are hidden.
+	// Redacted is set if Wanted and Live are hidden.
 	Redacted bool `json:"redacted,omitempty"`
-	// APIVersion, Leftover and Estimate are for manifests, which have no Application. Leftover is set if the field would stay although the
-	// manifest no longer has it, and Estimate if no dry run has confirmed the result.
+	// APIVersion, Leftover and Estimate are set only for manifests, which have no Application. Leftover is set if the
+	// field would stay although the manifest no longer has it. Estimate is set if no dry run has confirmed the result.
 	APIVersion string `json:"apiVersion,omitempty"`
 	Leftover   bool   `json:"leftover,omitempty"`
 	Estimate   bool   `json:"estimate,omitempty"`
-	// Resolutions are the ways to end the conflict, where they were asked for.
+	// Resolutions are the ways to end the conflict. Settle and OfForecast set them, but Of does not.
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 
-	// Object and Path say the same as Kind and Field.
+	// Object and Path are the parsed forms of Kind and Field.
 	Object  appobject.ID   `json:"-"`
 	Path    fieldpath.Path `json:"-"`
 	against fieldpath.Path
-	// isFirm: no conflictPolicy gives way.
+	// isFirm is set if not even conflictPolicy Yield skips the field.
 	isFirm bool
-	// isRepeated: the live list has the item twice, and the spec can only have one.
+	// isRepeated is set if the live list has the item twice, which the spec cannot express.
 	isRepeated bool
 }
 
-// isRejection reports whether the API server refuses a wanted field beside this one. Which one that is, only the operator's message says.
+// isRejection reports whether the API server rejects a desired field because of this field. Only the operator's status
+// message names the desired field.
 func (c *Conflict) isRejection() bool {
 	return c.Object.IsChild() && c.Excludes == "" && c.Wanted == nil && c.Live != nil
 }
 
-// Owner is a manager that owns a contested field.
+// Owner is a manager that owns a conflicting field.
 type Owner struct {
 	Manager     string                            `json:"manager"`
 	Operation   metav1.ManagedFieldsOperationType `json:"operation"`
 	Subresource string                            `json:"subresource,omitempty"`
 	APIVersion  string                            `json:"apiVersion,omitempty"`
-	// Since is when the manager last changed what it owns: the field came to be contested then at the latest. The API server
-	// notes no time for a write through scale; then it is since when the Application reports the conflict.
+	// Since is the time of the manager's last change to its fields, so the conflict began no later than that. A write
+	// through the scale subresource has no time; in that case Since is the time at which the operator reported the
+	// conflict.
 	Since *metav1.Time `json:"since,omitempty"`
 }
 
-// Of returns what is contested of an Application: fields of its children, as the operator's own code finds them now, and of its
-// status. Nothing is of one that is being deleted, since the operator applies nothing any more.
+// Of returns the conflicts of an Application. It computes those of the children with the operator's own code, and takes
+// those of the status from the operator's report. An Application that is being deleted has none, because the operator
+// applies nothing for it.
 func Of(s *state.State) ([]Conflict, error) {
 	if !s.App.DeletionTimestamp.IsZero() {
 		return nil, nil
@@ -87,7 +90,7 @@ func Of(s *state.State) ([]Conflict, error) {
 		}
 		var managed managedfields.Entries
 		if len(conflicting) > 0 {
-			managed, _ = managedfields.Parse(child.Live.GetManagedFields()) // what cannot be read has no time either
+			managed, _ = managedfields.Parse(child.Live.GetManagedFields()) // needed only for timestamps, which are optional
 		}
 		for _, field := range conflicting {
 			found = append(found, describe(child, managed, field))
@@ -126,7 +129,8 @@ func newOwner(c ownership.Conflict, since *metav1.Time) Owner {
 	return Owner{Manager: c.Manager, Operation: c.Operation, Subresource: c.Subresource, APIVersion: c.APIVersion, Since: since}
 }
 
-// reportedSince returns since when the operator has reported this very conflict, or nil if it has not.
+// reportedSince returns the time since which the Application's status has reported this conflict, or nil if it does
+// not.
 func reportedSince(app *v1alpha1.Application, kind string, c ownership.Conflict) *metav1.Time {
 	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	if synced == nil || synced.Status != metav1.ConditionFalse || synced.Reason != v1alpha1.ReasonFieldConflict {
@@ -142,7 +146,7 @@ func reportedSince(app *v1alpha1.Application, kind string, c ownership.Conflict)
 	return &metav1.Time{Time: synced.LastTransitionTime.In(time.UTC)}
 }
 
-// timeOf returns when an owner's entry changed last, in UTC, or nil if nothing tells.
+// timeOf returns the time at which an owner's entry last changed, in UTC, or nil if the entry has no time.
 func timeOf(managed managedfields.Entries, c ownership.Conflict) *metav1.Time {
 	for _, entry := range managed {
 		if entry.Manager == c.Owner() && entry.APIVersion == c.APIVersion && entry.Time != nil {
@@ -152,5 +156,5 @@ func timeOf(managed managedfields.Entries, c ownership.Conflict) *metav1.Time {
 	return nil
 }
 
-// Reference names the object for people: deployment/web.
+// Reference returns the conflict's object as TYPE/NAME, such as deployment/web.
 func (c *Conflict) Reference() string { return strings.ToLower(c.Kind) + "/" + c.Name }

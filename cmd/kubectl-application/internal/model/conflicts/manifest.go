@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// OfForecast describes the conflicts and leftovers of an apply by manager, with one command for each of their owners. The reference names
-// the object in those commands. The values of a Secret are always hidden.
+// OfForecast describes the conflicts and leftovers of an apply by manager, with one command for each of their owners.
+// The reference names the object in those commands. The values of a Secret are always hidden.
 func OfForecast(target shell.Target, reference, manager string, f *forecast.Forecast) (all Contested) {
 	managed := managedfields.Recorded(f.Live)
 	command := func(from string, fields ...string) string {
@@ -48,7 +48,8 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 			conflict.Resolutions = []Resolution{resolution}
 		}
 		if !conflict.Leftover {
-			conflict.Resolutions = append(conflict.Resolutions, Resolution{Outcome: KeepLive, Description: "Put the live value into the manifest, or remove the field from it"})
+			conflict.Resolutions = append(conflict.Resolutions,
+				Resolution{Outcome: KeepLive, Description: "Put the live value into the manifest, or remove the field from it"})
 		}
 		if redact.HidesIn(conflict.Kind, append(path.Copy(), fieldpath.FieldNameElement(""))) && conflict.Kind == "Secret" {
 			conflict.hide()
@@ -61,7 +62,7 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 	return all
 }
 
-// forecastNotes are the Notes for the apply of a manifest.
+// forecastNotes implements Notes for the predicted apply of a manifest.
 func (c Contested) forecastNotes() (notes []string) {
 	conflicts, isScaled := 0, false
 	for i := range c.Conflicts {
@@ -72,7 +73,8 @@ func (c Contested) forecastNotes() (notes []string) {
 	}
 	first := &c.Conflicts[0]
 	if conflicts > 0 && c.forces {
-		notes = append(notes, fmt.Sprintf("%s: the apply would overwrite %s of other managers, because this tool forces", first.Reference(), words.Count(conflicts, "field")))
+		notes = append(notes, fmt.Sprintf("%s: the apply would overwrite %s of other managers, because this tool forces",
+			first.Reference(), words.Count(conflicts, "field")))
 	} else if conflicts > 0 {
 		notes = append(notes, fmt.Sprintf("%s: the apply would fail with %s", first.Reference(), words.Count(conflicts, "conflict")))
 	}

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestKeepOfManyFieldsNeedsFewDryRuns: however many fields are contested, the API server is asked once, and a few times more where it refuses one of them.
+// Keep sends one dry run for any number of conflicting fields, and only a few more if the API server rejects one field.
 func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
 	const n = 32
 	variables := func(value string) string {
@@ -34,13 +34,14 @@ func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
 		"web":            {dryRuns: 100, left: n},
 	} {
 		dryRuns := 0
-		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{}, spec.How{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-			dryRuns++
-			if strings.Contains(fmt.Sprint(edited.Object), rejected) {
-				return nil, errors.New("rejected")
-			}
-			return edited, nil
-		}})
+		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{},
+			spec.How{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+				dryRuns++
+				if strings.Contains(fmt.Sprint(edited.Object), rejected) {
+					return nil, errors.New("rejected")
+				}
+				return edited, nil
+			}})
 		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || dryRuns > tc.dryRuns {
 			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", rejected, err, dryRuns, len(kept.Steps), kept.Left)
 		}

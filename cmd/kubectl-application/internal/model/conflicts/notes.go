@@ -8,7 +8,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Contested has the conflicts of one Application or object, and the commands that end them, each with a title.
+// Contested holds the conflicts of one Application or object, and the commands that end them, as pairs of title and
+// command.
 type Contested struct {
 	Conflicts []Conflict
 	Commands  [][2]string
@@ -16,7 +17,7 @@ type Contested struct {
 	forces bool
 }
 
-// Notes say what the conflicts hold up, and what their owners will do.
+// Notes returns sentences that explain which updates the conflicts block, and whether the owners will write again.
 func (c Contested) Notes() []string {
 	if len(c.Conflicts) > 0 && c.Conflicts[0].Application == "" {
 		return c.forecastNotes()
@@ -49,13 +50,15 @@ func (c Contested) Notes() []string {
 	return notes
 }
 
-// effect says what the n conflicts of an object block. IsFirm is set if no policy yields one of them.
+// effect describes how the n conflicts of an object affect its updates. IsFirm is set if at least one of them cannot be
+// yielded.
 func (c *Conflict) effect(n int, isFirm bool) string {
 	switch {
 	case c.Kind == v1alpha1.Kind:
 		return fmt.Sprintf("%s: other managers have overwritten %s of the status", c.Reference(), words.Count(n, "field"))
 	case isFirm:
-		return fmt.Sprintf("%s: updates are blocked by %s (not even conflictPolicy Yield gives up a whole container)", c.Reference(), words.Count(n, "conflict"))
+		return fmt.Sprintf("%s: updates are blocked by %s (not even conflictPolicy Yield gives up a whole container)",
+			c.Reference(), words.Count(n, "conflict"))
 	case c.Policy == v1alpha1.ConflictYield:
 		return fmt.Sprintf("%s: the operator yields %s, and applies the rest (conflictPolicy Yield)", c.Reference(), words.Count(n, "field"))
 	}

@@ -9,13 +9,13 @@ func Redact(all []Conflict) {
 	}
 }
 
-// Redact hides the values of a conflict about a field that may be secret. Commands hold none.
+// Redact hides the conflict's values if its field may be secret. The commands contain no values, so they stay.
 func (c *Conflict) Redact() {
 	if c.Redacted {
 		return
 	}
 	if !redact.Hides(c.Path) && !redact.Hides(c.against) {
-		// It may be a whole that holds such fields.
+		// The value may be a map or list that contains secret fields.
 		c.Wanted, c.Live = redact.Value(c.Path, c.Wanted), redact.Value(c.Path, c.Live)
 		return
 	}

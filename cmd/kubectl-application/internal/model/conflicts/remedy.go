@@ -17,10 +17,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Outcome is the value that a field has once a conflict has ended.
+// Outcome says which value a field has after a resolution of its conflict.
 type Outcome string
 
-// A conflict ends with the live value or with the wanted one.
+// A conflict ends with either the live value or the desired value.
 const (
 	KeepLive  Outcome = "KeepLive"
 	GetWanted Outcome = "GetWanted"
@@ -29,13 +29,15 @@ const (
 // Resolution is one way to end a conflict.
 type Resolution struct {
 	Outcome Outcome `json:"outcome"`
-	// Description says what happens, and who owns the field then.
+	// Description explains the effect, and names the field's owner afterwards.
 	Description string `json:"description"`
-	// Commands do it, one after the other. There are none where only the owner knows how.
+	// Commands carry out the resolution, in order. It is empty if the change must be made in the owner's own
+	// configuration.
 	Commands []string `json:"commands,omitempty"`
 }
 
-// Settle returns what is contested of an Application, and how each conflict, and all at once, can be ended.
+// Settle returns the conflicts of an Application with their resolutions, and the commands that end all of them at once.
+// It changes nothing.
 func Settle(target shell.Target, s *state.State) (Contested, error) {
 	conflicts, err := Of(s)
 	if err != nil || len(conflicts) == 0 {
@@ -49,9 +51,9 @@ func Settle(target shell.Target, s *state.State) (Contested, error) {
 	return Contested{Conflicts: conflicts, Commands: r.commands(target, s.App.Name, conflicts)}, nil
 }
 
-// remedies are the ways to end all conflicts of an Application at once.
+// remedies holds the results of trial runs of "keep", which decide the resolutions that can be offered.
 type remedies struct {
-	// left and leftUnset are the fields that no change of the spec settles, by wanting the live value or nothing.
+	// left and leftUnset are the conflicting fields that "keep" and "keep --unset", respectively, cannot resolve.
 	left, leftUnset []spec.Left
 }
 
@@ -67,7 +69,7 @@ func newRemedies(s *state.State) (*remedies, error) {
 	return &remedies{left: kept.Left, leftUnset: unset.Left}, nil
 }
 
-// resolve fills in how each conflict of an Application can be ended.
+// resolve sets the Resolutions of each conflict.
 func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 	for i := range conflicts {
 		c := &conflicts[i]
@@ -101,7 +103,7 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 	}
 }
 
-// owners names the owners in a sentence.
+// owners returns the names of the conflict's owners, for use in a sentence.
 func (c *Conflict) owners() string {
 	names := make([]string, 0, len(c.Owners))
 	for _, owner := range c.Owners {
@@ -114,12 +116,13 @@ func (c *Conflict) owners() string {
 	return strings.Join(slices.Compact(names), " and ")
 }
 
-// Identity returns the manager that the owner is.
+// Identity converts the owner to the key of its managedFields entry.
 func (o Owner) Identity() managedfields.Manager {
 	return managedfields.Manager{Name: o.Manager, Operation: o.Operation, Subresource: o.Subresource}
 }
 
-// Advice says whether taking a field from the owner lasts. It is empty for a manager that does not write again.
+// Advice explains that the owner may write the field again after a take, and how to handle that. It is empty for a
+// manager that does not write again.
 func (o Owner) Advice() string {
 	switch manager := o.Identity(); {
 	case manager == managedfields.Autoscaler:
@@ -153,7 +156,7 @@ func RemoveCommand(target shell.Target, child *children.Child, parts []fieldpath
 	return target.Kubectl(args...)
 }
 
-// commands are those that end all conflicts of an Application, each with a title.
+// commands returns the commands that end all conflicts of an Application, as pairs of title and command.
 func (r *remedies) commands(target shell.Target, name string, conflicts []Conflict) [][2]string {
 	command := func(args ...string) string {
 		return target.Kubectl(append([]string{"application"}, args...)...)
@@ -193,5 +196,5 @@ func fieldsOf(left []spec.Left) string {
 	return strings.Join(fields, " and ")
 }
 
-// maxFieldsInTitle is how many fields a title names.
+// maxFieldsInTitle limits how many fields the title of a command names.
 const maxFieldsInTitle = 3

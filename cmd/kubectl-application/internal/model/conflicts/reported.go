@@ -11,11 +11,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// reported returns what the operator has reported as contested and what is not to be found out otherwise: fields of objects that are
-// not at hand, and those of the Application itself, of its status as a rule, that are still held by the manager that it named. Only
-// the operator knows what it would write there.
+// reported returns the conflicts from the Application's status that the plugin cannot compute. These are fields of
+// children that could not be read, and fields of the Application itself, usually of its status, that the reported
+// manager still owns. They have no desired value, because the plugin cannot compute the desired status.
 func reported(s *state.State) []Conflict {
-	managed, _ := managedfields.Parse(s.Application.GetManagedFields()) // an entry that cannot be read holds nothing
+	managed, _ := managedfields.Parse(s.Application.GetManagedFields()) // an entry that cannot be parsed owns no field
 	var found []Conflict
 	for i := range s.App.Status.Conflicts {
 		reported := &s.App.Status.Conflicts[i]

@@ -10,10 +10,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// WithoutScale returns a Deployment without its number of pods if an autoscaler decides that, and else the Deployment itself.
-// The record tells only of a count that had an owner before it was scaled, so the autoscalers are asked as well.
+// WithoutScale returns a copy of the Deployment without spec.replicas, and true, if an autoscaler controls the count.
+// Otherwise it returns the Deployment itself. It checks the autoscalers as well as managedFields, because the API
+// server records a scaler only for a count that already had an owner.
 func WithoutScale(deployment *unstructured.Unstructured, autoscalers []*unstructured.Unstructured) (*unstructured.Unstructured, bool) {
-	managed, _ := managedfields.Parse(deployment.GetManagedFields()) // of a broken record nothing is known
+	managed, _ := managedfields.Parse(deployment.GetManagedFields()) // an entry that cannot be parsed owns no field
 	owners := managed.Owners(fieldpath.MakePathOrDie("spec", "replicas"))
 	isScaled := slices.ContainsFunc(owners, func(owner managedfields.Entry) bool { return owner.IsAutoscaler() }) ||
 		slices.ContainsFunc(autoscalers, func(autoscaler *unstructured.Unstructured) bool { return scales(autoscaler, deployment) })
@@ -32,7 +33,7 @@ func scales(autoscaler, deployment *unstructured.Unstructured) bool {
 		name == deployment.GetName() && SameNamespace(autoscaler, deployment)
 }
 
-// SameNamespace reports whether two objects are, or may come to be, in the same namespace: manifests need not name theirs.
+// SameNamespace reports whether two objects may be in the same namespace. A manifest without a namespace matches any.
 func SameNamespace(a, b *unstructured.Unstructured) bool {
 	return a.GetNamespace() == b.GetNamespace() || a.GetNamespace() == "" || b.GetNamespace() == ""
 }

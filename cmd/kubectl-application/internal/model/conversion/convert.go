@@ -13,27 +13,28 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
 
-// Result is an Application, and what whoever reviews it should know.
+// Result is a converted Application, with notes for the user who reviews it.
 type Result struct {
 	App *v1alpha1.Application
-	// Notes are in the order of the fields that they are about.
+	// Notes are printed above the fields that they concern.
 	Notes []Note
 }
 
-// Note says which choice was made, or what an Application cannot say.
+// Note explains a choice of the conversion, or names something that an Application cannot express.
 type Note struct {
-	// Field is the field of the spec that the note is about, for instance image. It is empty for the whole Application.
+	// Field is the field of the spec that the note concerns, such as image. It is empty for a note on the whole
+	// Application.
 	Field string
 	Text  string
 }
 
-// converter makes one Application.
+// converter holds the state of one conversion.
 type converter struct {
 	types apimanagedfields.TypeConverter
 	// schema is the cluster's CRD, or nil for the plugin's own. unsupported collects the paths that it lacks.
 	schema      *crd.Schema
 	unsupported sets.Set[string]
-	// deployment and service are what the operator shall apply. There may be no service.
+	// deployment and service are the objects that the Application must reproduce. service may be nil.
 	deployment, service *unstructured.Unstructured
 	notes               []Note
 }
@@ -42,9 +43,9 @@ func (c *converter) note(field, format string, args ...any) {
 	c.notes = append(c.notes, Note{Field: field, Text: fmt.Sprintf(format, args...)})
 }
 
-// FromChildren returns the Application that reproduces a Deployment and a Service, which may be nil. Types has the schemas of both.
-// The Application uses only the fields of the given CRD, or of the plugin's own if that is nil. It leaves out a Service that an older
-// CRD cannot express.
+// FromChildren returns the Application that reproduces a Deployment and a Service, which may be nil. Types has the
+// schemas of both. The Application uses only the fields of the given CRD, or of the plugin's own if that is nil. It
+// leaves out a Service that an older CRD cannot express.
 func FromChildren(schema *crd.Schema, types apimanagedfields.TypeConverter, deployment, service *unstructured.Unstructured) (*Result, error) {
 	whole := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
 	result, err := whole.fromChildren(deployment, service)
@@ -56,7 +57,8 @@ func FromChildren(schema *crd.Schema, types apimanagedfields.TypeConverter, depl
 	}
 	alone := &converter{types: types, schema: schema, unsupported: sets.New[string]()}
 	if result, err = alone.fromChildren(deployment, nil); err != nil {
-		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first", errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
+		return nil, fmt.Errorf("%w Deployment %s, because %s: upgrade the operator first",
+			errNoApplication, deployment.GetName(), OlderCRD(sets.List(alone.unsupported)))
 	}
 	reason := OlderCRD(sets.List(whole.unsupported.Difference(alone.unsupported)))
 	result.Notes = append(result.Notes, LeftOut(service, reason))
@@ -65,7 +67,8 @@ func FromChildren(schema *crd.Schema, types apimanagedfields.TypeConverter, depl
 
 // LeftOut returns the note about an object that stays outside the Application.
 func LeftOut(object *unstructured.Unstructured, reason string) Note {
-	return Note{Text: fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.", object.GetKind(), object.GetName(), reason)}
+	return Note{Text: fmt.Sprintf("%s %s is not part of the Application, because %s. Keep it and its manifest.",
+		object.GetKind(), object.GetName(), reason)}
 }
 
 var errNoApplication = errors.New("no Application can reproduce")
@@ -87,7 +90,8 @@ func (c *converter) fromChildren(deployment, service *unstructured.Unstructured)
 	return &Result{App: app, Notes: c.notes}, nil
 }
 
-// convert tries the short forms, the shortest first, and returns the first of which the operator makes just what is there.
+// convert tries the possible combinations of short fields, the most concise first. It returns the first Application
+// from which the operator would build exactly the existing objects.
 func (c *converter) convert() (*v1alpha1.Application, error) {
 	base, err := c.base()
 	if err != nil {
@@ -126,7 +130,7 @@ func (c *converter) finish(app *v1alpha1.Application) error {
 	return c.validate(app)
 }
 
-// complete puts what the short fields do not say into the partial objects, and checks what the operator makes of that.
+// complete puts the fields that the short fields do not cover into the partial objects, and checks the result.
 func (c *converter) complete(app *v1alpha1.Application) error {
 	deployment, err := desired.Deployment(app)
 	if err != nil {
@@ -148,7 +152,8 @@ func (c *converter) complete(app *v1alpha1.Application) error {
 	return err
 }
 
-// check reports what the operator would not make of the Application as the objects are.
+// check returns an error if the children that the operator builds from the Application differ from the existing
+// objects.
 func (c *converter) check(app *v1alpha1.Application) error {
 	built, err := desired.ForApplication(c.types, app)
 	if err != nil {

@@ -22,7 +22,8 @@ import (
 
 var types = appobject.TypesOf(appobject.Deployment)
 
-// TestConvertedApplicationReproducesManifest: of each Application that is made of a manifest, the operator makes what the manifest says, to the last value.
+// For each sample manifest, the operator builds children with exactly the manifest's values from the converted
+// Application.
 func TestConvertedApplicationReproducesManifest(t *testing.T) {
 	all := manifests.All()
 	if len(all) < 20 {
@@ -74,12 +75,12 @@ func TestConvertedApplicationReproducesManifest(t *testing.T) {
 	}
 }
 
-// serverDefaults are the fields that the operator may add to a manifest, since the API server would.
+// serverDefaults are the values that the operator may add to a manifest, because the API server would add them too.
 var serverDefaults = map[string]any{
 	"protocol": "TCP", "type": "ClusterIP", "apiVersion": "v1", "divisor": "0", "expirationSeconds": int64(3600),
 }
 
-// compare reports where two objects differ, but for what is as good as nothing, and for defaults.
+// compare reports the differences between two objects. It ignores omitted zero values and server defaults.
 func compare(t *testing.T, path string, want, got any) {
 	t.Helper()
 	switch want := want.(type) {
@@ -104,7 +105,8 @@ func compare(t *testing.T, path string, want, got any) {
 		}
 	case nil:
 	default:
-		if got == nil && (reflect.ValueOf(want).IsZero() || want == "TCP" && strings.HasSuffix(path, ".protocol")) || fmt.Sprint(want) == fmt.Sprint(got) || sameQuantity(path, want, got) {
+		if got == nil && (reflect.ValueOf(want).IsZero() || want == "TCP" && strings.HasSuffix(path, ".protocol")) ||
+			fmt.Sprint(want) == fmt.Sprint(got) || sameQuantity(path, want, got) {
 			return
 		}
 		t.Errorf("%s is %v, want %v", path, got, want)
@@ -120,7 +122,7 @@ func sameQuantity(path string, want, got any) bool {
 	return errA == nil && errB == nil && a.Cmp(b) == 0
 }
 
-// TestIneffectiveServiceFieldsAreOmitted: what a Service has kept from the time when it was of another type is left out, and the address of a load balancer is not.
+// Fields that a Service retains from an earlier type are omitted, but the address of a LoadBalancer Service is kept.
 func TestIneffectiveServiceFieldsAreOmitted(t *testing.T) {
 	for kind, want := range map[string]string{"NodePort": "", "LoadBalancer": `{"spec":{"loadBalancerIP":"192.0.2.1"}}`} {
 		deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {selector: {matchLabels: {app: web}},
@@ -166,7 +168,7 @@ func parse(t *testing.T, manifest string) (deployment, service *unstructured.Uns
 	return deployment, service
 }
 
-// TestCommandsInNotesAreNotWrapped: whoever pastes the first line of a broken command leaves out its namespace.
+// A command in a note is never wrapped, because a user who pastes only its first line would omit the namespace.
 func TestCommandsInNotesAreNotWrapped(t *testing.T) {
 	command := "kubectl application import deployment/" + strings.Repeat("a", lineLength) + " --adopt --namespace=shop"
 	result := &Result{Notes: []Note{{Text: command}}}

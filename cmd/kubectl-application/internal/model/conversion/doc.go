@@ -1,4 +1,4 @@
-// Package conversion makes an Application of a Deployment and a Service that exist already, and plain manifests of what an
-// Application has made. It asks no cluster: the operator's own code says what becomes of a spec, and so a spec is right if
-// that code makes of it just the objects that were there.
+// Package conversion converts an existing Deployment and Service to an Application, and an Application's children to
+// plain manifests. It sends no requests. It accepts a spec only if the operator's own code builds exactly the original
+// objects from it.
 package conversion

@@ -15,11 +15,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// lineLength is where comments are broken.
+// lineLength is the column at which the YAML comments wrap.
 const lineLength = 110
 
-// YAML returns the Application for people to review: the fields of the spec in the order in which the API describes them,
-// with notes above the fields that they are about, or at the top where there is none.
+// YAML returns the Application as a document for review. The fields of the spec are in the order of the API type. Each
+// note is a comment above its field, or at the top if the spec lacks that field.
 func (r *Result) YAML() ([]byte, error) {
 	metadata := map[string]any{"name": r.App.Name}
 	if r.App.Namespace != "" {
@@ -62,7 +62,7 @@ func (r *Result) YAML() ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// DropNulls takes the fields out that are null, as Go writes some that are not set.
+// DropNulls recursively removes the fields that are null. Go encodes some unset fields that way.
 func DropNulls(content any) {
 	switch content := content.(type) {
 	case map[string]any:
@@ -87,7 +87,7 @@ func specFields() []string {
 	return names
 }
 
-// comments returns the notes about some fields.
+// comments formats the notes whose field satisfies isAbout as YAML comments.
 func (r *Result) comments(indent string, isAbout func(field string) bool) string {
 	var b strings.Builder
 	for _, note := range r.Notes {

@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// fits reports whether a Service can be the Application's, and notes why not.
+// canInclude reports whether a Service can become a child of the Application. If not, it adds a note with the reason.
 func (c *converter) canInclude(service *unstructured.Unstructured) bool {
 	if kind, _, _ := unstructured.NestedString(service.Object, "spec", "type"); kind == string(corev1.ServiceTypeExternalName) {
 		c.note("", "Service %s is left out: of the type ExternalName, it leads to no pods. Keep it, and its manifest.", service.GetName())

@@ -20,7 +20,8 @@ import (
 
 var hostileTexts = []string{"plain", "\x1b[2J", "a\nb: c", "\u202e", "\u009b\u0085", "\u2028\ufeff", "a\nspec: {}\n# ", "\r\t", " leading\n  more"}
 
-// expectReviewable: whatever is in an object, the Application can be seen, and says it.
+// expectReviewable converts a Deployment that contains the text, and checks that the printed Application has no
+// invisible characters and preserves the text.
 func expectReviewable(t *testing.T, text string) {
 	t.Helper()
 	text = strings.ToValidUTF8(text, "?")
@@ -35,7 +36,7 @@ func expectReviewable(t *testing.T, text string) {
 		}},
 	}}
 	deployment.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: text, Operation: "Update", APIVersion: "apps/v1", FieldsType: "FieldsV1",
-		FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:template":{"f:metadata":{"f:annotations":{"f:b":{}}}}}}`)}}) // so the manager is named
+		FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:template":{"f:metadata":{"f:annotations":{"f:b":{}}}}}}`)}}) // makes a note name the manager
 	result, err := FromChildren(nil, types, deployment, nil)
 	if err != nil {
 		t.Fatalf("%q: %v", text, err)
@@ -45,7 +46,8 @@ func expectReviewable(t *testing.T, text string) {
 	}
 }
 
-// printed returns the Application as it is read from the printed document, which has to show all of it.
+// printed prints the result and parses the document again. It fails the test if the document has invisible characters,
+// or changes the spec.
 func printed(t *testing.T, result *Result) *v1alpha1.Application {
 	t.Helper()
 	document, err := result.YAML()
@@ -83,7 +85,8 @@ func FuzzApplications(f *testing.F) {
 	})
 }
 
-// FuzzManifest: any Deployment and Service are either refused, or become an Application that can be read and that the operator accepts.
+// FuzzManifest checks that any Deployment and Service are either rejected, or converted to an Application that can be
+// parsed and that the operator accepts.
 func FuzzManifest(f *testing.F) {
 	corpus.Add(f)
 	for _, seed := range []struct{ container, service string }{

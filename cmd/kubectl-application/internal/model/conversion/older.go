@@ -12,7 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
 
-// Unsupported returns the paths of the Application's fields that a schema lacks. A nil schema is the plugin's own, which lacks none.
+// Unsupported returns the paths of the Application's fields that a schema lacks. A nil schema is the plugin's own,
+// which lacks none.
 func Unsupported(schema *crd.Schema, app *v1alpha1.Application) ([]string, error) {
 	if schema == nil {
 		return nil, nil
@@ -24,7 +25,8 @@ func Unsupported(schema *crd.Schema, app *v1alpha1.Application) ([]string, error
 	return schema.Unknown(object), nil
 }
 
-// OlderCRD returns the reason why a cluster cannot store something, as a clause. The paths may be empty.
+// OlderCRD returns a clause for messages, which says that the cluster's CRD is too old and lacks the given paths. The
+// paths may be empty.
 func OlderCRD(paths []string) string {
 	if len(paths) == 0 {
 		return "the cluster's CRD is older than this plugin and would reject it"
@@ -32,8 +34,8 @@ func OlderCRD(paths []string) string {
 	return "the cluster's CRD is older than this plugin and lacks " + joinFirst(paths)
 }
 
-// dropUnsupported removes each short field that the schema lacks in whole or in part. The partial objects then get its content, if they
-// can have it.
+// dropUnsupported removes each short field that the schema lacks, wholly or partly. Its content then goes into the
+// partial objects, if they can hold it.
 func (c *converter) dropUnsupported(app *v1alpha1.Application) error {
 	paths, err := Unsupported(c.schema, app)
 	if err != nil || len(paths) == 0 {
@@ -60,8 +62,8 @@ func (c *converter) isForOlderCRD() bool {
 	return c.schema != nil && slices.ContainsFunc(specFields(), func(field string) bool { return !c.schema.Has(field) })
 }
 
-// validate checks an Application against an older CRD, whose rules may be stricter. The rules of any other CRD are left to the API
-// server: those of a newer one may not compile here.
+// validate checks an Application against an older CRD, whose rules may be stricter. Any other CRD is left to the API
+// server, because the CEL rules of a newer one may not compile in this plugin.
 func (c *converter) validate(app *v1alpha1.Application) error {
 	if !c.isForOlderCRD() {
 		return nil

@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// Plain returns a child of an Application as a manifest that stands for itself: without the marks of the operator, of the API
-// server and of controllers. Labels of pods stay, since pods would be replaced without.
+// Plain returns a child as a standalone manifest, without the metadata that the operator, the API server and
+// controllers have added. The pod labels stay, because removing them would replace the pods.
 func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstructured.Unstructured {
 	metadata := map[string]any{"name": child.GetName()}
 	if child.GetNamespace() != "" {
@@ -39,14 +39,14 @@ func Plain(app *v1alpha1.Application, child *unstructured.Unstructured) *unstruc
 		"apiVersion": child.GetAPIVersion(), "kind": child.GetKind(), "metadata": metadata, "spec": child.DeepCopy().Object["spec"],
 	}}
 	if child.GetKind() == desired.ServiceKind.Kind {
-		c := &converter{} // its notes are about Applications
+		c := &converter{} // its notes are discarded: they apply only to imports
 		c.cleanService(child, plain.Object)
 	}
 	return plain
 }
 
-// isOperatorLabel reports whether a label is one that the operator gives its objects by itself, besides the one that the pods have as well.
-// Somebody else's has another value.
+// isOperatorLabel reports whether the operator added a label to a child on its own. That excludes the label "app",
+// which the pods have too, a label that the spec sets, and a label with a value other than the operator's.
 func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool {
 	marks := map[string]string{
 		v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue, v1alpha1.LabelManagedBy: v1alpha1.LabelOwnerValue,
@@ -56,7 +56,8 @@ func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool 
 	return marks[label] != "" && marks[label] == value && (!exists || !source.Held)
 }
 
-// Selected says what of the operator's names stays in the pods, or nothing.
+// Selected returns a note if the operator's label must stay on the pods because the Deployment's selector contains it.
+// Otherwise it returns "".
 func Selected(child *unstructured.Unstructured) string {
 	owner, exists, _ := unstructured.NestedString(child.Object, "spec", "selector", "matchLabels", v1alpha1.LabelOwner)
 	if !exists {

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// TestExportAndImportRoundTrip: what an export prints has no mark of the operator, and an import makes the same Application of it.
+// The exported manifests have none of the operator's metadata, and importing them yields the original spec.
 func TestExportAndImportRoundTrip(t *testing.T) {
 	for name, spec := range map[string]string{
 		"small": "{image: 'web:1', port: 8080, expose: ClusterIP}",
@@ -63,12 +63,15 @@ func TestExportAndImportRoundTrip(t *testing.T) {
 	}
 }
 
-// TestPlainKeepsLabelsWithOtherValues: a label that the operator would set is somebody else's if it has another value.
+// A label with one of the operator's keys but another value was set by another manager, so it stays.
 func TestPlainKeepsLabelsWithOtherValues(t *testing.T) {
 	app := &v1alpha1.Application{}
 	app.Name = "web"
 	child := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}
-	child.SetLabels(map[string]string{v1alpha1.LabelName: "shop", v1alpha1.LabelInstance: "web", v1alpha1.LabelManagedBy: "Helm", v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue, "team": "a"})
+	child.SetLabels(map[string]string{
+		v1alpha1.LabelName: "shop", v1alpha1.LabelInstance: "web", v1alpha1.LabelManagedBy: "Helm",
+		v1alpha1.LabelOwner: v1alpha1.LabelOwnerValue, "team": "a",
+	})
 	if diff := cmp.Diff(map[string]string{v1alpha1.LabelName: "shop", v1alpha1.LabelManagedBy: "Helm", "team": "a"}, Plain(app, child).GetLabels()); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -87,7 +90,8 @@ func content(t *testing.T, spec v1alpha1.ApplicationSpec) any {
 	return content
 }
 
-// TestOnlyOwnedAddressesAndPortsAreKept: what the API server has allocated is left out, and what somebody has chosen, and so owns, stays.
+// Values that the API server allocated have no owner, and are omitted. Values that a user chose have an owner, and
+// stay.
 func TestOnlyOwnedAddressesAndPortsAreKept(t *testing.T) {
 	deployment, service := parse(t, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: dns}, spec: {selector: {matchLabels: {app: dns}}, template: {metadata: {labels: {app: dns}}, spec: {containers: [{name: app, image: a}]}}}}
 ---
@@ -96,7 +100,9 @@ func TestOnlyOwnedAddressesAndPortsAreKept(t *testing.T) {
 		`{"f:spec":{"f:type":{}}}`: `{"ports":[{"port":53,"protocol":"UDP","targetPort":53},{"port":54,"protocol":"TCP","targetPort":54}]}`,
 		`{"f:spec":{"f:clusterIP":{},"f:ports":{"k:{\"port\":54,\"protocol\":\"TCP\"}":{"f:nodePort":{}}}}}`: `{"clusterIP":"10.96.0.10","ports":[{"port":53,"protocol":"UDP","targetPort":53},{"nodePort":30054,"port":54,"protocol":"TCP","targetPort":54}]}`,
 	} {
-		service.SetManagedFields([]metav1.ManagedFieldsEntry{{Manager: "kubectl", Operation: "Update", APIVersion: "v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}})
+		service.SetManagedFields([]metav1.ManagedFieldsEntry{{
+			Manager: "kubectl", Operation: "Update", APIVersion: "v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
+		}})
 		result, err := FromChildren(nil, types, deployment, service)
 		if err != nil {
 			t.Fatal(err)

@@ -21,11 +21,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// errOrder says that all is as it should be but for the order of a list.
+// errOrder means that the built child matches the existing object except for the order of a list.
 var errOrder = errors.New("the entries of a list would be in another order")
 
-// remainder returns what a target has and a generated child has not, as a partial object. Ordered, it names all entries of the
-// lists that both have a part in, and so their order.
+// remainder returns the fields of target that the generated child lacks, as a partial object. If ordered is set, it
+// also names every item of the lists that the generated child fills only partly, which fixes their order.
 func (c *converter) remainder(target *unstructured.Unstructured, generated any, ordered bool) (*runtime.RawExtension, error) {
 	built, err := c.applied(generated)
 	if err != nil {
@@ -57,8 +57,8 @@ func (c *converter) remainder(target *unstructured.Unstructured, generated any, 
 	return &runtime.RawExtension{Raw: encoded}, err
 }
 
-// addProtocols writes the default protocol into the ports of a partial object. Otherwise the API server adds it to the Application, which
-// Terraform and Argo CD report as a difference from the file.
+// addProtocols writes the default protocol into the ports of a partial object. Otherwise the API server adds it to the
+// Application, which Terraform and Argo CD report as a difference from the file.
 func addProtocols(object *runtime.RawExtension) error {
 	if object == nil {
 		return nil
@@ -83,7 +83,7 @@ func addProtocols(object *runtime.RawExtension) error {
 	return err
 }
 
-// isIdentity reports whether a field says which object it is.
+// isIdentity reports whether a field identifies the object: its API version, kind, name or namespace.
 func isIdentity(path fieldpath.Path) bool {
 	switch path.String() {
 	case ".apiVersion", ".kind", ".metadata.name", ".metadata.namespace":
@@ -108,8 +108,8 @@ func (c *converter) applied(config any) (*unstructured.Unstructured, error) {
 	return intent.Object(), nil
 }
 
-// checkEqual reports in what a child that the operator would apply is not the target. Labels and owners that the operator adds to
-// the object itself change nothing that runs.
+// checkEqual returns an error that lists the differences between an apply configuration and the target. It ignores
+// metadata that the operator adds, such as labels and owner references, which do not affect the running pods.
 func (c *converter) checkEqual(target *unstructured.Unstructured, config any) error {
 	built, err := c.applied(config)
 	if err != nil {
@@ -147,7 +147,7 @@ func (c *converter) checkEqual(target *unstructured.Unstructured, config any) er
 	return nil
 }
 
-// joinFirst names some of many.
+// joinFirst joins the first five strings with commas, and counts the others.
 func joinFirst(all []string) string {
 	const most = 5
 	if more := len(all) - most; more > 0 {

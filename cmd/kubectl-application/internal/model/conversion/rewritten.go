@@ -18,11 +18,13 @@ var (
 	annotationsOfObject = fieldpath.MakePathOrDie("metadata", "annotations")
 	annotationsOfPods   = fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations")
 
-	// reloaderVariable matches the variables by which Reloader restarts pods: each has the hash of a ConfigMap or Secret.
+	// reloaderVariable matches the environment variables through which Reloader restarts pods. Each holds the hash of a
+	// ConfigMap or Secret.
 	reloaderVariable = regexp.MustCompile(`^STAKATER_.+_(CONFIGMAP|SECRET|SECRETPROVIDERCLASS)$`)
 )
 
-// omitControllerAnnotations leaves out what other programs go on writing. An adopted object keeps it, and their next write is no conflict.
+// omitControllerAnnotations removes the annotations that other controllers keep writing. The adopted object retains
+// them, and the controllers' next writes cause no conflict.
 func (c *converter) omitControllerAnnotations(kind *desired.Kind, managed managedfields.Entries, content map[string]any) {
 	field := strings.ToLower(kind.Kind)
 	for _, place := range []struct {
@@ -39,9 +41,10 @@ func (c *converter) omitControllerAnnotations(kind *desired.Kind, managed manage
 	}
 }
 
-// rewriter returns who goes on writing an annotation, or nothing. Some annotations are known by name: files have no record of owners, and a
-// dashboard may have created the object as well. Any other is a controller's if its owners have written nothing else of the spec. Variables
-// are not judged like that: many are set in dashboards, and a program that is deployed anew needs them.
+// rewriter returns the name of the controller that keeps writing an annotation, or "". Some annotations are known by
+// name, because files have no managedFields, and a dashboard may also have created the object. Any other annotation
+// belongs to a controller if none of its owners is an author of the object. Environment variables are not judged this
+// way: users often set them in dashboards, and a redeployed program needs them.
 func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
 	if known := desired.Rewriter(annotation); known != "" {
 		return known
@@ -56,7 +59,8 @@ func rewriter(managed managedfields.Entries, annotation fieldpath.Path) string {
 	return words.Managers(managers)
 }
 
-// isAuthor reports whether a manager has written more of an object than annotations and its status, or is known to write for people.
+// isAuthor reports whether a manager owns fields of the object's spec other than pod annotations, or is known to write
+// on behalf of users.
 func isAuthor(managed managedfields.Entries, name string) bool {
 	return (managedfields.Manager{Name: name}).ActsForPeople() ||
 		slices.ContainsFunc(managed, func(entry managedfields.Entry) bool {
@@ -65,7 +69,7 @@ func isAuthor(managed managedfields.Entries, name string) bool {
 		})
 }
 
-// omitReloaderVariables does for a container what leaveRewritten does for annotations.
+// omitReloaderVariables removes the environment variables that Reloader keeps writing from a container.
 func (c *converter) omitReloaderVariables(container map[string]any) {
 	var remainder []any
 	variables, _ := container["env"].([]any)

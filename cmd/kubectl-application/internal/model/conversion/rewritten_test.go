@@ -15,11 +15,11 @@ import (
 	"mycompany.io/application-operator/test/support/golden"
 )
 
-// write is one of the writes that an object consists of, or undergoes later.
+// write is one manager's patch of an object.
 type write struct{ manager, patch string }
 
-// TestFieldsOfControllersAreOmitted: what controllers go on writing stays theirs, so that their next write holds up no release. What people have set becomes
-// part of the Application, whatever they have set it with.
+// Fields that controllers keep writing stay out of the Application, so that their next write blocks no release. Fields
+// that users have set become part of the Application, regardless of the tool that they used.
 func TestFieldsOfControllersAreOmitted(t *testing.T) {
 	const reloaded = `{spec: {template: {metadata: {annotations: {reloader.stakater.com/last-reloaded-from: %s}},
 		spec: {containers: [{name: server, image: 'shop:1', env: [{name: STAKATER_DB_SECRET, value: %s}, {name: MODE, value: live}, {name: LEVEL, value: debug}, {name: DEBUG, value: '1'}]}]}}}}`
@@ -87,7 +87,7 @@ func TestFieldsOfControllersAreOmitted(t *testing.T) {
 	}
 }
 
-// sendWrites writes to the object, each time as that manager. A patch merges objects, and replaces lists.
+// sendWrites sends each patch as an Update of its manager. A patch merges objects, and replaces lists.
 func sendWrites(t *testing.T, server *fieldserver.Server, writes []write) {
 	t.Helper()
 	for _, w := range writes {
@@ -122,7 +122,7 @@ func live(t *testing.T, server *fieldserver.Server) *unstructured.Unstructured {
 	return object
 }
 
-// apply does what the operator does for a child, which fails if a field is contested.
+// apply sends the operator's apply for a child, and fails the test on a conflict.
 func apply(t *testing.T, server *fieldserver.Server, app *v1alpha1.Application, object appobject.ID) {
 	t.Helper()
 	intent, err := children.Wanted(app, object)

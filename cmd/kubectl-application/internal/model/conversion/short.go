@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// base returns an Application with all short fields but those about ports and the selector, of which there may be several
+// base returns an Application with all short fields except the ports and the selector, for which convert tries several
 // choices.
 func (c *converter) base() (*v1alpha1.Application, error) {
 	if name := c.deployment.GetName(); len(validation.IsDNS1035Label(name)) > 0 {
@@ -45,7 +45,7 @@ func (c *converter) base() (*v1alpha1.Application, error) {
 		}
 	}
 	if resources, ok := spec["resources"].(map[string]any); ok && resources["claims"] != nil {
-		// The short field takes none: they go with the claims of the pods, into the partial Deployment.
+		// spec.resources does not accept claims. They go into the partial Deployment, with the pod's resourceClaims.
 		spec["resources"] = map[string]any{"limits": resources["limits"], "requests": resources["requests"]}
 	}
 	if replicas, exists, _ := unstructured.NestedFieldNoCopy(c.deployment.Object, "spec", "replicas"); exists {
@@ -76,7 +76,7 @@ func (c *converter) base() (*v1alpha1.Application, error) {
 	return app, nil
 }
 
-// mainContainer chooses the container that spec.image is of.
+// mainContainer chooses the container that spec.image and the other short fields describe.
 func (c *converter) mainContainer() (map[string]any, error) {
 	all := itemsAt(c.deployment, "spec", "template", "spec", "containers")
 	if len(all) == 0 {
@@ -85,7 +85,8 @@ func (c *converter) mainContainer() (map[string]any, error) {
 	if len(all) == 1 {
 		return all[0], nil
 	}
-	marked, _, _ := unstructured.NestedString(c.deployment.Object, "spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/default-container")
+	marked, _, _ := unstructured.NestedString(c.deployment.Object,
+		"spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/default-container")
 	for _, choice := range []struct {
 		why  string
 		fits func(container map[string]any) bool
@@ -105,7 +106,7 @@ func (c *converter) mainContainer() (map[string]any, error) {
 	return all[0], nil
 }
 
-// isServed reports whether the Service's first port leads to the container.
+// isServed reports whether the Service's first port targets a port of the container.
 func (c *converter) isServed(container map[string]any) bool {
 	ports := c.servicePorts()
 	return len(ports) > 0 && slices.ContainsFunc(items(container["ports"]), func(port map[string]any) bool { return targetsPort(ports[0], port) })
@@ -118,18 +119,18 @@ func (c *converter) servicePorts() []map[string]any {
 	return itemsAt(c.service, "spec", "ports")
 }
 
-// targetsPort reports whether a port of a Service leads to one of a container.
+// targetsPort reports whether a Service port targets a container port, and both use TCP.
 func targetsPort(servicePort, port map[string]any) bool {
 	target := servicePort["targetPort"]
 	return isTCP(servicePort) && isTCP(port) && target != nil && (target == port["containerPort"] || target == port["name"])
 }
 
-// isTCP reports whether it is a port as spec.port makes one.
+// isTCP reports whether a port uses TCP, like the port that is generated from spec.port.
 func isTCP(port map[string]any) bool {
 	return port["protocol"] == nil || port["protocol"] == string(corev1.ProtocolTCP)
 }
 
-// withoutProtocol leaves out the protocol that a port has anyway.
+// withoutProtocol removes the protocol from the ports that use the default, TCP.
 func withoutProtocol(ports []map[string]any) {
 	for _, port := range ports {
 		if isTCP(port) {
@@ -138,10 +139,10 @@ func withoutProtocol(ports []map[string]any) {
 	}
 }
 
-// choice sets fields of a spec.
+// choice sets one candidate combination of short fields in an Application.
 type choice func(app *v1alpha1.Application)
 
-// selectors are the selector by default, and the Deployment's own.
+// selectors returns the choices for spec.selector: first the default selector, then the Deployment's own.
 func (c *converter) selectors() ([]choice, error) {
 	content, _, err := unstructured.NestedMap(c.deployment.Object, "spec", "selector")
 	if err != nil {
@@ -154,7 +155,8 @@ func (c *converter) selectors() ([]choice, error) {
 	return []choice{func(*v1alpha1.Application) {}, func(app *v1alpha1.Application) { app.Spec.Selector = selector }}, nil
 }
 
-// ports are the ways to say spec.port, the Service's first port first, and to leave it to the partial objects.
+// ports returns the choices for spec.port, in the order of the Service's ports. The last choice leaves all ports to the
+// partial objects.
 func (c *converter) ports(containerName string) []choice {
 	var choices []choice
 	for _, container := range itemsAt(c.deployment, "spec", "template", "spec", "containers") {
@@ -190,7 +192,7 @@ func portChoice(port, servicePort map[string]any) choice {
 	}
 }
 
-// portNumber returns a number that can be a port's, or nil.
+// portNumber converts a value to a port number, or returns nil if it is not a valid one.
 func portNumber(value any) *int32 {
 	number, isNumber := value.(int64)
 	if !isNumber || number < 1 || number > 65535 {
@@ -204,7 +206,7 @@ func itemsAt(object *unstructured.Unstructured, path ...string) []map[string]any
 	return items(list)
 }
 
-// items returns the objects of a list.
+// items returns the elements of a list that are JSON objects.
 func items(list any) []map[string]any {
 	var all []map[string]any
 	entries, _ := list.([]any)

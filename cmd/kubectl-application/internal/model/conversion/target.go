@@ -19,11 +19,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// deploymentControllerPrefix is the domain of the annotations that the Deployment controller keeps its notes in.
+// deploymentControllerPrefix starts the keys of the annotations that the Deployment controller writes.
 const deploymentControllerPrefix = "deployment.kubernetes.io/"
 
-// target returns what the operator shall apply of an object: what somebody wants of it, in the form that the operator's own
-// objects have.
+// target returns the fields of an object that the Application must reproduce, normalized like the operator's own apply
+// configurations.
 func (c *converter) target(kind *desired.Kind, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	name := kind.Kind + " " + object.GetName()
 	normal, err := normalized(c, kind, name, c.userFields(kind, object))
@@ -55,7 +55,7 @@ func normalized(c *converter, kind *desired.Kind, name string, content map[strin
 	return intent.Object(), nil
 }
 
-// userFields leaves out what the API server and controllers have written.
+// userFields returns an object's content without the fields that the API server and controllers have written.
 func (c *converter) userFields(kind *desired.Kind, object *unstructured.Unstructured) map[string]any {
 	metadata := map[string]any{"name": object.GetName()}
 	if labels := c.labels(kind, object.GetLabels()); len(labels) > 0 {
@@ -105,12 +105,12 @@ func (c *converter) annotations(all map[string]string) map[string]any {
 }
 
 func (c *converter) cleanDeployment(content map[string]any) {
-	// Where the API server keeps its record of an object, a template has nothing.
+	// A pod template has no creation time, but Go clients write the field as null.
 	unstructured.RemoveNestedField(content, "spec", "template", "metadata", "creationTimestamp")
 	pod, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "template", "spec")
 	spec, _ := pod.(map[string]any)
 	if spec["serviceAccount"] == spec["serviceAccountName"] {
-		delete(spec, "serviceAccount") // an old name of the same field, which the API server fills in
+		delete(spec, "serviceAccount") // a deprecated alias, which the API server fills in
 	}
 	for _, container := range slices.Concat(items(spec["initContainers"]), items(spec["containers"])) {
 		withoutProtocol(items(container["ports"]))
@@ -118,14 +118,14 @@ func (c *converter) cleanDeployment(content map[string]any) {
 	}
 }
 
-// cleanService leaves out what the API server has allocated, which nobody owns. What somebody has chosen stays, and a node port in
-// any case: it is one of a kind, and clients may know it.
+// cleanService removes the values that the API server allocated, which have no owner. Values that a user chose stay.
+// The node ports of a NodePort Service always stay, because clients may depend on them.
 func (c *converter) cleanService(object *unstructured.Unstructured, content map[string]any) {
 	spec, ok := content["spec"].(map[string]any)
 	if !ok {
 		return
 	}
-	// The operator always says these two.
+	// The operator always sets type and targetPort, so fill in their defaults.
 	if spec["type"] == nil {
 		spec["type"] = string(corev1.ServiceTypeClusterIP)
 	}
@@ -142,7 +142,7 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 		}
 	}
 	if object.GetUID() == "" {
-		return // somebody has written all of it
+		return // a manifest from a file has no allocated values
 	}
 	isOwned := c.isOwned(object)
 	for _, field := range []string{"clusterIP", "clusterIPs", "healthCheckNodePort"} {
@@ -161,16 +161,16 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 	}
 }
 
-// isOwned returns a func that reports whether somebody owns a field of the spec of a live object.
+// isOwned returns a function that reports whether any manager owns a path within the spec of a live object.
 func (c *converter) isOwned(object *unstructured.Unstructured) func(path ...any) bool {
-	managed, _ := managedfields.Parse(object.GetManagedFields()) // of a broken record nothing is known
+	managed, _ := managedfields.Parse(object.GetManagedFields()) // an entry that cannot be parsed owns no field
 	return func(path ...any) bool {
 		field := fieldpath.MakePathOrDie(append([]any{"spec"}, path...)...)
 		return slices.ContainsFunc(managed, func(entry managedfields.Entry) bool { return entry.Fields.Has(field) })
 	}
 }
 
-// portKey is what tells a port of a Service from the others.
+// portKey returns the list key of a Service port: its number and protocol.
 func portKey(port map[string]any) *value.FieldList {
 	protocol := port["protocol"]
 	if protocol == nil {

@@ -11,8 +11,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// Read returns the cluster's schema, or nil if the cluster has no Applications. It reads the OpenAPI document, because most users may
-// not read the CustomResourceDefinition. The schema has only the spec: the published metadata refers to other schemas.
+// Read returns the cluster's schema, or nil if the cluster has no Applications. It reads the OpenAPI document, because
+// most users may not read the CustomResourceDefinition. The schema has only the spec: the published metadata refers to
+// other schemas.
 func Read(c *kube.Client) (*Schema, error) {
 	encoded, err := c.OpenAPI(v1alpha1.SchemeGroupVersion)
 	if err != nil || encoded == nil {

@@ -51,7 +51,7 @@ func New(props *apiextensionsv1.JSONSchemaProps) (*Schema, error) {
 	return &Schema{structural: structural, validator: validator, rules: rules}, nil
 }
 
-// Has reports whether the spec has a field.
+// Has reports whether the schema defines a top-level field of the spec.
 func (s *Schema) Has(field string) bool {
 	_, has := s.structural.Properties["spec"].Properties[field]
 	return has
@@ -66,7 +66,7 @@ func (s *Schema) prune(object map[string]any) (unknown []string) {
 	return pruning.PruneWithOptions(object, s.structural, true, structuralschema.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
 }
 
-// maxProblems bounds the problems that an error names, and maxProblem the bytes of each.
+// maxProblems limits how many problems an error lists, and maxProblemLength limits the bytes of each.
 const maxProblems, maxProblemLength = 10, 400
 
 // Validate returns the error with which the API server would reject the creation of an Application.
@@ -78,7 +78,7 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	defaulting.PruneNonNullableNullsWithoutDefaults(object, s.structural)
 	defaulting.Default(object, s.structural)
 	faults := append(validation.ValidateCustomResource(nil, object, s.validator), listtype.ValidateListSetsAndMaps(nil, s.structural, object)...)
-	if len(faults) == 0 { // the rules rely on the types
+	if len(faults) == 0 { // the CEL rules assume valid types
 		faults, _ = s.rules().Validate(context.Background(), nil, s.structural, object, nil, celconfig.RuntimeCELCostBudget)
 	}
 	var problems []string
@@ -95,7 +95,8 @@ func (s *Schema) Validate(application *unstructured.Unstructured) error {
 	return fmt.Errorf("it is invalid: %s", strings.Join(problems[:min(len(problems), maxProblems)], "; "))
 }
 
-// suggest continues the error for an unknown field.
+// suggest returns the hint that ends the error for an unknown field: a similar field name, or advice to update the
+// plugin.
 func (s *Schema) suggest(path string) string {
 	names, parent := strings.Split(path, "."), *s.structural
 	for _, name := range names[:len(names)-1] {

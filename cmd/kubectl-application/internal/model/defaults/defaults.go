@@ -1,5 +1,6 @@
-// Package defaults finds out what of an object the API server has filled in by itself. No list knows that for every version:
-// the API server is asked to create the object without some of its fields, in dry runs, and what comes back as it was is a default.
+// Package defaults finds the fields of an object that the API server has defaulted. No static list covers every
+// Kubernetes version, so the package creates the object in dry runs without some of its fields. A field that comes back
+// with its original value is a default.
 package defaults
 
 import (
@@ -20,27 +21,29 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Create asks the API server, in a dry run, to create an object, and returns what it would store.
+// Create creates an object in a dry run, and returns the object that the API server would store.
 type Create func(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error)
 
-// maxRounds bounds how often the API server is asked. Each round brings back fields that are no defaults: first what has to be
-// there, then what has another value.
+// maxRounds limits the dry runs for one set of fields. Each round restores fields that are not defaults: first the
+// required fields, then those whose value differs from the default.
 const maxRounds = 12
 
-// maxRequests bounds the search for fields that a policy demands. Those that it has not told apart by then stay.
+// maxRequests limits the search for fields that an admission policy requires. Fields that are still undecided at the
+// limit are kept.
 const maxRequests = 150
 
-// allocated are the fields that the API server gives to one object only. It is not asked about them, and they stay.
+// allocated lists the fields whose values the API server allocates to one object only. Dry runs omit them, and the
+// result keeps them.
 var allocated = []string{"clusterIP", "clusterIPs", "healthCheckNodePort", "nodePort"}
 
-// Without returns a copy of an object whose spec lacks what the API server fills in by itself.
+// Without returns a copy of an object without the API server's defaults in its spec.
 func Without(ctx context.Context, object *unstructured.Unstructured, create Create) (*unstructured.Unstructured, error) {
 	s := &search{object: object, create: create}
 	var all []fieldpath.Path
 	for _, f := range fieldsOf(object.Object["spec"], fieldpath.MakePathOrDie("spec")) {
 		switch isAllocated := slices.Contains(allocated, nameOf(f)); {
 		case slices.ContainsFunc(f, fieldpath.FieldNameElement("selector").Equals), isAllocated && isNone(ownership.ValueAt(object.Object, f)):
-			// It stays in each request: what others are by default depends on it.
+			// Send this field in every request, because the defaults of other fields depend on it.
 		case isAllocated:
 			s.kept = append(s.kept, f)
 		default:
@@ -50,7 +53,8 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 	if err := s.findDefaults(ctx, all); err != nil {
 		return nil, err
 	}
-	// Some defaults depend on fields that were left out as well. Now that those are back, the candidates are retried by name.
+	// Some defaults depend on fields that were omitted too. Now that those are restored, retry the candidates, grouped
+	// by field name.
 	byName := map[string][]fieldpath.Path{}
 	for _, f := range s.conditional {
 		byName[nameOf(f)] = append(byName[nameOf(f)], f)
@@ -65,21 +69,21 @@ func Without(ctx context.Context, object *unstructured.Unstructured, create Crea
 	return result, nil
 }
 
-// search is what has been found out of an object.
+// search holds the state of the search for one object's defaults.
 type search struct {
 	object *unstructured.Unstructured
 	create Create
-	// defaults are defaults. Kept is never asked about.
+	// defaults are the fields found to be defaults so far. kept are the allocated fields, which no dry run includes.
 	defaults, kept []fieldpath.Path
 	// conditional are fields that may be defaults once other fields are set.
 	conditional []fieldpath.Path
-	// requests is how often the API server was asked.
+	// requests counts the dry runs.
 	requests int
-	// isAccepted: the object itself complies with all policies.
+	// isAccepted is set once a dry run has shown that the object itself passes admission.
 	isAccepted bool
 }
 
-// findDefaults finds out which of the fields are defaults.
+// findDefaults determines which of the fields are defaults, and adds them to s.defaults.
 func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) error {
 	request := &unstructured.Unstructured{Object: map[string]any{}}
 	request.SetGroupVersionKind(s.object.GroupVersionKind())
@@ -112,13 +116,15 @@ func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) erro
 	return errors.New("the API server went on asking for more fields")
 }
 
-// mayBeConditional reports whether a field may be missing from a response only because another field was left out. That is either its
-// parent, such as a probe, or a sibling in the spec, such as the type of a Service for externalTrafficPolicy.
+// mayBeConditional reports whether a field may be missing from a response only because another field was left out. That
+// is either its parent, such as a probe, or a sibling in the spec, such as the type of a Service for
+// externalTrafficPolicy.
 func mayBeConditional(f fieldpath.Path, response *unstructured.Unstructured) bool {
 	return ownership.ValueAt(response.Object, f[:len(f)-1]) == nil || len(f) == 2 && ownership.ValueAt(response.Object, f) == nil
 }
 
-// bisect leaves out one half of the fields at a time, since a policy's denial does not name those that it demands. They stay.
+// bisect retries each half of the fields separately, because a policy's denial does not name the fields that it
+// requires. Those fields are kept.
 func (s *search) bisect(ctx context.Context, fields []fieldpath.Path, denial error) error {
 	status := apierrors.APIStatus(nil)
 	if len(fields) == 0 || !errors.As(denial, &status) || status.Status().Code >= http.StatusInternalServerError {
@@ -144,7 +150,8 @@ func filter(fields []fieldpath.Path, keep func(fieldpath.Path) bool) []fieldpath
 	return slices.DeleteFunc(slices.Clone(fields), func(f fieldpath.Path) bool { return !keep(f) })
 }
 
-// rejectedFields returns the fields that a refusal is about: those in the named ones, or else those nearest to them.
+// rejectedFields returns the omitted fields that caused a rejection: those inside the fields that the error names, or
+// else inside their nearest parents.
 func rejectedFields(omitted []fieldpath.Path, err error) []fieldpath.Path {
 	status := apierrors.APIStatus(nil)
 	if !errors.As(err, &status) || status.Status().Details == nil {
@@ -163,8 +170,8 @@ func rejectedFields(omitted []fieldpath.Path, err error) []fieldpath.Path {
 	return found
 }
 
-// fieldsOf returns the fields that have a value of their own. A list of such values is one, and so is an empty object. Of an entry
-// of a list neither its name is among them nor an empty object, which says what kind of entry it is (emptyDir).
+// fieldsOf returns the paths of the leaf fields in content. A list of scalars and an empty object each count as one
+// leaf. In a list item, it skips the name, and empty objects that select the item's type, such as emptyDir.
 func fieldsOf(content any, at fieldpath.Path) []fieldpath.Path {
 	switch content := content.(type) {
 	case map[string]any:
@@ -194,19 +201,21 @@ func fieldsOf(content any, at fieldpath.Path) []fieldpath.Path {
 	return []fieldpath.Path{at}
 }
 
-// nameOf returns the name of a field, and nothing for an entry of a list.
+// nameOf returns the name of a path's last field, or "" if the path ends at a list item.
 func nameOf(f fieldpath.Path) string { return ptr.Deref(f[len(f)-1].FieldName, "") }
 
-// isNone reports whether a value says that there shall be no address.
+// isNone reports whether a value of clusterIP or clusterIPs marks a headless Service.
 func isNone(value any) bool { return value == "None" || reflect.DeepEqual(value, []any{"None"}) }
 
-// isWithin reports whether the field is the named one, or in it. The name is as the API server writes it: spec.ports[0].port.
+// isWithin reports whether f is the named field or lies inside it. The name has the format of the API server's errors,
+// such as spec.ports[0].port.
 func isWithin(f fieldpath.Path, name string) bool {
 	rest, found := strings.CutPrefix(f.String(), "."+name)
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// without returns a copy of an object that lacks the fields, and the objects that had nothing else. Entries of lists stay.
+// without returns a copy of an object without the fields, and without the objects that become empty. List items are
+// never removed.
 func without(object map[string]any, fields []fieldpath.Path) map[string]any {
 	rest := runtime.DeepCopyJSON(object)
 	for _, f := range fields {

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// server plays an API server that knows what a Service has by default, and what it needs.
+// server simulates the API server's defaulting and validation of a Service.
 func server(_ context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	response := object.DeepCopy()
 	spec, _ := response.Object["spec"].(map[string]any)
@@ -100,7 +100,7 @@ func TestWithout(t *testing.T) {
 	}
 }
 
-// TestFieldsThatPolicyRequiresAreKept: what a policy demands stays, and nothing else does because of it.
+// The fields that a policy requires are kept, and all other defaults are still removed.
 func TestFieldsThatPolicyRequiresAreKept(t *testing.T) {
 	live := &unstructured.Unstructured{Object: map[string]any{"kind": "Service", "spec": parse(t,
 		"{type: ClusterIP, a: 1, limits: {cpu: 1, memory: 2}, probe: {port: 80, period: 10}, ports: [{port: 80, protocol: TCP, targetPort: 80}, {port: 81, protocol: TCP}]}")}}
@@ -143,7 +143,7 @@ func TestWithoutFailsIfObjectItselfIsRejected(t *testing.T) {
 			requests++
 			return nil, response
 		})
-		if !errors.Is(err, response) || requests != 2 { // the second is for the object as it is
+		if !errors.Is(err, response) || requests != 2 { // the second request sends the complete object
 			t.Errorf("%s: %v after %d requests", name, err, requests)
 		}
 	}

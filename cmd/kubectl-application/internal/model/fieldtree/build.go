@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// untracked are the fields that the API server takes out of every set of managed fields.
+// untracked lists the fields that the API server never records in managedFields.
 var untracked = fieldpath.NewSet(
 	fieldpath.MakePathOrDie("apiVersion"),
 	fieldpath.MakePathOrDie("kind"),
@@ -31,9 +31,9 @@ var untracked = fieldpath.NewSet(
 	fieldpath.MakePathOrDie("metadata", "uid"),
 )
 
-// Build lays the entries over the object's content, which is JSON as encoding/json or Kubernetes' own decoders read it.
-// managedFields in the content are left out: they are what the entries say. The kind is any value of the object's kind,
-// for its schema; nil if it is not known.
+// Build returns the tree of an object's fields with their owners. Content is the object as decoded by encoding/json or
+// by Kubernetes' decoders. Its own managedFields are omitted from the tree, and the owners come from entries. Kind is
+// any typed value of the object's kind and supplies the schema; it is nil if the schema is unknown.
 func Build(content map[string]any, entries []metav1.ManagedFieldsEntry, kind *typed.TypedValue) *Tree {
 	managed, err := managedfields.Parse(entries)
 	tree := &Tree{Entries: managed, Problems: split(err), Tracked: len(entries) > 0}
@@ -61,11 +61,11 @@ func Build(content map[string]any, entries []metav1.ManagedFieldsEntry, kind *ty
 type builder struct {
 	// schema is nil if the kind is not known.
 	schema *schema.Schema
-	// found are the paths that the object has.
+	// found collects the claimed paths that exist in the object.
 	found *fieldpath.Set
 }
 
-// fill adds to the node what is in its value, and who claims it.
+// fill builds the node's children from its content. Beneath holds the claims below the node.
 func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []entryClaims) {
 	atom := b.resolve(ref)
 	switch content := content.(type) {
@@ -91,8 +91,8 @@ func (b *builder) fill(node *Node, content any, ref schema.TypeRef, beneath []en
 	default:
 		node.Scalar = content
 	}
-	// Without a schema, what somebody owns and nobody claims a part of is owned as a whole. A map or list of which only the
-	// existence is claimed looks alike then.
+	// Without a schema, a value counts as atomic if it has an owner and no manager claims a part of it. That cannot be
+	// distinguished from a map or list of which only the existence is claimed.
 	node.Whole = len(node.Children) > 0 && len(node.Owners) > 0 && len(beneath) == 0
 }
 
@@ -114,7 +114,8 @@ func (b *builder) add(parent, child *Node, content any, element fieldpath.PathEl
 	parent.Children = append(parent.Children, child)
 }
 
-// fieldNames returns the names in order. Of an item that has a key, the key comes first, as people write it.
+// fieldNames returns the sorted field names of a map. The key fields of a list item come first, as in a handwritten
+// manifest.
 func fieldNames(node *Node, content map[string]any) []string {
 	names, key := slices.Sorted(maps.Keys(content)), keyNames(node)
 	if len(key) == 0 {
@@ -130,7 +131,7 @@ func fieldNames(node *Node, content map[string]any) []string {
 	return names
 }
 
-// keyNames returns the names of the fields that are the key of an item.
+// keyNames returns the names of a list item's key fields, or nil if the node is not a keyed item.
 func keyNames(node *Node) []string {
 	if !node.Item || node.Path[len(node.Path)-1].Key == nil {
 		return nil
@@ -142,7 +143,7 @@ func keyNames(node *Node) []string {
 	return names
 }
 
-// resolve returns an empty atom for what has no schema.
+// resolve returns the schema of a type, or an empty atom if the schema is unknown.
 func (b *builder) resolve(ref schema.TypeRef) schema.Atom {
 	if b.schema == nil {
 		return schema.Atom{}
@@ -161,7 +162,7 @@ func fieldType(fields *schema.Map, name string) schema.TypeRef {
 	return fields.ElementType
 }
 
-// setStates gives every node its state, and hands the owners of what is owned as a whole on to what is in it.
+// setStates sets the State of every node, and passes the owners of an atomic value on to the nodes inside it.
 func setStates(node *Node) {
 	for _, child := range node.Children {
 		if node.Whole || node.Inside {
@@ -182,13 +183,13 @@ func setStates(node *Node) {
 	}
 }
 
-// entryClaims one entry are what it owns beneath a field.
+// entryClaims holds the paths that one managedFields entry owns below a node.
 type entryClaims struct {
 	owner int
 	set   *fieldpath.Set
 }
 
-// withoutManagedFields never changes what it is given.
+// withoutManagedFields returns content without metadata.managedFields. It does not modify its argument.
 func withoutManagedFields(content map[string]any) map[string]any {
 	metadata, ok := content["metadata"].(map[string]any)
 	if !ok {
@@ -217,7 +218,7 @@ func split(err error) []error {
 	return []error{err}
 }
 
-// asValue gives a scalar the type that paths hold.
+// asValue converts a scalar to the value type of path elements.
 func asValue(v any) value.Value {
 	switch v := v.(type) {
 	case nil, string, bool, int64, float64:

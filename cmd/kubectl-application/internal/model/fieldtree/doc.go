@@ -1,7 +1,7 @@
-// Package fieldtree lays an object's managedFields over its content: a tree of all fields, each with its value and with
-// exactly the managers that own it.
+// Package fieldtree combines an object's content with its managedFields into a tree. Each node is a field, with its
+// value and exactly the managers that own it.
 //
-// It is pure, and takes whatever a file may hold: managedFields that are absent, malformed, written at other API versions,
-// or about fields that the object does not have. Where the schema of the object's kind is known, it says which lists have
-// keys and which values are owned as a whole; for all other kinds that is read off the managedFields themselves.
+// The package sends no requests, and accepts any input from a file: managedFields may be absent, malformed, written at
+// other API versions, or name fields that the object lacks. If the schema of the kind is known, it determines which
+// lists have keys and which values are atomic. Otherwise both are inferred from managedFields.
 package fieldtree

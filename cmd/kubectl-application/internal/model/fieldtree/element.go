@@ -9,19 +9,20 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// elements names the items of one list as managedFields do: by their keys, by their value, or by their index.
+// elements identifies the items of one list as managedFields do: by key, by value, or by index.
 type elements struct {
-	// keys are the ways in which items are told apart, each a list of fields; the first that fits an item counts.
+	// keys lists the candidate sets of key fields. The first set that fits an item is used.
 	keys [][]string
 	// partial is true if an item may lack some fields of its key.
 	partial bool
-	// defaults are the values of key fields that an item lacks.
+	// defaults holds the default values of key fields, for items that omit them.
 	defaults map[string]any
-	// set is true if items are told apart by their values.
+	// set is true if items are identified by their values.
 	set bool
 }
 
-// elements returns how a list names its items, and their type. The list is nil if there is no schema for it.
+// elements returns the way in which a list's items are identified, and their type. List is nil if the schema is
+// unknown.
 func (b *builder) elements(list *schema.List, beneath []entryClaims) (elements, schema.TypeRef) {
 	switch {
 	case list == nil:
@@ -42,7 +43,7 @@ func (b *builder) elements(list *schema.List, beneath []entryClaims) (elements, 
 	return e, list.ElementType
 }
 
-// claimedElements reads off the claims what a schema would say.
+// claimedElements infers from the claims how the items of a list without a schema are identified.
 func claimedElements(beneath []entryClaims) elements {
 	var e elements
 	seen := map[string]bool{}
@@ -65,7 +66,7 @@ func claimedElements(beneath []entryClaims) elements {
 		c.set.Members.Iterate(note)
 		c.set.Children.Iterate(note)
 	}
-	// Some items may have only some of the fields. An item that has more of them is named by more.
+	// Items may have different subsets of the key fields, so try the longest key first.
 	slices.SortStableFunc(e.keys, func(a, b []string) int { return len(b) - len(a) })
 	return e
 }
@@ -86,7 +87,8 @@ func (e elements) of(index int, item any) fieldpath.PathElement {
 	return fieldpath.IndexElement(index)
 }
 
-// keyOf returns the item's key, or nothing if the item has none of these fields.
+// keyOf returns an item's key from the named fields. The key is empty if the item lacks all of them or, unless
+// e.partial is set, any of them.
 func (e elements) keyOf(item map[string]any, names []string) value.FieldList {
 	key := make(value.FieldList, 0, len(names))
 	for _, name := range names {

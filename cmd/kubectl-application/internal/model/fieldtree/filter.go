@@ -11,7 +11,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// KeepManager takes out all fields but those of the managers that match a pattern, and what leads to them. It reports whether any are left.
+// KeepManager prunes the tree to the fields of the managers that match a pattern, and their ancestors. It reports
+// whether any field is left.
 func (t *Tree) KeepManager(pattern string) bool {
 	t.Absent = slices.DeleteFunc(t.Absent, func(c Claim) bool { return !words.Matches(pattern, t.Entries[c.Owner].Name) })
 	return keep(t.Root, func(n *Node) bool {
@@ -19,9 +20,9 @@ func (t *Tree) KeepManager(pattern string) bool {
 	})
 }
 
-// KeepField takes out all fields but the one at this path with what is in it, and what leads to it. It reports whether there
-// is such a field. The path may be written as managedFields are printed, .spec.containers[name="app"].image, without the
-// first dot, without the quotes, or with the positions of items, as in JSONPath.
+// KeepField prunes the tree to the field at a path, its descendants and its ancestors. It reports whether the field
+// exists. The path has the form .spec.containers[name="app"].image. The leading dot and the quotes are optional, and
+// list items may also be given by index, as in JSONPath.
 func (t *Tree) KeepField(path string) bool {
 	if !strings.HasPrefix(path, ".") && !strings.HasPrefix(path, "[") {
 		path = "." + path
@@ -38,9 +39,8 @@ func (t *Tree) KeepField(path string) bool {
 	return keep(t.Root, func(n *Node) bool { return found[n] }) || len(t.Absent) > 0
 }
 
-// keep takes out of the node what is neither wanted nor leads to what is, and reports whether anything is left. The fields
-// that are an item's key stay with the item, or nobody could tell which it is. What an earlier filter left as context stays
-// context.
+// keep removes the nodes that are neither selected nor ancestors of a selected node, and reports whether any is left. A
+// list item retains its key fields, which identify it. A node that an earlier filter marked as Context stays marked.
 func keep(node *Node, isSelected func(*Node) bool) bool {
 	node.Context = node.Context || !isSelected(node)
 	kept := map[*Node]bool{}
@@ -57,8 +57,8 @@ func keep(node *Node, isSelected func(*Node) bool) bool {
 	return true
 }
 
-// find calls visit for everything in the node, with a path in which the items of lists are counted from 0. It goes no deeper
-// where visit returns true.
+// find calls visit for each descendant of the node, with a path that identifies list items by index. It skips the
+// children of a node for which visit returns true.
 func find(node *Node, path string, visit func(n *Node, byPosition string) bool) {
 	for i, child := range node.Children {
 		step := "." + child.Name
@@ -97,7 +97,7 @@ func plain(v value.Value) string {
 	return value.ToString(v)
 }
 
-// Paths returns the paths of all fields that ownership is about, in the order of the tree.
+// Paths returns the paths of all owned and unowned fields, in tree order. An atomic value counts as one field.
 func (t *Tree) Paths() []string {
 	var paths []string
 	t.Root.Walk(func(n *Node) bool {

@@ -183,8 +183,8 @@ spec:
   - {name: B, value: "2"}
 `
 
-// TestFieldsHaveExactlyTheirRecordedOwners is about the owners of what is in keyed lists, and of everything else that ownership viewers got wrong: each
-// field has exactly the owners that managedFields name.
+// Each field has exactly the owners that managedFields name, including the fields in keyed lists, sets and atomic
+// values.
 func TestFieldsHaveExactlyTheirRecordedOwners(t *testing.T) {
 	const app = `.spec.template.spec.containers[name="app"]`
 	for _, test := range []struct {
@@ -213,7 +213,7 @@ func TestFieldsHaveExactlyTheirRecordedOwners(t *testing.T) {
 				app + `.env[name="B"]`:                      {envtool},
 				app + `.env[name="B"].name`:                 {envtool},
 				app + `.env[name="B"].value`:                {envtool},
-				// The item is one manager's, a field in it another's.
+				// One manager owns the list item, and another owns a field in it.
 				app + `.env[name="C"]`:                                        {operator},
 				app + `.env[name="C"].name`:                                   {operator},
 				app + `.env[name="C"].value`:                                  {envtool},
@@ -298,7 +298,7 @@ func TestFieldsHaveExactlyTheirRecordedOwners(t *testing.T) {
 	}
 }
 
-// What is owned as a whole is one field to ownership, and shows its owner at every line.
+// An atomic value is a single field for ownership, and every node inside it shows that field's owner.
 func TestFieldsInsideAtomicValueInheritItsOwner(t *testing.T) {
 	object := parse(t, deploymentManifest)
 	for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
@@ -323,7 +323,7 @@ func TestFieldsInsideAtomicValueInheritItsOwner(t *testing.T) {
 	}
 }
 
-// throughJSON reads the object as encoding/json does: all numbers are floats.
+// throughJSON decodes the object with encoding/json, which turns all numbers into floats.
 func throughJSON(t *testing.T, object *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
 	encoded, err := yaml.Marshal(object.Object)

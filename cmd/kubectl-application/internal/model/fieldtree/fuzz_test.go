@@ -15,7 +15,7 @@ import (
 
 func asValue(content any) value.Value { return value.NewValueInterface(content) }
 
-// FuzzBuild gives the tree any managedFields about any object: it never panics, loses no claim, and invents none.
+// FuzzBuild checks that Build, for any object and any managedFields, does not panic, lose a claim or invent one.
 func FuzzBuild(f *testing.F) {
 	for _, object := range readRecordings(f) {
 		encoded, err := json.Marshal(object.Object)
@@ -50,14 +50,14 @@ func FuzzBuild(f *testing.F) {
 				if again := fieldtree.Build(content, managed, kind); !again.KeepField(path) {
 					t.Errorf("Paths lists the field %s, but KeepField does not find it", path)
 				}
-				break // one is enough: each costs a tree
+				break // one path is enough, because each needs a new tree
 			}
 			tree.KeepManager("")
 		}
 	})
 }
 
-// checkContent compares the tree's content with the object's, of which managedFields are left out.
+// checkContent checks that the tree's content equals the object without its managedFields.
 func checkContent(t testing.TB, tree *fieldtree.Tree, content map[string]any) {
 	t.Helper()
 	want := runtime.DeepCopyJSON(content)

@@ -38,7 +38,7 @@ func build(object *unstructured.Unstructured, kind *typed.TypedValue) *fieldtree
 	return fieldtree.Build(object.Object, object.GetManagedFields(), kind)
 }
 
-// node finds a field by its path. There may be none.
+// node returns the node at a path, or nil.
 func node(tree *fieldtree.Tree, path string) *fieldtree.Node {
 	var found *fieldtree.Node
 	tree.Root.Walk(func(n *fieldtree.Node) bool {
@@ -50,7 +50,7 @@ func node(tree *fieldtree.Tree, path string) *fieldtree.Node {
 	return found
 }
 
-// owners renders who owns a field: manager, operation and subresource of each.
+// owners formats each owner of a field as its manager, operation and subresource.
 func owners(tree *fieldtree.Tree, n *fieldtree.Node) []string {
 	var all []string
 	for _, index := range n.Owners {

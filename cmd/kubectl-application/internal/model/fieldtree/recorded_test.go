@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/fieldtree"
 )
 
-// recordings are objects as real API servers returned them.
+// recordings is the directory of objects that were recorded from real API servers.
 const recordings = "../../../../../applyconfigs/ownership/testdata/recordings"
 
 func readRecordings(t testing.TB) map[string]*unstructured.Unstructured {
@@ -41,7 +41,7 @@ func readRecordings(t testing.TB) map[string]*unstructured.Unstructured {
 	return all
 }
 
-// Each claim of each manager is found at exactly its field, and no field has an owner that does not claim it.
+// Each claim appears at exactly its field, and no field has an owner that does not claim it.
 func TestRecordedObjectsShowEveryClaim(t *testing.T) {
 	for name, object := range readRecordings(t) {
 		for schema, kind := range map[string]*typed.TypedValue{"with a schema": kindOf(t, object), "without a schema": nil} {
@@ -56,7 +56,7 @@ func TestRecordedObjectsShowEveryClaim(t *testing.T) {
 	}
 }
 
-// Where the schema is known, fields end where the API server's own end.
+// With a schema, the leaves of the tree equal the leaves of the field set that the API server computes.
 func TestLeavesMatchAPIServerFieldSet(t *testing.T) {
 	for name, object := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
@@ -117,7 +117,7 @@ func checkClaims(t testing.TB, tree *fieldtree.Tree, entries []metav1.ManagedFie
 	}
 	for i, entry := range managed {
 		missing := entry.Fields.Difference(shown[i])
-		// A claim on a part of what is owned as a whole is shown there, if it was made under an older schema.
+		// A claim inside an atomic value, made under an older schema, is shown on a node inside that value.
 		if !missing.Empty() && !isInsideWhole(tree, missing) {
 			t.Errorf("claims of %s that are shown nowhere:\n%s", entry.Manager, missing)
 		}

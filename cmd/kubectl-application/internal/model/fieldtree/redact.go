@@ -2,7 +2,7 @@ package fieldtree
 
 import "mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 
-// Redact takes the values out that may be secrets.
+// Redact removes the values that may be secret, and marks their nodes as Redacted.
 func (t *Tree) Redact() {
 	kind := ""
 	for _, field := range t.Root.Children {

@@ -6,7 +6,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Selects reports whether a path from the command line names a field, or something around it. The first dot and the quotes are optional.
+// Selects reports whether a path from the command line names a field or one of its ancestors. The leading dot and the
+// quotes are optional.
 func Selects(text string, field fieldpath.Path) bool {
 	plain := func(path string) string { return strings.ReplaceAll(strings.TrimPrefix(path, "."), `"`, "") }
 	for n := range field {

@@ -7,31 +7,31 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/redact"
 )
 
-// Tree is one object, field by field.
+// Tree holds the fields of one object with their owners.
 type Tree struct {
 	// Root is the object itself.
 	Root *Node
-	// APIVersion is the version in which the object is written, and empty if it does not say.
+	// APIVersion is the object's apiVersion, or empty if it has none.
 	APIVersion string
-	// Entries are the object's managedFields, as far as they can be read. Owners of nodes are indexes into it.
+	// Entries are the managedFields entries that could be parsed. Node.Owners holds indexes into this list.
 	Entries managedfields.Entries
-	// Absent are the claims on fields that the object does not have, in the order of Entries. A manager that wrote at
-	// another API version, where fields are called otherwise, has such claims.
+	// Absent lists the claims on fields that the object does not have, in the order of Entries. They occur when a
+	// manager wrote at another API version, in which the fields have other names.
 	Absent []Claim
-	// Problems are the entries of managedFields that cannot be read.
+	// Problems holds an error for each managedFields entry that cannot be parsed.
 	Problems []error
 	// Tracked is false if the object has no managedFields at all, so that nothing is known about its owners.
 	Tracked bool
 }
 
-// Claim is one path that one entry holds.
+// Claim is one path that one managedFields entry owns.
 type Claim struct {
 	// Owner is an index into Tree.Entries.
 	Owner int
 	Path  fieldpath.Path
 }
 
-// Shape is what kind of value a field has.
+// Shape says whether a field is a scalar, a map or a list.
 type Shape int
 
 // The shapes of fields: a Value is a scalar.
@@ -41,15 +41,15 @@ const (
 	List
 )
 
-// State tells whether a field has owners.
+// State says whether a field has owners.
 type State int
 
 const (
-	// Structure is a map or a list that nobody owns as such; its fields have states of their own.
+	// Structure is a map or list that has no owner itself. The fields in it have their own states.
 	Structure State = iota
 	// Owned fields have at least one owner.
 	Owned
-	// Unowned fields have none: as a rule, the API server set them to their defaults.
+	// Unowned fields have no owner, usually because they are defaults of the API server.
 	Unowned
 	// Untracked fields, such as the name, never have owners: the API server leaves them out of managedFields.
 	Untracked
@@ -57,7 +57,7 @@ const (
 
 // Node is one field, or one item of a list.
 type Node struct {
-	// Path leads to the field from the object's root, as managedFields write it.
+	// Path is the field's path from the object's root, in the notation of managedFields.
 	Path fieldpath.Path
 	// Name is the field's name in its map. Items of lists have none.
 	Name string
@@ -66,27 +66,29 @@ type Node struct {
 	Shape Shape
 	// Scalar is the value of a scalar.
 	Scalar any
-	// Redacted is true for a scalar that is not to be shown. Its value is gone.
+	// Redacted is true if Tree.Redact has removed the scalar's value.
 	Redacted bool
-	// Children are the fields in order of their names (those that are an item's key come first), or the items in the order
-	// of the list.
+	// Children are the fields of a map, sorted by name with the key fields of a list item first, or the items of a list
+	// in their order.
 	Children []*Node
 	State    State
 	// Owners are indexes into Tree.Entries, in ascending order.
 	Owners []int
-	// Whole is true for what is owned, or unowned, as a whole: an atomic list, for instance. The owners of what is in it
-	// are its own.
+	// Whole is true for an atomic map or list, which is owned as a single value. The nodes inside it inherit its
+	// owners.
 	Whole bool
-	// Inside is true for what is part of something that is owned as a whole.
+	// Inside is true for a node inside an atomic map or list.
 	Inside bool
-	// Context is true for what a filter left only because it leads to what was asked for, or names it.
+	// Context is true for a node that a filter kept only as an ancestor of a selected field, or as the key of such an
+	// ancestor.
 	Context bool
 }
 
-// Leaf reports whether ownership goes no deeper: at scalars, at empty maps and lists, and at what is owned as a whole.
+// Leaf reports whether the node is a smallest unit of ownership: a scalar, an empty map or list, or an atomic value.
 func (n *Node) Leaf() bool { return len(n.Children) == 0 || n.Whole }
 
-// Walk calls visit for n and everything in it, from the top. It goes no deeper where visit returns false.
+// Walk calls visit for n and its descendants, parents first. It skips the children of a node for which visit returns
+// false.
 func (n *Node) Walk(visit func(*Node) bool) {
 	if !visit(n) {
 		return
@@ -96,7 +98,7 @@ func (n *Node) Walk(visit func(*Node) bool) {
 	}
 }
 
-// Content returns the field's value with everything in it, as JSON. What is not to be shown is replaced.
+// Content returns the field's value as decoded JSON. Redacted values are replaced by redact.Hidden.
 func (n *Node) Content() any {
 	switch n.Shape {
 	case Map:

@@ -13,7 +13,10 @@ import (
 func TestFieldsThatNeverHaveOwners(t *testing.T) {
 	object := parse(t, `{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: b, uid: c, resourceVersion: "1", generation: 2, creationTimestamp: null, labels: {x: y}}, data: {k: v}}`)
 	tree := build(object, kindOf(t, object))
-	for _, path := range []string{".apiVersion", ".kind", ".metadata.name", ".metadata.namespace", ".metadata.uid", ".metadata.resourceVersion", ".metadata.generation", ".metadata.creationTimestamp"} {
+	for _, path := range []string{
+		".apiVersion", ".kind", ".metadata.name", ".metadata.namespace", ".metadata.uid",
+		".metadata.resourceVersion", ".metadata.generation", ".metadata.creationTimestamp",
+	} {
 		if n := node(tree, path); n == nil || n.State != fieldtree.Untracked {
 			t.Errorf("%s: %+v", path, n)
 		}
@@ -28,7 +31,7 @@ func TestFieldsThatNeverHaveOwners(t *testing.T) {
 	}
 }
 
-// An empty struct that somebody applied, and that the API server filled with defaults, is not theirs as a whole.
+// A manager that applies an empty struct does not own the defaults that the API server adds to it.
 func TestDefaultsInAppliedEmptyStructAreUnowned(t *testing.T) {
 	object := parse(t, `
 apiVersion: apps/v1
@@ -42,7 +45,7 @@ spec: {strategy: {type: RollingUpdate}}
 	if n := node(build(object, kindOf(t, object)), ".spec.strategy.type"); n.State != fieldtree.Unowned {
 		t.Errorf("with a schema, state is %d", n.State)
 	}
-	// Nothing tells it from an atomic map if the kind is not known.
+	// Without a schema, the struct cannot be distinguished from an atomic map.
 	if n := node(build(object, nil), ".spec.strategy.type"); n.State != fieldtree.Owned || !n.Inside {
 		t.Errorf("without a schema, state is %d", n.State)
 	}
@@ -77,8 +80,8 @@ data: {k: v}
 	}
 }
 
-// FR-44: an entry of a version that nobody knows any more is about the fields that still have its names; the rest of it is
-// not lost either.
+// An entry of an API version that no longer exists still owns the fields whose names are unchanged. Its other claims
+// are listed in Tree.Absent.
 func TestEntriesOfUnknownVersionsAreKept(t *testing.T) {
 	object := parse(t, `
 apiVersion: application.mycompany.io/v1alpha1
@@ -98,7 +101,7 @@ spec: {image: "web:1", replicas: 2}
 	}
 }
 
-// A custom resource has no schema here: its lists are named as its claims name them.
+// The plugin has no schema for other custom resources, so it infers the keys of their lists from the claims.
 func TestListKeysAreInferredWithoutSchema(t *testing.T) {
 	object := parse(t, `
 apiVersion: example.com/v1
@@ -234,7 +237,7 @@ func TestKeepManager(t *testing.T) {
 	}
 }
 
-// Two filters leave what both ask for.
+// Two filters keep only the fields that both select.
 func TestKeepFieldAndManager(t *testing.T) {
 	const image = `.spec.template.spec.containers[name="app"].image`
 	object := parse(t, deploymentManifest)
@@ -254,7 +257,7 @@ func TestRedact(t *testing.T) {
 	const secret = "s3cr3t"
 	for _, test := range []struct {
 		name, manifest string
-		// shown are values that are no secrets.
+		// shown lists the values that must stay visible.
 		shown []string
 	}{
 		{

@@ -13,10 +13,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Mode is the kind of apply, as its kubectl command.
+// Mode distinguishes client-side from server-side apply. Its value is the kubectl command.
 type Mode string
 
-// The modes.
+// The two modes of kubectl apply.
 const (
 	ServerSide Mode = "kubectl apply --server-side"
 	ClientSide Mode = "kubectl apply"
@@ -30,7 +30,7 @@ func ModeOf(serverSide bool) Mode {
 	return ClientSide
 }
 
-// Method is how, and under which field manager, a file is applied.
+// Method is the mode and the field manager with which a file is applied.
 type Method struct {
 	Mode    Mode
 	Manager string
@@ -44,7 +44,8 @@ func (m Method) String() string {
 	return shell.Target{}.Kubectl("apply", "--server-side", "--field-manager="+m.Manager)
 }
 
-// complete fills the empty fields from the Application's earlier applies, and reports whether it was applied by the resulting method.
+// complete fills the method's empty fields from the Application's earlier applies. It also reports whether the
+// resulting method has applied the Application before.
 func (m Method) complete(live *unstructured.Unstructured) (completed Method, isRecorded bool) {
 	managed := managedfields.Recorded(live)
 	var applier string

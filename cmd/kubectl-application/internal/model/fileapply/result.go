@@ -29,7 +29,7 @@ import (
 // Result is an Application after the apply of a file.
 type Result struct {
 	App *v1alpha1.Application
-	// Application is the same object as the API server would send it.
+	// Application is App in unstructured form, as the API server would return it.
 	Application *unstructured.Unstructured
 	// Stored is the Application before the apply, or nil.
 	Stored *v1alpha1.Application
@@ -43,15 +43,18 @@ type Result struct {
 	IsChosen, IsRecorded bool
 }
 
-// Predict applies a manifest in a dry run, so that validation, the UID and the fields of other managers count. The empty fields of the
-// chosen method default to those of earlier applies. Origin names the file in errors.
+// Predict applies a manifest in a dry run, so that validation, the UID and the fields of other managers count. The
+// empty fields of the chosen method default to those of earlier applies. Origin names the file in errors.
 func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured, origin string, chosen Method) (*Result, error) {
 	config := manifest.DeepCopy()
 	for _, field := range []string{"managedFields", "resourceVersion", "uid", "creationTimestamp", "generation"} {
 		unstructured.RemoveNestedField(config.Object, "metadata", field)
 	}
 	stored, live, err := c.Application(ctx, config.GetName())
-	r := &Result{Stored: stored, IsNew: apierrors.IsNotFound(err), IsChosen: chosen.Mode != "", Method: Method{Manager: cmp.Or(chosen.Manager, tools.Kubectl.Manager)}}
+	r := &Result{
+		Stored: stored, IsNew: apierrors.IsNotFound(err), IsChosen: chosen.Mode != "",
+		Method: Method{Manager: cmp.Or(chosen.Manager, tools.Kubectl.Manager)},
+	}
 	if err != nil && !r.IsNew {
 		return nil, err
 	}
@@ -73,8 +76,8 @@ func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstruc
 	return r, err
 }
 
-// applyServerSide sends an unforced dry run. It computes the result locally in the two cases that such a dry run cannot show: the file
-// conflicts with other managers, or its manager takes over from client-side apply.
+// applyServerSide sends an unforced dry run. It computes the result locally in the two cases that such a dry run cannot
+// show: the file conflicts with other managers, or its manager takes over from client-side apply.
 func (r *Result) applyServerSide(ctx context.Context, c *kube.Client, live, config *unstructured.Unstructured) error {
 	r.Application = config.DeepCopy()
 	err := c.DryRunApply(ctx, wire.NewConfiguration(r.Application, r.Application), r.Method.Manager)
@@ -121,15 +124,15 @@ func appliedClientSide(ctx context.Context, c *kube.Client, live, config *unstru
 	return response, err
 }
 
-// overwritten returns the live Application after a forced apply. It migrates the entries of client-side apply for every manager, and no
-// others, instead of following the manager's tool: the file replaces the one that was applied client-side, whoever applies it.
+// overwritten returns the live Application after a forced apply. Whichever tool the manager belongs to, it migrates
+// exactly the entries of client-side apply, because the file replaces the one that was applied client-side.
 func overwritten(live *unstructured.Unstructured, intent *ownership.Intent) (*unstructured.Unstructured, error) {
 	live, err := tools.Migrated(live, intent.Manager(), tools.IsClientSide)
 	if err != nil {
 		return nil, err
 	}
 	rewrite, err := ownership.NewRewrite(live)
-	if err != nil { // there is no record, and so nobody to win over
+	if err != nil { // without managedFields there are no claims to drop
 		rewrite = &ownership.Rewrite{}
 	}
 	applied := intent.Fields()

@@ -1,4 +1,4 @@
-// Package forecast predicts how a Server-Side Apply of any object meets the other field managers. It changes nothing.
+// Package forecast predicts the conflicts and leftovers of a Server-Side Apply of any object. It changes nothing.
 package forecast
 
 import (
@@ -28,7 +28,8 @@ import (
 type Forecast struct {
 	Intent *ownership.Intent
 	Live   *unstructured.Unstructured
-	// Conflicts would fail the apply. Leftovers are the fields that the manager stops applying, and that other owners keep.
+	// Conflicts would make the apply fail. Leftovers are the fields that the manager stops applying, but that stay
+	// because other managers own them.
 	Conflicts, Leftovers []ownership.Conflict
 	// Estimate is set if the user may not send the dry run, so that the conflicts were computed locally.
 	Estimate bool
@@ -93,13 +94,14 @@ func Estimate(schemas apimanagedfields.TypeConverter, manifest, live *unstructur
 	return f, err
 }
 
-// conflictsOf finds the owners behind the API server's causes, which name a manager only in their text.
+// conflictsOf maps the causes of a rejected apply to managedFields entries. A cause names its manager only in its
+// message.
 func (f *Forecast) conflictsOf(live *unstructured.Unstructured, causes []metav1.StatusCause) (conflicts []ownership.Conflict) {
 	messages := map[string]string{}
 	for _, cause := range causes {
 		messages[cause.Field] += cause.Message
 	}
-	owners, _ := f.Intent.Owners(live) // Estimate has read the object
+	owners, _ := f.Intent.Owners(live) // cannot fail: Estimate has parsed the same object
 	for _, owner := range owners {
 		owner.Fields.Iterate(func(path fieldpath.Path) {
 			if owner.Manager != f.Intent.Manager() && strings.Contains(messages[path.String()], fmt.Sprintf("conflict with %q", owner.Name)) {
@@ -110,8 +112,9 @@ func (f *Forecast) conflictsOf(live *unstructured.Unstructured, causes []metav1.
 	return ownership.SortConflicts(conflicts)
 }
 
-// leftovers names a list item that the manager stops applying as a whole, and otherwise the single fields. A replica count that was
-// set through the scale subresource is meant to stay.
+// leftovers returns the fields that the manager stops applying but other managers keep. A list item that leaves the
+// manifest entirely is one leftover. A replica count that was set through the scale subresource is meant to stay, and
+// is not reported.
 func (f *Forecast) leftovers() (found []ownership.Conflict, err error) {
 	managed, self := managedfields.Recorded(f.Live), f.Intent.Manager()
 	rest, err := f.Intent.Without(f.Conflicts)
@@ -129,7 +132,8 @@ func (f *Forecast) leftovers() (found []ownership.Conflict, err error) {
 				path = path[:n]
 			}
 		}
-		if managedfields.Holds(f.Intent.Fields(), path) || !managedfields.Holds(merged.Fields(), path) || ownership.IsKey(path) || tools.ByManager(self.Name).Adds(path) {
+		if managedfields.Holds(f.Intent.Fields(), path) || !managedfields.Holds(merged.Fields(), path) ||
+			ownership.IsKey(path) || tools.ByManager(self.Name).Adds(path) {
 			return
 		}
 		for _, owner := range managed {

@@ -27,7 +27,8 @@ const orphanNote = "The Deployment and the Service are kept if this Application 
 // convert returns the Application for a source. If create is not nil, dry runs find the server defaults to omit. A nil
 // schema is the plugin's own.
 func (s *Source) convert(ctx context.Context, create defaults.Create, schema *crd.Schema) (*conversion.Result, error) {
-	result, err := conversion.FromChildren(schema, appobject.TypesOf(appobject.Deployment), s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
+	result, err := conversion.FromChildren(schema, appobject.TypesOf(appobject.Deployment),
+		s.withoutDefaults(ctx, s.deployment, create), s.withoutDefaults(ctx, s.service, create))
 	if err != nil {
 		return nil, err
 	}
@@ -51,8 +52,8 @@ func (s *Source) convert(ctx context.Context, create defaults.Create, schema *cr
 	return result, nil
 }
 
-// withoutDefaults returns an object without its server defaults. It keeps a replica count of 1: an Application without replicas would
-// leave the count to others.
+// withoutDefaults returns an object without its server defaults. It keeps a replica count of 1, because an Application
+// without replicas would leave the count to other managers.
 func (s *Source) withoutDefaults(ctx context.Context, object *unstructured.Unstructured, create defaults.Create) *unstructured.Unstructured {
 	if object == nil || create == nil {
 		return object
@@ -68,7 +69,7 @@ func (s *Source) withoutDefaults(ctx context.Context, object *unstructured.Unstr
 	return stripped
 }
 
-// trackerNotes warn of the tools that would delete the objects.
+// trackerNotes returns a warning for each deployment tool that would delete one of the objects.
 func (s *Source) trackerNotes() []conversion.Note {
 	var notes []conversion.Note
 	for _, object := range append([]*unstructured.Unstructured{s.deployment, s.service}, s.joined...) {
@@ -82,7 +83,7 @@ func (s *Source) trackerNotes() []conversion.Note {
 	return notes
 }
 
-// labelNotes announce the labels that the operator adds, for an import without a dry run.
+// labelNotes returns notes that list the labels which the operator adds, for an import without a dry run.
 func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 	var notes []conversion.Note
 	for n, object := range []*unstructured.Unstructured{s.deployment, s.service} {
@@ -97,17 +98,18 @@ func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 	return notes
 }
 
-// addedLabels returns the labels of after whose keys before lacks.
+// addedLabels returns the labels that the object after has, and whose keys the object before lacks.
 func addedLabels(before, after *unstructured.Unstructured) labels.Set {
 	added, existing := after.GetLabels(), labelsAt(before, "metadata", "labels")
 	maps.DeleteFunc(added, func(key, _ string) bool { return existing.Has(key) })
 	return added
 }
 
-// formatLabels separates labels by spaces as well, so that a comment can wrap between them.
+// formatLabels separates labels by a comma and a space, so that a YAML comment can wrap between them.
 func formatLabels(set labels.Set) string { return strings.ReplaceAll(set.String(), ",", ", ") }
 
-// fileNotes warn against replacing the manifest of a live Deployment. A file does not show which tool applies it.
+// fileNotes returns a warning against replacing the manifest of a live Deployment. It is always needed, because a file
+// does not show which tool applies it.
 func (s *Source) fileNotes() []conversion.Note {
 	target := shell.Target{Namespace: s.deployment.GetNamespace()}
 	return []conversion.Note{

@@ -9,14 +9,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/conversion"
 )
 
-// Manifests are the objects of files, by their role in an import.
+// Manifests holds the objects read from files, grouped by their role in an import.
 type Manifests struct {
 	deployments, services, autoscalers, optional []*unstructured.Unstructured
 }
 
-// Add reports whether an object can become part of an Application. Other objects may still affect the import, as autoscalers do.
+// Add stores an object, and reports whether it can become part of an Application. An object that cannot may still
+// affect the import, as KEDA's ScaledObject does.
 func (m *Manifests) Add(object *unstructured.Unstructured) bool {
-	if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales { // a HorizontalPodAutoscaler, or KEDA's ScaledObject
+	// Both a HorizontalPodAutoscaler and KEDA's ScaledObject have this field.
+	if _, scales, _ := unstructured.NestedFieldNoCopy(object.Object, "spec", "scaleTargetRef"); scales {
 		m.autoscalers = append(m.autoscalers, object)
 	}
 	switch kind := object.GroupVersionKind(); {

@@ -16,7 +16,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/crd"
 )
 
-// listOptional lists the objects of the optional kinds that an import can bring along.
+// listOptional lists the objects that could be imported as optional children. It returns a warning for each kind that
+// cannot be listed.
 func listOptional(ctx context.Context, c *kube.Client) (all []*unstructured.Unstructured, warnings []string) {
 	for _, row := range desired.Table {
 		if row.Import == nil {
@@ -30,13 +31,15 @@ func listOptional(ctx context.Context, c *kube.Client) (all []*unstructured.Unst
 	return all, warnings
 }
 
-// isOptional reports whether an import can bring a manifest along. Only the API server could convert one of another API version.
+// isOptional reports whether a manifest can be imported as an optional child. It must have the operator's API version
+// of the kind, because only the API server can convert versions.
 func isOptional(object *unstructured.Unstructured) bool {
 	row := desired.RowOf(object.GetKind())
 	return row != nil && row.Import != nil && row.Kind.GroupVersionKind == object.GroupVersionKind()
 }
 
-// tryImport is the Import of an object's row.
+// tryImport adds an object to app through the Import function of its row in desired.Table. It reports whether the
+// object belongs to the Deployment, and the reason if it cannot be imported.
 func (s *Source) tryImport(app *v1alpha1.Application, object *unstructured.Unstructured) (belongs bool, obstacle string) {
 	row, deployment := desired.RowOf(object.GetKind()), &appsv1.Deployment{}
 	live := row.Kind.New()

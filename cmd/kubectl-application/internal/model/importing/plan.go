@@ -51,7 +51,7 @@ type Plan struct {
 	Application *unstructured.Unstructured
 	Exists      bool
 
-	// Live are the existing children, and NeedConsent are those of them to annotate.
+	// Live lists the existing children, and NeedConsent those that still need the consent annotation.
 	Live, NeedConsent []*unstructured.Unstructured
 	FormerOwners      []managedfields.Manager
 	// Changes is set if the adoption would create an object, change a value, or cause a conflict.
@@ -66,7 +66,7 @@ type Plan struct {
 	details   strings.Builder
 }
 
-// Details describes the dry runs, as escaped lines.
+// Details returns the results of the dry runs, as lines that are safe to print.
 func (p *Plan) Details() string { return p.details.String() }
 
 // Plan converts a Deployment and plans its adoption. A failure is recorded in the plan's Err.
@@ -136,7 +136,8 @@ func (pl *Planner) planCreation(ctx context.Context, p *Plan) error {
 	return nil
 }
 
-// resume plans the remaining steps, and sets p.Exists, if an Application has adopted the Deployment or has the consent to do so.
+// resume plans the remaining steps, and sets p.Exists, if an Application has adopted the Deployment or has the consent
+// to do so.
 func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 	application, err := p.Client.Read(ctx, kube.Reference{Kind: appobject.Application.GroupVersionKind(), Name: p.Name})
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) { // the dry run of the creation finds an unreadable Application
@@ -164,7 +165,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 			return err
 		}
 	}
-	// Only a named Application loses claims that appeared after its adoption: they may be deliberate.
+	// With --all, leave claims that appeared after the adoption alone, because they may be deliberate.
 	if p.Complete = pl.All && !started; p.Complete {
 		return nil
 	}
@@ -222,8 +223,8 @@ func (p *Plan) addLive(ctx context.Context, child *children.Child, live *unstruc
 	return err
 }
 
-// manifestOf returns the Application to apply. It has the annotation from which a client-side apply computes the fields to remove,
-// unless it is too large for one.
+// manifestOf returns the Application to apply. Unless it is too large, it has the last-applied-configuration
+// annotation, from which a later client-side apply computes the fields to remove.
 func manifestOf(app *v1alpha1.Application, namespace string) (*unstructured.Unstructured, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(app)
 	if err != nil {

@@ -62,8 +62,8 @@ func adopted(t *testing.T, text string, edit func(*v1alpha1.Application)) *predi
 	return outcome
 }
 
-// stored returns the content of a Deployment as the API server stores it: with normalized quantities, default protocols, and the
-// defaults inside atomic fields.
+// stored returns the content of a Deployment as the API server stores it: with normalized quantities, default
+// protocols, and the defaults inside atomic fields.
 func stored(t *testing.T, object *unstructured.Unstructured) map[string]any {
 	t.Helper()
 	content, err := object.MarshalJSON()
@@ -112,7 +112,7 @@ func described(t *testing.T, outcome *prediction.Outcome) (string, *Plan) {
 	return p.details.String(), p
 }
 
-// TestAdoptionChangesNothing: the adoption changes no value and no order, and the takeover includes kubectl's claims.
+// The adoption changes no value and no list order, and the takeover includes kubectl's claims.
 func TestAdoptionChangesNothing(t *testing.T) {
 	for name, text := range manifests.All() {
 		t.Run(name, func(t *testing.T) {
@@ -147,12 +147,14 @@ func TestChangesAreDescribed(t *testing.T) {
 		app.Spec.Image, app.Spec.Replicas = "other", nil
 	})
 	out, p := described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, " image: other\n") || !p.Changes {
+	if !strings.HasPrefix(out, "Adopting deployment/nginx changes its spec. Its pods will restart.\ndiff ") ||
+		!strings.Contains(out, " image: other\n") || !p.Changes {
 		t.Errorf("output: %s", out)
 	}
 	outcome = adopted(t, twoVariables, func(app *v1alpha1.Application) { slices.Reverse(app.Spec.Env) })
 	out, p = described(t, outcome)
-	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") || !strings.Contains(out, "\n-        - name: ") || !p.Changes {
+	if !strings.HasPrefix(out, "Adopting deployment/web changes its spec. Its pods will restart.\ndiff ") ||
+		!strings.Contains(out, "\n-        - name: ") || !p.Changes {
 		t.Errorf("output: %s", out)
 	}
 	outcome.Before = nil

@@ -21,10 +21,10 @@ import (
 type Source struct {
 	Name       string
 	deployment *unstructured.Unstructured
-	// service becomes part of the Application, and may be nil. others select the same pods.
+	// service becomes part of the Application, and may be nil. others are further Services that select the same pods.
 	service *unstructured.Unstructured
 	others  []*unstructured.Unstructured
-	// optional are the objects of the optional kinds in its namespace, and joined those of them that become part of the Application.
+	// optional lists the candidates for optional children, and joined those that become part of the Application.
 	optional, joined []*unstructured.Unstructured
 	// isScaled is set if an autoscaler controls the replica count.
 	isScaled bool
@@ -40,8 +40,8 @@ func (s *Source) Reference() string { return "deployment/" + s.Name }
 // Autoscalers lists the autoscalers in a Deployment's namespace.
 type Autoscalers func(deployment *unstructured.Unstructured) []*unstructured.Unstructured
 
-// FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of the namespace.
-// The warnings name the optional kinds that could not be listed.
+// FromCluster reads the named Deployments, one Deployment and a named Service, or without arguments all Deployments of
+// the namespace. The warnings name the optional kinds that could not be listed.
 func FromCluster(ctx context.Context, c *kube.Client, args []string, autoscalers Autoscalers) (sources []*Source, warnings []string, err error) {
 	if sources, err = readSources(ctx, c, args); err != nil {
 		return nil, nil, err
@@ -129,7 +129,8 @@ func newSource(deployment *unstructured.Unstructured, services []*unstructured.U
 	return s
 }
 
-// findRenamedService lets a Service with another name join the Application if it is the only one of these pods, and selects no others.
+// findRenamedService includes a Service whose name differs from the Deployment's, if it is the only Service that
+// selects the Deployment's pods, and it selects no other Deployment's.
 func (s *Source) findRenamedService(deployments func() []*unstructured.Unstructured) {
 	if s.service != nil || len(s.others) != 1 {
 		return

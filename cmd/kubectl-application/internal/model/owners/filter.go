@@ -64,13 +64,16 @@ func (f Filter) nothingLeft(subjects []*Subject, known []string) error {
 	case f.Field != "" && f.Manager != "":
 		return fmt.Errorf("no manager %q owns field %s in %s: leave out one of --field and --manager to see more", f.Manager, printable.Text(f.Field), where)
 	case f.Field != "":
-		return fmt.Errorf("there is no field %s in %s: list the paths of all fields with --output=json, and write one as in .spec.template.spec.containers[name=\"app\"].image%s", printable.Text(f.Field), where, words.DidYouMean(f.Field, known))
+		return fmt.Errorf("there is no field %s in %s: list the paths of all fields with --output=json, and write one as in .spec.template.spec.containers[name=\"app\"].image%s",
+			printable.Text(f.Field), where, words.DidYouMean(f.Field, known))
 	default:
-		return fmt.Errorf("no manager %q owns anything in %s: their managers are %s%s", f.Manager, where, QuoteAll(managers), words.DidYouMean(f.Manager, managers))
+		return fmt.Errorf("no manager %q owns anything in %s: their managers are %s%s",
+			f.Manager, where, QuoteAll(managers), words.DidYouMean(f.Manager, managers))
 	}
 }
 
-// QuoteAll lists texts without repetition.
+// QuoteAll returns the texts quoted, sorted and without duplicates, separated by commas. It returns "none" for an empty
+// list.
 func QuoteAll(texts []string) string {
 	texts = slices.Clone(texts)
 	slices.Sort(texts)
@@ -90,7 +93,7 @@ type Claim struct {
 	Manager               managedfields.Manager
 	// Time is zero if the entry has none.
 	Time time.Time
-	// Fields are the first of Count paths.
+	// Fields holds the first few paths, and Count is the number of all selected paths.
 	Fields []string
 	Count  int
 }

@@ -1,4 +1,4 @@
-// Package owners selects the objects and the fields whose managers the command owners and the page show.
+// Package owners selects the objects and fields whose managers are shown by the command owners and by the web page.
 package owners
 
 import (
@@ -20,11 +20,11 @@ type Subject struct {
 	Object *unstructured.Unstructured
 	Tree   *fieldtree.Tree
 	Notes  []string
-	// Application is the one that the object belongs to, or nil if that is not known.
+	// Application is the Application that the object belongs to, or nil if that is unknown.
 	Application *v1alpha1.Application
 }
 
-// New returns the subject for any object.
+// New builds the subject for an object of any kind.
 func New(object *unstructured.Unstructured, notes ...string) *Subject {
 	s := &Subject{
 		Object: object,
@@ -39,7 +39,7 @@ func New(object *unstructured.Unstructured, notes ...string) *Subject {
 	return s
 }
 
-// Heading is Name with the namespace.
+// Heading returns the kind, name and namespace of the object.
 func (s *Subject) Heading() string {
 	heading := s.Name()
 	if namespace := s.Object.GetNamespace(); namespace != "" {
@@ -52,12 +52,13 @@ func (s *Subject) Heading() string {
 func (s *Subject) Name() string {
 	kind := s.Object.GetKind()
 	if kind == v1alpha1.Kind {
-		kind += "." + s.Object.GroupVersionKind().Group // others have a kind of that name
+		kind += "." + s.Object.GroupVersionKind().Group // other projects also define a kind Application
 	}
 	return kind + " " + s.Object.GetName()
 }
 
-// ReadOne reads one object of an Application. Unlike state.Read it does not plan, so it also works for a child that cannot be planned.
+// ReadOne reads one object of an Application. Unlike state.Read it does not plan, so it also works for a child that
+// cannot be planned.
 func ReadOne(ctx context.Context, c *kube.Client, name string, id appobject.ID) (*Subject, error) {
 	app, application, err := c.Application(ctx, name)
 	if err != nil {
@@ -75,7 +76,8 @@ func ReadOne(ctx context.Context, c *kube.Client, name string, id appobject.ID) 
 	return s, nil
 }
 
-// ReadChildren reads the children of an Application. It returns those that could be read together with the error.
+// ReadChildren reads the children of an Application. If some cannot be read, it returns the others together with the
+// error.
 func ReadChildren(ctx context.Context, c *kube.Client, name string) ([]*Subject, error) {
 	found, err := state.Read(ctx, c, name)
 	if err != nil {
@@ -88,7 +90,7 @@ func ReadChildren(ctx context.Context, c *kube.Client, name string) ([]*Subject,
 	return subjects, found.Err()
 }
 
-// Children returns the children that exist.
+// Children returns a subject for each child that exists.
 func Children(found *state.State) []*Subject {
 	var subjects []*Subject
 	for _, child := range found.Children {

@@ -25,7 +25,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Effect is what becomes of a child.
+// Effect is the predicted effect of a reconcile on a child. Its value completes a sentence about the child.
 type Effect string
 
 // The effects on a child.
@@ -34,53 +34,55 @@ const (
 	Changed   Effect = "would be changed"
 	Unchanged Effect = "would not be changed"
 	Deleted   Effect = "would be deleted"
-	// LeftAlone: something keeps the operator from applying anything to it.
+	// LeftAlone means that the operator cannot apply to the child. Outcome.Reason explains why.
 	LeftAlone Effect = "would be left as it is"
 )
 
-// Outcome is what an Application would do to one child.
+// Outcome is the predicted result of a reconcile for one child.
 type Outcome struct {
 	Child  *children.Child
 	Effect Effect
-	// Reason says why a child is left alone.
+	// Reason explains why the child is left alone, or why an apply would not change it.
 	Reason string
-	// Before and After are the child now and then. Nil means that there is none.
+	// Before and After are the child before and after the reconcile. Nil means that it does not exist.
 	Before, After *unstructured.Unstructured
-	// Conflicts are the contested fields.
+	// Conflicts lists the desired fields that other managers own with different values.
 	Conflicts []ownership.Conflict
-	// GivenUp are the fields that the operator would give up.
+	// GivenUp lists the fields that the operator would release.
 	GivenUp []GivenUp
 
 	// plan is nil unless the operator may apply to the child.
 	plan *plan.Plan
 }
 
-// GivenUp is a field that the operator owns and would give up.
+// GivenUp is a field that the operator owns and would release, because it has left the spec.
 type GivenUp struct {
 	Field string
 	// Path is the parsed form of Field.
 	Path fieldpath.Path
-	// Then is what becomes of the field.
+	// Then describes the effect on the field's value, such as "is removed".
 	Then string
 }
 
-// Differs reports whether the child is not, and does not stay, as the Application wants it.
+// Differs reports whether the live child differs from its desired state, including in yielded fields.
 func (o *Outcome) Differs() bool { return o.Effect != Unchanged || len(o.Conflicts) > 0 }
 
-// maxAttempts is how often a child is looked at anew that somebody has changed between the look and the dry run.
+// maxAttempts limits how often a child is read if it keeps changing between the read and the dry run.
 const maxAttempts = 5
 
-// operator is who applies the children.
+// The field managers under which the operator applies to children.
 var (
 	operator = managedfields.Applier(v1alpha1.FieldManager)
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
 
-// Child predicts the operator's write to one child from an unforced dry run, without regard to the other children. The result is nil if the
-// child is neither wanted nor the Application's. A child that changes between the read and the dry run is read again, because the change
-// would look like the operator's. The last attempt allows it: in a large rollout the status changes all the time.
+// Child predicts the operator's write to one child from an unforced dry run, without regard to the other children. The
+// result is nil if the child is neither desired nor controlled by the Application.
 //
-// A failed dry run returns an outcome without an effect beside the error.
+// A child that changes between the read and the dry run is read again, because the change would be attributed to the
+// operator. The last attempt tolerates such a change, because the status changes constantly during a large rollout.
+//
+// If the dry run fails, Child returns the error together with an outcome that has no Effect.
 func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, error)) (*Outcome, error) {
 	for attempt := 1; ; attempt++ {
 		child, err := read()
@@ -100,7 +102,8 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 	}
 }
 
-// predict is Child for a child as it was read. Pinned, the dry run fails if it is another by now.
+// predict makes one attempt of Child. If pinned is set, the dry run fails with a conflict if the child has changed
+// since it was read.
 func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
 	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
 	skipReason := child.Hindrance()
@@ -108,7 +111,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	case child.Intent == nil && (child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)):
 		return nil, nil
 	case child.Intent == nil && child.Object.Row().IsOptional() && !record.MayBeApplied(child.Live):
-		return nil, nil // a user has tied it to the Application for garbage collection
+		return nil, nil // a user added the owner reference, for garbage collection
 	case skipReason != "":
 		outcome.Effect, outcome.Reason = LeftAlone, "it "+skipReason
 		return outcome, nil
@@ -148,7 +151,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	return outcome, err
 }
 
-// detectNoOp says so where an apply would change no value, however often it is sent.
+// detectNoOp changes the effect to Unchanged, with a reason, if the dry run of the apply changed no value.
 func (o *Outcome) detectNoOp(plan *plan.Plan) error {
 	before, errBefore := WithoutBookkeeping(o.Before).MarshalJSON()
 	after, errAfter := WithoutBookkeeping(o.After).MarshalJSON()
@@ -179,8 +182,8 @@ func leaves(fields *fieldpath.Set) []string {
 	return paths
 }
 
-// dryRun lets the API server answer the plan as one write of the operator, and sets the outcome's After. It returns the
-// fields that are handed over.
+// dryRun sends the plan as a single dry-run write of the operator, and stores the response in outcome.After. It returns
+// the fields that are handed over.
 func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Plan, pinned bool) (*fieldpath.Set, error) {
 	child := outcome.Child
 	combined, err := combineSteps(plan, child)
@@ -190,7 +193,7 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Pl
 	if combined.intent == nil {
 		return combined.handedOver, nil
 	}
-	// The client puts the answer into config.
+	// The client decodes the response into config.
 	config := combined.intent.Object()
 	if child.Live != nil {
 		config.SetUID(child.Live.GetUID())
@@ -200,10 +203,11 @@ func dryRun(ctx context.Context, c *kube.Client, outcome *Outcome, plan *plan.Pl
 	}
 	if combined.net != nil {
 		config = combined.net
-		config.SetManagedFields(child.Live.GetManagedFields()) // they are the API server's to change
+		config.SetManagedFields(child.Live.GetManagedFields()) // keep them out of the patch: the API server updates them
 	}
-	// To set this takes a right that the operator has, and its users have not, where the API server enforces
-	// OwnerReferencesPermissionEnforcement, as on OpenShift.
+	// With the admission plugin OwnerReferencesPermissionEnforcement, as on OpenShift, setting blockOwnerDeletion needs
+	// a permission that the operator has but its users lack. So the dry run omits the field, and it is restored
+	// afterwards.
 	isNewOwner := child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)
 	if isNewOwner {
 		setBlocking(config, child.App, nil)
@@ -238,7 +242,7 @@ func setBlocking(child *unstructured.Unstructured, app *v1alpha1.Application, bl
 	child.SetOwnerReferences(references)
 }
 
-// explainRejection says whom an error stems from that the user of a diff may not expect.
+// explainRejection adds to a validation error that it concerns the operator's apply, not the user's file.
 func explainRejection(err error) error {
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
 		return fmt.Errorf("the API server would refuse what the operator applies: %w", err)
@@ -246,7 +250,7 @@ func explainRejection(err error) error {
 	return err
 }
 
-// releasedFields returns the fields that the operator would give up, and what becomes of them.
+// releasedFields returns the fields that the operator would release, each with the effect on its value.
 func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set) ([]GivenUp, error) {
 	var all []GivenUp
 	var failure error

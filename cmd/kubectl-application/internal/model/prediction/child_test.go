@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestChildIsReadAgainAfterConcurrentWrite: what others change between the read and the dry run is not told as the Application's doing, unless the object never
-// rests.
+// A write between the read and the dry run causes a retry, so that it is not attributed to the Application. The last
+// attempt tolerates such a write.
 func TestChildIsReadAgainAfterConcurrentWrite(t *testing.T) {
 	for name, tc := range map[string]struct{ writes, want int }{
 		"no concurrent write":        {want: 1},

@@ -13,17 +13,20 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// combinedStep stands for all steps of a plan, since the dry runs of several applies cannot build on each other.
+// combinedStep is a single write with the effect of all steps of a plan. It is needed because one dry run cannot build
+// on the result of another.
 type combinedStep struct {
-	// intent is the operator's last step. Nil means that no step of the operator changes anything.
+	// intent is the last step of the operator's own manager, or nil if the plan has no such step.
 	intent *ownership.Intent
-	// net is what the last step leads to after the others. Nil means that there are no others: the intent can be applied.
+	// net is the object that results from all steps. It is nil if the last step needs no earlier one, so that intent
+	// can be applied directly.
 	net *unstructured.Unstructured
-	// handedOver are the fields that change hands on the way, and so keep a value when the operator lets go of them.
+	// handedOver lists the fields that pass to the hand-over manager, and so keep their values when the operator
+	// releases them.
 	handedOver *fieldpath.Set
 }
 
-// combineSteps makes one step of a plan for a child.
+// combineSteps reduces the plan for a child to a single write.
 func combineSteps(plan *plan.Plan, child *children.Child) (*combinedStep, error) {
 	s := &combinedStep{handedOver: fieldpath.NewSet()}
 	claimed := fieldpath.NewSet()
@@ -57,8 +60,9 @@ func combineSteps(plan *plan.Plan, child *children.Child) (*combinedStep, error)
 	return s, nil
 }
 
-// withEarlierClaims returns the child with the owners that the steps before the last one lead to. They change no value that the last
-// one does not change as well: the operator owns what it has claimed, and the hand-over manager what it keeps.
+// withEarlierClaims returns the child with the managedFields that result from all steps but the last: the operator owns
+// the claimed fields, and the hand-over manager owns the fields that are handed over. The values can stay, because the
+// last step overwrites every value that the earlier steps change.
 func (s *combinedStep) withEarlierClaims(child *children.Child, claimed *fieldpath.Set) (*children.Child, error) {
 	rewrite, err := ownership.NewRewrite(child.Live)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/test/support/fieldserver"
 )
 
-// TestCombinedStepEqualsAllSteps: the steps of a plan lead where their net effect does. Beside what the operator first claims, no step
-// could hold what it wants.
+// The combined step produces the same spec as applying the plan's steps one by one. The plans have several steps
+// because the operator must first claim an incompatible field, or hand the replica count over.
 func TestCombinedStepEqualsAllSteps(t *testing.T) {
 	const (
 		identity  = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "
@@ -101,7 +101,6 @@ func TestCombinedStepEqualsAllSteps(t *testing.T) {
 	}
 }
 
-// specOf returns what is compared of an object.
 func specOf(object *unstructured.Unstructured) any { return object.Object["spec"] }
 
 func object(t *testing.T, text string) *unstructured.Unstructured {

@@ -23,10 +23,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Children predicts one reconcile: the outcome of each child that an Application wants or has, after the check across children. Application
-// is the unstructured form of app. Stored is the Application in the cluster if app comes from a file, and otherwise nil.
+// Children predicts one reconcile. It returns the outcome of each desired or existing child, after the check across
+// children. Application is the unstructured form of app. Stored is the Application in the cluster if app comes from a
+// file, and otherwise nil.
 //
-// A child whose prediction fails has no outcome. Unless its dry run was rejected as invalid, the later rows of the table have none either.
+// A child whose prediction fails has no outcome. Unless its dry run was rejected as invalid, the children after it in
+// desired.Table have none either.
 func Children(
 	ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application, application *unstructured.Unstructured,
 ) (outcomes []*Outcome, failure error) {
@@ -55,15 +57,16 @@ func Children(
 	return outcomes, failure
 }
 
-// candidate is the prediction for a child alone. Its outcome is nil if the child could not be read or planned.
+// candidate is the prediction for a child before the check across children. Its outcome is nil if the child could not
+// be read or planned.
 type candidate struct {
 	row     *desired.Child
 	outcome *Outcome
 	err     error
 }
 
-// holdBack checks the children in the operator's order, and changes the outcome of those that have to wait. The result of a dry run counts
-// from the moment at which the operator would have it.
+// holdBack checks the children in the operator's order, and changes the outcome of those that have to wait for another
+// child. The result of a dry run is used only from the point at which the operator would know it.
 func holdBack(app *v1alpha1.Application, all []candidate) error {
 	states := make([]together.Child, len(all))
 	for i := range all {
@@ -112,8 +115,9 @@ func (c candidate) initialState() together.Child {
 	return state
 }
 
-// isInvalid reports whether a dry run failed for a reason that only a new spec removes. That excludes the denial by a policy, which names
-// no field, an address or node port that is in use, and a rejection that the operator reports as a conflict.
+// isInvalid reports whether a dry run failed for a reason that only a change of the spec removes. It is false for a
+// policy's denial, which names no field, for an address or node port that is in use, and for a rejection that the
+// operator reports as a conflict.
 func (o *Outcome) isInvalid(err error) bool {
 	var status apierrors.APIStatus
 	if o == nil || !apierrors.IsInvalid(err) || !errors.As(err, &status) || status.Status().Details == nil {
@@ -132,7 +136,7 @@ func (o *Outcome) isInvalid(err error) bool {
 	return !isConflict
 }
 
-// formerChildren returns the deletions of the children that have another name in the stored spec.
+// formerChildren returns a deletion for each child that app renames, compared with the stored Application.
 func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.Application) (former []candidate, err error) {
 	for _, object := range children.Objects {
 		if stored == nil || object.Name(stored) == object.Name(app) {
@@ -149,7 +153,7 @@ func formerChildren(ctx context.Context, c *kube.Client, app, stored *v1alpha1.A
 	return former, nil
 }
 
-// asObject keeps a nil pointer from becoming an interface that is not nil.
+// asObject converts a nil pointer to a nil interface value.
 func asObject(object *unstructured.Unstructured) ownership.Object {
 	if object == nil {
 		return nil

@@ -24,8 +24,9 @@ func Template(replicaSet *appsv1.ReplicaSet) *corev1.PodTemplateSpec {
 	return template
 }
 
-// Current returns the ReplicaSet with the Deployment's pod template, or nil. The revision annotations cannot identify it, because the
-// Deployment controller updates them later than the template, and not at all while the Deployment is paused.
+// Current returns the ReplicaSet with the Deployment's pod template, or nil. The revision annotations cannot identify
+// it, because the Deployment controller updates them later than the template, and not at all while the Deployment is
+// paused.
 func Current(deployment *appsv1.Deployment, replicaSets []appsv1.ReplicaSet) *appsv1.ReplicaSet {
 	template := deployment.Spec.Template.DeepCopy()
 	delete(template.Labels, appsv1.DefaultDeploymentUniqueLabelKey)

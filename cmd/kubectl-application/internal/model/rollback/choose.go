@@ -14,7 +14,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// choose returns the ReplicaSet of a revision, or nil. For 0 that is the newest earlier one with available pods, or else the previous one.
+// choose returns the ReplicaSet of a revision, or nil. For number 0 it returns the newest earlier revision that has
+// available pods, or else the previous revision.
 func choose(replicaSets []appsv1.ReplicaSet, current *appsv1.ReplicaSet, number int64) *appsv1.ReplicaSet {
 	var candidates []*appsv1.ReplicaSet
 	for i := range replicaSets {
@@ -27,12 +28,15 @@ func choose(replicaSets []appsv1.ReplicaSet, current *appsv1.ReplicaSet, number 
 		return nil
 	}
 	return slices.MaxFunc(candidates, func(a, b *appsv1.ReplicaSet) int {
-		return cmp.Or(cmp.Compare(min(a.Status.AvailableReplicas, 1), min(b.Status.AvailableReplicas, 1)), cmp.Compare(revision.Number(a), revision.Number(b)))
+		return cmp.Or(
+			cmp.Compare(min(a.Status.AvailableReplicas, 1), min(b.Status.AvailableReplicas, 1)),
+			cmp.Compare(revision.Number(a), revision.Number(b)),
+		)
 	})
 }
 
-// currentRevision returns the ReplicaSet that a rollback leaves. It is nil if the spec never reached the Deployment: then the running
-// revision is itself an earlier one.
+// currentRevision returns the ReplicaSet to roll back from. It is nil if the spec never reached the Deployment, because
+// the running revision is then itself an earlier one.
 func currentRevision(s *state.State, child *children.Child) *appsv1.ReplicaSet {
 	matchesSpec := func(rs appsv1.ReplicaSet) bool {
 		p, err := restore(s, child, &rs)

@@ -40,8 +40,8 @@ func (p *Plan) findClaims() error {
 	return nil
 }
 
-// DropOneTimeClaims returns the rewrite of the live Deployment that drops the claims of the OneTime managers. It affects only fields that
-// the operator owns too, so it never discards a hotfix that was made after the preview.
+// DropOneTimeClaims returns the rewrite of the live Deployment that drops the claims of the OneTime managers. It
+// affects only fields that the operator owns too, so it never discards a hotfix that was made after the preview.
 func (p *Plan) DropOneTimeClaims(live *unstructured.Unstructured) (*ownership.Rewrite, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if err == nil {
@@ -54,12 +54,13 @@ func (p *Plan) DropOneTimeClaims(live *unstructured.Unstructured) (*ownership.Re
 // Conflict is a field of the Deployment that keeps the revision from rolling out completely.
 type Conflict struct {
 	ownership.FieldConflict
-	// LiveDiffers and SpecDiffers are set if the field is a restored one, and the live Deployment or the edited spec has another value
-	// than the revision.
+	// LiveDiffers and SpecDiffers are set if the live Deployment or the edited spec, respectively, differs from the
+	// revision in this field. Both are false for a field that rollbacks do not restore.
 	LiveDiffers, SpecDiffers bool
 }
 
-// Conflicts returns the conflicts that keep the revision from rolling out, with or without the one-time claims.
+// Conflicts returns the conflicts that keep the revision from rolling out. If claimsDropped is set, it assumes that the
+// claims of the OneTime managers have been dropped.
 func (p *Plan) Conflicts(claimsDropped bool) ([]Conflict, error) {
 	after := p.after
 	if claimsDropped && len(p.OneTime) > 0 {

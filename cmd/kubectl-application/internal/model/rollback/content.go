@@ -11,7 +11,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// withoutDefaults returns the value of a container's field without server defaults and empty strings, or nil if nothing else remains.
+// withoutDefaults returns the value of a container's field without server defaults and empty strings, or nil if nothing
+// else remains.
 func withoutDefaults(name string, value any) any {
 	switch value := value.(type) {
 	case map[string]any:

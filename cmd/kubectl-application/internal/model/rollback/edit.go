@@ -17,7 +17,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/tools"
 )
 
-// Edit returns a copy of the live Application with the restored spec. It fails if the spec has changed since the plan was made.
+// Edit returns a copy of the live Application with the restored spec. It fails if the spec has changed since the plan
+// was made.
 func (p *Plan) Edit(live *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	if planned := p.State.App; live.GetUID() != planned.UID || live.GetGeneration() != planned.Generation {
 		return nil, fmt.Errorf("the spec of Application %s changed after the preview, so it was not rolled back: repeat the command", live.GetName())
@@ -30,8 +31,9 @@ func (p *Plan) Edit(live *unstructured.Unstructured) (*unstructured.Unstructured
 	return edited, nil
 }
 
-// recordAsApplied adds the rollback to the last-applied-configuration annotation, because client-side apply removes only fields that are
-// listed there. It creates a missing annotation, unless the next apply of either kind undoes the rollback without one.
+// recordAsApplied adds the rollback to the last-applied-configuration annotation, because client-side apply removes
+// only fields that are listed there. It creates a missing annotation, unless the next apply of either kind undoes the
+// rollback without one.
 func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
 	text := before.GetAnnotations()[corev1.LastAppliedConfigAnnotation]
 	applied := map[string]any{"apiVersion": before.GetAPIVersion(), "kind": before.GetKind(), "metadata": map[string]any{"name": before.GetName()}}
@@ -51,8 +53,9 @@ func (p *Plan) recordAsApplied(before, after *unstructured.Unstructured) error {
 	return err
 }
 
-// mirror repeats a change in an applied configuration. Unless all is set, it omits existing fields that the configuration lacks: they
-// belong to other managers, and the next client-side apply would delete them.
+// mirror copies the difference between before and after into a last-applied configuration. Unless all is set, it omits
+// existing fields that the configuration lacks: they belong to other managers, and the next client-side apply would
+// delete them.
 func mirror(applied, before, after map[string]any, all bool) map[string]any {
 	for name := range before {
 		if after[name] == nil {
@@ -71,8 +74,9 @@ func mirror(applied, before, after map[string]any, all bool) map[string]any {
 	return applied
 }
 
-// Recipient returns the one manager that receives the fields that a rollback adds, so that its next apply removes them. A second owner
-// would keep them. Client-side apply prunes regardless of owners, so for kubectl the fields go to its server-side manager.
+// Recipient returns the one manager that receives the fields that a rollback adds, so that its next apply removes them.
+// A second owner would keep them. Client-side apply prunes regardless of owners, so for kubectl the fields go to its
+// server-side manager.
 func Recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.Entries {
 	owner, hasOwner := fileManager(managed)
 	if !hasOwner {
@@ -84,7 +88,8 @@ func Recipient(managed managedfields.Entries, _ fieldpath.Path) managedfields.En
 	return managedfields.Entries{owner}
 }
 
-// fileManager prefers the owner of the image, because the apply that brings the next image must also undo the rest of the rollback.
+// fileManager returns the manager that applies the Application's file. It prefers the owner of the image, because the
+// apply that brings the next image must also undo the rest of the rollback.
 func fileManager(managed managedfields.Entries) (managedfields.Entry, bool) {
 	return tools.FileManager(managed, fieldpath.MakePathOrDie("spec", "image"))
 }

@@ -21,7 +21,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Plan is the edit of an Application that restores one revision, with its effect on the ownership of the Deployment's fields.
+// Plan is the edit of an Application that restores one revision, with its effect on the ownership of the Deployment's
+// fields.
 type Plan struct {
 	State *state.State
 	// ReplicaSet has the revision to restore.
@@ -29,14 +30,16 @@ type Plan struct {
 	// Steps are the changes of the spec. There are none if it matches the revision.
 	Steps       []spec.Step
 	Differences []Difference
-	// OneTime are the kubectl commands that share a changed field. Their claims must be dropped, because they would block the rollback.
+	// OneTime lists the one-time managers, such as kubectl-edit, that share a changed field. Their claims must be
+	// dropped, because they would block the rollback.
 	OneTime []managedfields.Manager
 	// KeepsHotfix is set if the spec gets a live value that only other managers own.
 	KeepsHotfix bool
 
 	// edited is the Application after the steps.
 	edited *unstructured.Unstructured
-	// skipsDesired is set if the revision differs from the spec in a skipped field.
+	// skipsDesired is set if the revision differs from the spec in a field that is skipped because another manager owns
+	// it.
 	skipsDesired bool
 	// child and after are the Deployment under the current and the edited spec.
 	child, after *children.Child
@@ -50,15 +53,16 @@ type Plan struct {
 	others managedfields.Entries
 }
 
-// Difference is a field of the Deployment that a rollback leaves as it is. Before is its live value, and After the revision's.
+// Difference is a field of the Deployment that a rollback leaves as it is. Before is its live value, and After the
+// revision's.
 type Difference struct {
 	spec.Step
 	// Reason is empty for a field that no rollback restores.
 	Reason string
 }
 
-// NewPlan reads the Deployment's ReplicaSets into the state, and plans the rollback to a revision. 0 chooses the newest earlier revision
-// with available pods, or else the previous one. The target is for the commands that errors suggest.
+// NewPlan reads the Deployment's ReplicaSets into the state, and plans the rollback to a revision. 0 chooses the newest
+// earlier revision with available pods, or else the previous one. The target is for the commands that errors suggest.
 func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, target shell.Target) (*Plan, error) {
 	name := s.App.Name
 	switch {
@@ -69,7 +73,8 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 	case s.App.DeletionTimestamp != nil:
 		return nil, fmt.Errorf("cannot roll back Application %s: it is being deleted", name)
 	case s.Deployment == nil || !metav1.IsControlledBy(s.Deployment, s.App):
-		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s", name, target.Kubectl("application", "status", name))
+		return nil, fmt.Errorf("cannot roll back Application %s: it controls no Deployment. See why:\n  %s",
+			name, target.Kubectl("application", "status", name))
 	}
 	if err := readReplicaSets(ctx, c, s); err != nil {
 		return nil, err
@@ -84,7 +89,8 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 		if number > 0 {
 			missing = fmt.Sprintf("revision %d", number)
 		}
-		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no %s. List the revisions:\n  %s", name, missing, HistoryCommand(target, name))
+		return nil, fmt.Errorf("cannot roll back Application %s: its Deployment has no %s. List the revisions:\n  %s",
+			name, missing, HistoryCommand(target, name))
 	}
 	p, err := restore(s, child, replicaSet)
 	if err != nil {
@@ -93,7 +99,8 @@ func NewPlan(ctx context.Context, c *kube.Client, s *state.State, number int64, 
 	return p, p.findClaims()
 }
 
-// readReplicaSets reads no pods, so that a rollback needs no right to list them.
+// readReplicaSets reads the Deployment's ReplicaSets into the state. Unlike State.ReadPods, it needs no permission to
+// list pods.
 func readReplicaSets(ctx context.Context, c *kube.Client, s *state.State) error {
 	selector, err := metav1.LabelSelectorAsSelector(s.Deployment.Spec.Selector)
 	if err != nil {

@@ -26,7 +26,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// restoredFields are the fields of the main container that a rollback restores. The spec has short fields of the same names.
+// restoredFields are the fields of the main container that a rollback restores. The spec has short fields of the same
+// names.
 var restoredFields = []string{"image", "command", "args", "env", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe"}
 
 var (
@@ -36,7 +37,8 @@ var (
 	claimsPath  = fieldpath.MakePathOrDie("resources", "claims")
 )
 
-// restore plans the edit of the spec that restores a ReplicaSet. In this file, a parameter named field is a path within the main container.
+// restore plans the edit of the spec that restores a ReplicaSet. In this file, a parameter named field is a path within
+// the main container.
 func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSet) (*Plan, error) {
 	name, managed := s.App.ContainerName(), managedfields.Recorded(child.Live)
 	p := &Plan{
@@ -48,9 +50,12 @@ func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSe
 	template := revision.Template(replicaSet)
 	if containers := template.Spec.Containers; !slices.ContainsFunc(containers, func(c corev1.Container) bool { return c.Name == name }) {
 		if len(containers) != 1 {
-			return nil, fmt.Errorf("revision %d of Deployment %s has no container %s: choose another with --to-revision", revision.Number(replicaSet), s.App.Name, name)
+			return nil, fmt.Errorf("revision %d of Deployment %s has no container %s: choose another with --to-revision",
+				revision.Number(replicaSet), s.App.Name, name)
 		}
-		p.Differences = append(p.Differences, Difference{Step: spec.Step{Path: append(p.main.Copy(), fieldpath.FieldNameElement("name")), Before: name, After: containers[0].Name}})
+		p.Differences = append(p.Differences, Difference{Step: spec.Step{
+			Path: append(p.main.Copy(), fieldpath.FieldNameElement("name")), Before: name, After: containers[0].Name,
+		}})
 		containers[0].Name = name
 	}
 	var liveErr, oldErr error
@@ -63,11 +68,12 @@ func restore(s *state.State, child *children.Child, replicaSet *appsv1.ReplicaSe
 	for _, field := range restoredFields {
 		p.restore(fieldpath.MakePathOrDie(field))
 	}
-	p.sortVariables() // added variables are listed already
+	p.sortVariables() // the steps for added variables are recorded already
 	return p, p.compareRest()
 }
 
-// deploymentOf returns a Deployment with only this pod template. Of a repeated variable it keeps the last entry, as the kubelet does.
+// deploymentOf returns a Deployment with only this pod template. Of a repeated variable it keeps the last entry, as the
+// kubelet does.
 func deploymentOf(template *corev1.PodTemplateSpec) (*unstructured.Unstructured, error) {
 	for i := range template.Spec.Containers {
 		var env []corev1.EnvVar
@@ -118,7 +124,8 @@ func (p *Plan) restore(field fieldpath.Path) {
 	}
 }
 
-// isDivisible is false for a variable and for a probe that changes its handler, because their parts exclude each other.
+// isDivisible reports whether the parts of a field can be restored separately. That is not so for an environment
+// variable, or for a probe that changes its handler, because their parts exclude each other.
 func isDivisible(field fieldpath.Path, desired, live, old any) bool {
 	switch {
 	case len(field) == 1 && strings.HasSuffix(lastName(field), "Probe"):
@@ -131,10 +138,11 @@ func isDivisible(field fieldpath.Path, desired, live, old any) bool {
 	return len(fieldsOf(desired))+len(fieldsOf(live))+len(fieldsOf(old)) > 0
 }
 
-// foreignOwners returns the managers that own a part of a Deployment's field without the operator.
+// foreignOwners returns the managers that own a part of a Deployment's field which the operator does not own.
 func (p *Plan) foreignOwners(path fieldpath.Path) (owners []managedfields.Manager) {
 	for _, entry := range p.others {
-		if slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, path), func(leaf fieldpath.Path) bool { return !managedfields.Holds(p.owned, leaf) }) {
+		if slices.ContainsFunc(managedfields.LeavesWithin(entry.Fields, path),
+			func(leaf fieldpath.Path) bool { return !managedfields.Holds(p.owned, leaf) }) {
 			owners = append(owners, entry.Manager)
 		}
 	}
@@ -146,7 +154,8 @@ func (p *Plan) places(field fieldpath.Path) (short, partial fieldpath.Path) {
 	return slices.Concat(specPath, field), slices.Concat(partialPath, p.main, field)
 }
 
-// set writes a field to one of its places and removes it from the other, because a spec that sets a field twice is invalid.
+// set writes a field either as a short field or into spec.deployment, and removes it from the other place, because a
+// spec that sets a field twice is invalid.
 func (p *Plan) set(field fieldpath.Path, before, after any) {
 	place, other := p.places(field)
 	if p.belongsInPartial(field) {
@@ -168,7 +177,8 @@ func (p *Plan) belongsInPartial(field fieldpath.Path) bool {
 		short, partial := p.places(field[:n])
 		inShort, inPartial := ownership.ValueAt(p.State.Application.Object, short), ownership.ValueAt(p.State.Application.Object, partial)
 		if inShort != nil && field[:n].Equals(envPath) {
-			// spec.env precedes the variables of spec.deployment, so a variable that followed one of those has to join them.
+			// spec.env precedes the variables of spec.deployment, so a variable that followed one of those has to join
+			// them.
 			order := namesOf(p.valueIn(p.old, envPath))
 			earlier := order[:max(0, slices.Index(order, nameOf(p.valueIn(p.old, field))))]
 			return slices.ContainsFunc(namesOf(inPartial), func(name string) bool { return slices.Contains(earlier, name) })
@@ -204,7 +214,8 @@ func (p *Plan) isRestored(path fieldpath.Path) bool {
 	return len(path) > len(p.main) && managedfields.IsWithin(path, p.main) && slices.Contains(restoredFields, lastName(path[:len(p.main)+1]))
 }
 
-// compareRest lists the differences between the pod templates outside restoredFields. A list item that one side lacks is one difference.
+// compareRest lists the differences between the pod templates outside restoredFields. A list item that one side lacks
+// is one difference.
 func (p *Plan) compareRest() error {
 	all := fieldpath.NewSet()
 	for _, deployment := range []*unstructured.Unstructured{p.live, p.old} {

@@ -38,7 +38,8 @@ func inPartial(fields string) string {
 	return "deployment: {spec: {template: {spec: {containers: [{name: app, " + fields + "}]}}}}"
 }
 
-// stateOf returns an Application whose Deployment has the applied spec, and the container fields that the manager "other" applied.
+// stateOf returns the state of an Application with the given spec. The operator has applied the spec applied to its
+// Deployment, and the manager "other" has applied the container fields foreign.
 func stateOf(t *testing.T, spec, applied, foreign string) (*state.State, *children.Child) {
 	t.Helper()
 	application := func(spec string) *unstructured.Unstructured {

@@ -21,7 +21,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// requiredConditions must all be True for the current generation. An absent condition other than Ready does not apply to the Application.
+// requiredConditions must all be True for the current generation. An absent condition other than Ready does not apply
+// to the Application.
 var requiredConditions = []string{v1alpha1.ConditionReady, v1alpha1.ConditionReachable}
 
 // Release identifies the awaited rollout.
@@ -42,25 +43,27 @@ type observation struct {
 	deployment *appsv1.Deployment
 	// imageOwners names the managers that own the Deployment's image with another value than the spec's.
 	imageOwners string
-	// statusOutdated is set if the status reports an obstacle that is gone. Taking a field, for instance, creates no new generation.
+	// statusOutdated is set if the status reports an obstacle that is gone. Taking a field, for instance, creates no
+	// new generation.
 	statusOutdated bool
 }
 
-// Outcome says whether a release has ended, and how.
+// Outcome says whether a release is pending, has succeeded or has failed.
 type Outcome int
 
-// The outcomes.
+// The outcomes of a release.
 const (
 	Pending Outcome = iota
 	Succeeded
 	Failed
 )
 
-// Verdict is the state of a release. The message is not escaped yet.
+// Verdict is the state of a release. Its Message must be escaped before it is printed.
 type Verdict struct {
 	Outcome Outcome
 	Message string
-	// Next has the kubectl arguments of the next step after a failure. Without them, that step is the status command.
+	// Next holds the kubectl arguments of the command to suggest after a failure. If it is empty, the status command is
+	// suggested.
 	Next []string
 }
 
@@ -68,7 +71,8 @@ func fail(message string, next ...string) Verdict {
 	return Verdict{Outcome: Failed, Message: message, Next: next}
 }
 
-// Judge decides whether a release has succeeded, has failed, or is still in progress. The state is nil if the Application no longer exists.
+// Judge decides whether a release has succeeded, has failed, or is still in progress. The state is nil if the
+// Application no longer exists.
 func Judge(r Release, s *state.State) Verdict {
 	if s == nil {
 		return judge(r, observation{})
@@ -99,7 +103,8 @@ func judge(r Release, o observation) Verdict {
 	for _, conditionType := range requiredConditions {
 		c := meta.FindStatusCondition(app.Status.Conditions, conditionType)
 		switch {
-		case c == nil, conditionType == v1alpha1.ConditionReachable && r.AllowUnreachable, c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
+		case c == nil, conditionType == v1alpha1.ConditionReachable && r.AllowUnreachable,
+			c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation:
 		case c.Reason == v1alpha1.ReasonProgressDeadlineExceeded:
 			return Verdict{Message: "ignoring a progress deadline that expired before this generation" + counts(o.deployment)}
 		default:
@@ -110,9 +115,11 @@ func judge(r Release, o observation) Verdict {
 	case o.deployment != nil && !isComplete(o.deployment): // the status lags behind the Deployment
 		return Verdict{Message: "waiting for the rollout of Deployment " + app.Name + counts(o.deployment)}
 	case o.imageOwners != "":
-		return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out, except for its image, which is yielded to %s", app.Generation, o.imageOwners)}
+		return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out, except for its image, which is yielded to %s",
+			app.Generation, o.imageOwners)}
 	}
-	return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out with image %s%s", app.Generation, r.Image, counts(o.deployment))}
+	return Verdict{Outcome: Succeeded, Message: fmt.Sprintf("generation %d has rolled out with image %s%s",
+		app.Generation, r.Image, counts(o.deployment))}
 }
 
 // obstacle returns a failure if the current generation cannot roll out without an action of a user.
@@ -151,8 +158,9 @@ func currentCondition(app *v1alpha1.Application, conditionType string) *metav1.C
 	return nil
 }
 
-// deadlinePredatesGeneration reports whether the progress deadline had expired when the current generation was written or applied. The
-// Deployment controller keeps that condition until it sees progress. A generation has no timestamp, so managedFields supply one.
+// deadlinePredatesGeneration reports whether the progress deadline had expired when the current generation was written
+// or applied. The Deployment controller keeps that condition until it sees progress. A generation has no timestamp, so
+// managedFields supply one.
 func deadlinePredatesGeneration(o observation) bool {
 	entries := managedfields.Recorded(o.app).Filter(func(e managedfields.Entry) bool {
 		return managedfields.Holds(e.Fields, fieldpath.MakePathOrDie("spec"))
@@ -175,13 +183,15 @@ func isComplete(d *appsv1.Deployment) bool {
 		d.Status.Replicas <= d.Status.UpdatedReplicas && d.Status.AvailableReplicas >= d.Status.UpdatedReplicas
 }
 
-// isHeldByPause reports whether a paused Deployment has pods to replace, or none of its template. A pause does not prevent scaling.
+// isHeldByPause reports whether a pause blocks a Deployment's rollout: old pods remain, or no pod has the current
+// template. A pause does not prevent scaling.
 func isHeldByPause(d *appsv1.Deployment) bool {
 	return d.Spec.Paused && d.Status.ObservedGeneration >= d.Generation && ptr.Deref(d.Spec.Replicas, 1) > 0 &&
 		(d.Status.Replicas > d.Status.UpdatedReplicas || d.Status.UpdatedReplicas == 0)
 }
 
-// resume returns the command that ends the pause of a Deployment. The operator would restore a pause that spec.deployment sets.
+// resume returns the kubectl arguments that unpause a Deployment. If spec.deployment sets the pause, they edit the
+// Application, because the operator would pause the Deployment again.
 func resume(o observation) []string {
 	if managedfields.Recorded(o.deployment).Fields(managedfields.Applier(v1alpha1.FieldManager)).Has(fieldpath.MakePathOrDie("spec", "paused")) {
 		return []string{"patch", spec.Reference(o.app.Name), "--type=json", `--patch=[{"op":"remove","path":"/spec/deployment/spec/paused"}]`}

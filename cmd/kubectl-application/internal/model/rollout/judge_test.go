@@ -23,7 +23,9 @@ func entry(manager, fields string, at time.Time) []metav1.ManagedFieldsEntry {
 }
 
 func setCondition(o *observation, conditionType string, status metav1.ConditionStatus, reason string) {
-	meta.SetStatusCondition(&o.app.Status.Conditions, metav1.Condition{Type: conditionType, Status: status, Reason: reason, Message: "the cause", ObservedGeneration: 2})
+	meta.SetStatusCondition(&o.app.Status.Conditions, metav1.Condition{
+		Type: conditionType, Status: status, Reason: reason, Message: "the cause", ObservedGeneration: 2,
+	})
 }
 
 func rolledOut() observation {

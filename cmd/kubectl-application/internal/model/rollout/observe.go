@@ -20,7 +20,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// observe checks the status against the live children. The status alone counts for a child that cannot be read or planned.
+// observe compares the Application's status with the live children. For a child that cannot be read or planned, it
+// trusts the status.
 func observe(s *state.State) observation {
 	o := observation{app: s.App, deployment: s.Deployment}
 	conflicts := map[string][]ownership.Conflict{}
@@ -81,7 +82,7 @@ func PodFailures(s *state.State) (failures []PodFailure) {
 	for i := range s.Pods {
 		pod := &s.Pods[i]
 		isCurrent := current != nil && metav1.IsControlledBy(pod, current)
-		if len(s.ReplicaSets) == 0 { // the user may not list them
+		if len(s.ReplicaSets) == 0 { // the user may lack the permission to list ReplicaSets
 			isCurrent = imageOf(&pod.Spec, s.App) == imageOf(&s.Deployment.Spec.Template.Spec, s.App)
 		}
 		reason, detail := failureOf(pod)
@@ -93,7 +94,7 @@ func PodFailures(s *state.State) (failures []PodFailure) {
 	return failures
 }
 
-// failureOf words the state of a pod that is failing. It returns nothing for another pod.
+// failureOf returns the reason and the detail of a pod's failure. Both are empty if the pod is not failing.
 func failureOf(pod *corev1.Pod) (reason, detail string) {
 	f := state.OfPod(pod)
 	switch {

@@ -1,2 +1,3 @@
-// Package spec changes the spec of an Application so that it agrees with what others have made of its children.
+// Package spec edits the spec of an Application so that it agrees with the changes that other managers have made to its
+// children.
 package spec

@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Reference names an Application for kubectl. The full name of the resource always means ours: other kinds called
-// Application may exist beside it.
+// Reference returns an Application as RESOURCE.GROUP/NAME for kubectl commands. The group is needed because other
+// projects also define a kind Application.
 func Reference(name string) string {
 	return kube.ApplicationResource.String() + "/" + name
 }
@@ -27,13 +27,14 @@ type Edit struct {
 	Steps  []Step
 }
 
-// Step is a change of one field. Before and After are nil where it is not there.
+// Step is a change of one field. Before is nil if the step adds the field, and After is nil if it removes the field.
 type Step struct {
 	Path          fieldpath.Path
 	Before, After any
 }
 
-// set returns the edit that gives a field of the spec a value. It fails if the field cannot have the value, or if its parent is missing.
+// set returns the edit that gives a field of the spec a value. It fails if the field cannot have the value, or if its
+// parent is missing.
 func set(application *unstructured.Unstructured, field desired.Source, value any) (*Edit, error) {
 	if err := checkValue(field, value); err != nil {
 		return nil, err
@@ -41,7 +42,7 @@ func set(application *unstructured.Unstructured, field desired.Source, value any
 	return edit(application, Step{Path: field.Path, After: value})
 }
 
-// add is set for a field that a partial object lacks, perhaps with its parents.
+// add is like set, but creates the field and its missing parents in a partial object.
 func add(application *unstructured.Unstructured, field desired.Source, value any) (*Edit, error) {
 	if err := checkValue(field, value); err != nil {
 		return nil, err
@@ -69,7 +70,8 @@ func drop(application *unstructured.Unstructured, field desired.Source) (*Edit, 
 	return edit(application, Step{Path: field.Path})
 }
 
-// edit takes steps in a copy of the Application. Each must change an existing list item, or a field of an existing object.
+// edit applies steps to a copy of the Application. Each step must change an existing list item, or a field of an
+// existing object.
 func edit(application *unstructured.Unstructured, steps ...Step) (*Edit, error) {
 	e := &Edit{Edited: application.DeepCopy()}
 	for _, step := range steps {

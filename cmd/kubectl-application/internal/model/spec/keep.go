@@ -17,33 +17,35 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// How is what the Application is to want of fields that others own.
+// How holds the options of Keep.
 type How struct {
-	// Unset: nothing, so that the fields are left to their owners. Else it is to want the live values.
+	// Unset removes the fields from the spec, which leaves them to their owners. By default the spec gets the live
+	// values.
 	Unset bool
-	// DryRunEdit returns what the API server would make of an edited Application. It may be nil.
+	// DryRunEdit, if not nil, returns the Application that the API server would store for an edit, or an error if the
+	// edit is invalid.
 	DryRunEdit func(*unstructured.Unstructured) (*unstructured.Unstructured, error)
-	// DryRunApply is that of the children.
+	// DryRunApply, if not nil, sends the dry runs of the children's applies. See children.Child.DryRunApply.
 	DryRunApply func(*unstructured.Unstructured) error
 }
 
-// Kept is an Application whose spec agrees with its children.
+// Kept is the result of Keep: the edit of the spec, and the conflicts that remain.
 type Kept struct {
 	Edit
-	// Left are the contested fields that no change of the spec settles.
+	// Left lists the conflicting fields that no edit of the spec can resolve.
 	Left []Left
 
 	checks int
 }
 
-// Left is a contested field.
+// Left identifies a conflicting field that Keep could not resolve.
 type Left struct {
 	Object appobject.ID
 	Field  string
 }
 
-// Keep returns the change of the spec by which the selected fields stay as they are. Each step counts only if the operator's own
-// code finds the conflict gone after it.
+// Keep returns the edit of the spec that ends the selected conflicts and preserves their live values. It accepts a step
+// only if the operator's own planning code confirms that the step ends the conflict.
 func Keep(application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, how How) (*Kept, error) {
 	k := &Kept{Edit: Edit{Edited: application}}
 	for _, child := range all {
@@ -56,8 +58,8 @@ func Keep(application *unstructured.Unstructured, all []*children.Child, selecti
 	return k, nil
 }
 
-// maxChecks bounds how often an Application is looked for in which a conflict is gone: each time a child is planned anew, and the API
-// server may be asked. What is contested then is left.
+// maxChecks limits how many candidate edits Keep checks, because each check plans a child again and may send dry runs.
+// Conflicts that remain at the limit are reported in Kept.Left.
 const maxChecks = 100
 
 func (k *Kept) keep(child *children.Child, selection *children.Selection, how How) error {
@@ -79,7 +81,7 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, how Ho
 		for _, field := range conflicting {
 			seen = append(seen, field.Field)
 			if resolved = k.resolveOne(child, field, how); resolved {
-				break // and with it others may be
+				break // plan again, because the edit may have ended other conflicts too
 			}
 			k.Left = append(k.Left, Left{child.Object, field.Field})
 		}
@@ -89,8 +91,9 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, how Ho
 	}
 }
 
-// resolveBatch settles fields by one edit, the first that comes into question for each of them, since that takes no longer than one of a
-// single field. Where it does not settle all, halves are tried. It reports whether anything was settled.
+// resolveBatch tries to end several conflicts with one edit, made of the best candidate for each field, because
+// checking it costs no more than checking one field. If that fails, it tries each half. It reports whether any conflict
+// was ended.
 func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, how How) bool {
 	if len(fields) < 2 {
 		return false
@@ -115,7 +118,7 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 	return k.resolveBatch(child, fields[half:], how) || first
 }
 
-// resolveOne takes the first edit that ends the conflict about a field, if there is one.
+// resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
 func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, how How) bool {
 	for edit := range (&conflict{application: k.Edited, child: child, field: field}).candidates(how) {
 		if k.endsConflicts(child, edit, how, field.Field) {
@@ -126,8 +129,8 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 	return false
 }
 
-// endsConflicts reports whether an edit settles fields, also as the API server would store it: an older CustomResourceDefinition, or a policy,
-// may drop the change.
+// endsConflicts reports whether an edit ends the conflicts on the fields. It also checks the Application that the API
+// server would store, because an older CustomResourceDefinition or a policy may drop the change.
 func (k *Kept) endsConflicts(child *children.Child, edit *Edit, how How, fields ...string) bool {
 	if k.checks++; k.checks > maxChecks {
 		return false
@@ -142,7 +145,7 @@ func (k *Kept) endsConflicts(child *children.Child, edit *Edit, how How, fields 
 	return err == nil && isResolved(child, stored, fields)
 }
 
-// isResolved reports whether fields are not contested, and the child still wanted, under an edited Application.
+// isResolved reports whether, under an edited Application, the child is still desired and none of the fields conflicts.
 func isResolved(child *children.Child, edited *unstructured.Unstructured, fields []string) bool {
 	child, err := child.After(edited)
 	if err != nil || child.Intent == nil {
@@ -156,8 +159,8 @@ func (k *Kept) add(edit *Edit) {
 	k.Edited, k.Steps = edit.Edited, append(k.Steps, edit.Steps...)
 }
 
-// unsetShared makes the Application want nothing in those of the named fields that are not contested either. It refuses to if a live
-// value would go with that.
+// unsetShared implements How.Unset for named fields that do not conflict: it removes them from the spec too. It fails
+// if that would remove or reset a live value.
 func (k *Kept) unsetShared(child *children.Child, selection *children.Selection, how How) error {
 	if !how.Unset || child.Intent == nil {
 		return nil
@@ -184,10 +187,10 @@ func (k *Kept) unsetShared(child *children.Child, selection *children.Selection,
 	return nil
 }
 
-// lostBetween returns the fields that the Application wants no longer after an edit, and that nobody but the operator owns. The number
-// of replicas is never lost: the operator hands it over.
+// lostBetween returns the fields that an edit removes from the intent, and that only the operator owns. It omits the
+// replica count, which the operator hands over.
 func lostBetween(before, after *children.Child) (lost []fieldpath.Path) {
-	// The operator is whoever has its name: it takes over the entries of its former self.
+	// Match by name only, because the operator migrates its older Update entries into its Apply entry.
 	isOperator := func(e managedfields.Entry) bool { return e.Name == v1alpha1.FieldManager }
 	managed := managedfields.Recorded(before.Live)
 	others := managed.Filter(func(e managedfields.Entry) bool { return !isOperator(e) }).AllFields()
@@ -200,7 +203,8 @@ func lostBetween(before, after *children.Child) (lost []fieldpath.Path) {
 	return lost
 }
 
-// Unset returns the edit by which the Application wants a field no longer, but still the child, or nil if there is none.
+// Unset returns the edit that removes a child's field from the spec. It returns nil if no edit does that without
+// removing the whole child.
 func Unset(application *unstructured.Unstructured, child *children.Child, path fieldpath.Path) *Edit {
 	source, exists := child.Source(path)
 	if !exists || !source.Held || !source.Copied || !child.Intent.Fields().Has(path) {
@@ -217,12 +221,13 @@ func Unset(application *unstructured.Unstructured, child *children.Child, path f
 	return edit
 }
 
-// conflict is a contested field, for which the spec is to change.
+// conflict generates the candidate edits of the spec for one conflicting field.
 type conflict struct {
 	application *unstructured.Unstructured
 	child       *children.Child
 	field       ownership.FieldConflict
-	// path is that of the field. against is the wanted field that it excludes, or nil if it is wanted itself, with another value.
+	// path is the conflicting field. against is the desired field that path excludes, or nil if path itself is desired
+	// with another value.
 	path, against fieldpath.Path
 }
 
@@ -234,7 +239,7 @@ func (c *conflict) candidates(how How) iter.Seq[*Edit] {
 		if how.Unset {
 			all = all[1:]
 		} else if c.field.Conflicts[0].Owner() == managedfields.Autoscaler {
-			slices.Reverse(all) // it will change the count again
+			slices.Reverse(all) // prefer unsetting, because the autoscaler will change the count again
 		}
 		for _, edits := range all {
 			for _, edit := range edits() {
@@ -246,7 +251,8 @@ func (c *conflict) candidates(how How) iter.Seq[*Edit] {
 	}
 }
 
-// affectedPaths are the fields of the child that the spec may have to change for: what excludes a wanted field need not be wanted.
+// affectedPaths returns the child's fields whose source in the spec may have to change: the conflicting field, and the
+// desired field that it excludes, if any.
 func (c *conflict) affectedPaths() []fieldpath.Path {
 	if c.against == nil || children.Within(c.path, c.against) {
 		return []fieldpath.Path{c.path}
@@ -254,7 +260,8 @@ func (c *conflict) affectedPaths() []fieldpath.Path {
 	return []fieldpath.Path{c.path, c.against}
 }
 
-// sources returns the fields of the spec that the places are copies of, each with the live value.
+// each calls do for each field of the spec that an affected path is copied from, with the path's live value. It returns
+// the edits that succeed.
 func (c *conflict) each(do func(source desired.Source, live any) (*Edit, error)) []*Edit {
 	var edits []*Edit
 	for _, path := range c.affectedPaths() {
@@ -289,7 +296,8 @@ func (c *conflict) copyLiveValue() []*Edit {
 	return edits
 }
 
-// exchange returns the edit by which the spec wants what excludes a wanted field instead of that, or nil.
+// exchange returns the edit that replaces a desired field with the live field that excludes it, such as one probe
+// handler with another. It returns nil if there is no such edit.
 func (c *conflict) exchange() *Edit {
 	if c.against == nil {
 		return nil
@@ -305,7 +313,7 @@ func (c *conflict) exchange() *Edit {
 		if !source.Copied || live == nil || ownership.ValueAt(c.child.Live.Object, c.against) != nil {
 			return nil
 		}
-		// First the new one: what is left empty goes.
+		// Add the new field first, because a removal also prunes the parents that become empty.
 		steps = []Step{{Path: append(source.Path[:len(source.Path)-1].Copy(), excluding[last]), After: live}, {Path: source.Path}}
 	}
 	edit, err := edit(c.application, steps...)
@@ -315,8 +323,8 @@ func (c *conflict) exchange() *Edit {
 	return edit
 }
 
-// ExcludingSubtree returns what has to go for a field to go that excludes another: with the last field of a probe's handler, the
-// handler.
+// ExcludingSubtree returns the subtree that must be removed because the field at path excludes the desired field
+// against. For a field of a probe's handler, that is the whole handler.
 func ExcludingSubtree(path, against fieldpath.Path) fieldpath.Path {
 	common := 0
 	for common < len(path) && common < len(against) && path[common].Equals(against[common]) {

@@ -13,7 +13,7 @@ var (
 	servicePortField = fieldpath.MakePathOrDie("spec", "servicePort")
 )
 
-// rekeyItem returns the steps that make the list item of a port that of another.
+// rekeyItem returns the steps that give a port in the spec the key of the live list item.
 func (c *conflict) rekeyItem(source desired.Source, item fieldpath.PathElement) []Step {
 	var steps []Step
 	if item.Key == nil {
@@ -22,7 +22,7 @@ func (c *conflict) rekeyItem(source desired.Source, item fieldpath.PathElement) 
 	if !source.Copied {
 		return c.changePortNumber(item)
 	}
-	// By its place: by its keys it cannot be found once one of them has changed.
+	// Address the item by index, because its key no longer finds it once one key field has changed.
 	place := source.Path
 	list, _ := ownership.ValueAt(c.application.Object, place[:len(place)-1]).([]any)
 	index := ownership.IndexOf(list, place[len(place)-1])
@@ -36,8 +36,8 @@ func (c *conflict) rekeyItem(source desired.Source, item fieldpath.PathElement) 
 	return steps
 }
 
-// changePortNumber returns the steps by which the contested child has another number for the port of the spec. The other child keeps its
-// own, since traffic goes through both.
+// changePortNumber returns the steps that copy the conflicting child's live port number into the spec. The other child
+// keeps its own number, because traffic passes through both.
 func (c *conflict) changePortNumber(item fieldpath.PathElement) []Step {
 	var number any
 	for _, key := range *item.Key {
@@ -50,7 +50,7 @@ func (c *conflict) changePortNumber(item fieldpath.PathElement) []Step {
 	case c.child.Object == appobject.Service:
 		return []Step{{Path: servicePortField, After: number}}
 	case isExposed && app.PortName() == "":
-		return nil // the Service leads to the number, and would lead elsewhere
+		return nil // the Service targets the port by number, so its target would change too
 	case isExposed && app.Spec.ServicePort == nil:
 		return []Step{{Path: servicePortField, After: int64(*app.Spec.Port)}, {Path: portField, After: number}}
 	}

@@ -12,7 +12,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// TestKeptPortNumberDoesNotChangeOtherChild: a port that somebody has changed in one child is kept there, and the other child still has its own.
+// When another manager changes the port number of one child, the spec gets that number, and the other child keeps its
+// own.
 func TestKeptPortNumberDoesNotChangeOtherChild(t *testing.T) {
 	for name, c := range map[string]struct {
 		object appobject.ID

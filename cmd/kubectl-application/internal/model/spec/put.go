@@ -9,8 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Put sets the field or list item at a path, or removes it if the value is nil. It creates missing objects and keyed list items on the
-// path. It removes the objects and lists that become empty, because in a partial object they would be owned values.
+// Put sets the field or list item at a path, or removes it if the value is nil. It creates missing objects and keyed
+// list items on the path. It removes the objects and lists that become empty, because in a partial object they would be
+// owned values.
 func Put(application *unstructured.Unstructured, path fieldpath.Path, value any) {
 	put(application.Object, path, value)
 }

@@ -74,7 +74,7 @@ func TestEdits(t *testing.T) {
 		object appobject.ID
 		path   string
 		value  any
-		// required: the spec cannot do without it.
+		// required is set if the field cannot be removed from the spec, and impossible if it cannot be set.
 		required, impossible bool
 	}{
 		{path: ".spec.replicas", value: int64(5)},
@@ -130,7 +130,7 @@ func TestEdits(t *testing.T) {
 	}
 }
 
-// TestDropRemovesEmptyParents: an empty map in a partial object would be a value of its own.
+// An empty map that remained in a partial object would be applied as a value.
 func TestDropRemovesEmptyParents(t *testing.T) {
 	dropped, err := drop(application(t), source(t, appobject.Service, ".spec.sessionAffinity"))
 	if err != nil {
@@ -141,7 +141,7 @@ func TestDropRemovesEmptyParents(t *testing.T) {
 	}
 }
 
-// desiredValue returns what the operator wants of a field of a child.
+// desiredValue returns the operator's desired value for a field of a child.
 func desiredValue(t *testing.T, application *unstructured.Unstructured, object appobject.ID, path string) any {
 	t.Helper()
 	app, err := kube.AsApplication(application)

@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-// ReadDetails reads everything that the view of a single Application shows. It keeps the parts that can be read, and reports an error only
-// for pods and Events.
+// ReadDetails reads everything that the view of a single Application shows. It keeps the parts that can be read, and
+// reports an error only for pods and Events.
 func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	err := errors.Join(s.ReadPods(ctx, c), s.ReadEvents(ctx, c))
 	s.readAutoscaler(ctx, c)
@@ -29,8 +29,8 @@ func (s *State) ReadDetails(ctx context.Context, c *kube.Client) error {
 	return err
 }
 
-// readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only managedFields reveal one,
-// after it has scaled.
+// readAutoscaler looks for a HorizontalPodAutoscaler of the Deployment. Without the right to list them, only
+// managedFields reveal one, after it has scaled.
 func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
 	_ = c.Each(ctx, kube.AutoscalerKind, func(autoscaler *unstructured.Unstructured) error {
 		target, _, _ := unstructured.NestedStringMap(autoscaler.Object, "spec", "scaleTargetRef")
@@ -41,7 +41,8 @@ func (s *State) readAutoscaler(ctx context.Context, c *kube.Client) {
 	}, client.InNamespace(c.Namespace))
 }
 
-// readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for example.
+// readPodEvents reads the warnings of the first pod that is still being created. Only they name a missing volume, for
+// example.
 func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
 	for i := range s.Pods {
 		pod := &s.Pods[i]
@@ -49,7 +50,8 @@ func (s *State) readPodEvents(ctx context.Context, c *kube.Client) {
 			continue
 		}
 		events := &corev1.EventList{}
-		_ = c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name}) // ReadEvents reports a missing right
+		// The error is ignored, because ReadEvents reports a missing permission.
+		_ = c.List(ctx, events, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": pod.Name})
 		var last *corev1.Event
 		for n := range events.Items {
 			e := &events.Items[n]
@@ -72,7 +74,8 @@ type Endpoints struct {
 
 func (e *Endpoints) String() string { return fmt.Sprintf("%d/%d endpoints ready", e.Ready, e.Total) }
 
-// ReadEndpoints counts the endpoints of the Applications' Services in one request. The counts stay nil if EndpointSlices cannot be listed.
+// ReadEndpoints counts the endpoints of the Applications' Services in one request. The counts stay nil if
+// EndpointSlices cannot be listed.
 func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 	byService := map[client.ObjectKey]*State{}
 	for _, s := range all {
@@ -113,7 +116,8 @@ func ReadEndpoints(ctx context.Context, c *kube.Client, all ...*State) {
 	}
 }
 
-// carriesTraffic is false for the pods that lack all target ports, and for the second IP family, which lists each pod again.
+// carriesTraffic reports whether the endpoints of a slice should be counted. It is false for a slice of pods that lack
+// all target ports, and for the second IP family, which lists each pod again.
 func carriesTraffic(slice *discoveryv1.EndpointSlice, service *corev1.Service) bool {
 	families := service.Spec.IPFamilies
 	return (len(slice.Ports) > 0 || len(service.Spec.Ports) == 0) && (len(families) == 0 || string(slice.AddressType) == string(families[0]))
@@ -131,7 +135,8 @@ func (s *State) ReadEvents(ctx context.Context, c *kube.Client) (err error) {
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		found := &corev1.EventList{}
 		err = cmp.Or(err, c.List(ctx, found, client.InNamespace(c.Namespace), client.MatchingFields{"involvedObject.name": name}))
-		s.Events = append(s.Events, slices.DeleteFunc(found.Items, func(event corev1.Event) bool { return !slices.Contains(ours, event.InvolvedObject.UID) })...)
+		s.Events = append(s.Events,
+			slices.DeleteFunc(found.Items, func(event corev1.Event) bool { return !slices.Contains(ours, event.InvolvedObject.UID) })...)
 	}
 	return err
 }

@@ -41,7 +41,7 @@ func OfDeployment(deployment *appsv1.Deployment) string {
 	switch {
 	case deployment.DeletionTimestamp != nil:
 		return Terminating
-	case deployment.Spec.Paused && !replaced: // its old failures stay until it is resumed
+	case deployment.Spec.Paused && !replaced: // checked first, because an old failure stays in the conditions while it is paused
 		return Paused
 	case status(appsv1.DeploymentProgressing) == corev1.ConditionFalse:
 		return Stuck
@@ -66,7 +66,8 @@ func Reachable(app *v1alpha1.Application) *metav1.Condition {
 	return nil
 }
 
-// OfSynced returns the reason of the condition Synced, and says if it is missing or outdated.
+// OfSynced returns the reason of the condition Synced for display. The text also says if the condition is missing or
+// outdated.
 func OfSynced(app *v1alpha1.Application) string {
 	synced := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	switch {
@@ -80,7 +81,8 @@ func OfSynced(app *v1alpha1.Application) string {
 	return synced.Reason
 }
 
-// HasRouteReason reports whether the condition Reachable, which may be nil, has a reason of the route.
+// HasRouteReason reports whether the reason of the condition Reachable, which may be nil, concerns the HTTPRoute.
 func HasRouteReason(reachable *metav1.Condition) bool {
-	return reachable != nil && slices.Contains([]string{v1alpha1.ReasonRouteMissing, v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected}, reachable.Reason)
+	return reachable != nil &&
+		slices.Contains([]string{v1alpha1.ReasonRouteMissing, v1alpha1.ReasonRoutePending, v1alpha1.ReasonRouteRejected}, reachable.Reason)
 }

@@ -10,8 +10,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-// Kinds collects the kinds that a live report has to watch. The zero value has Applications and their mandatory children. A kind is watched
-// only if it is shown: in a busy cluster some pod always changes, and a user may lack the rights to an optional kind.
+// Kinds collects the kinds that a continuously updated report must watch. The zero value has Applications and their
+// mandatory children. Other kinds are watched only if they are shown, because pods change constantly in a busy cluster,
+// and a user may lack the permissions for an optional kind.
 type Kinds struct {
 	// Details adds pods, Events and EndpointSlices.
 	Details bool
@@ -28,7 +29,7 @@ func (k *Kinds) Add(states ...*State) {
 	}
 }
 
-// List returns the kinds so far.
+// List returns the kinds that have been collected so far.
 func (k *Kinds) List() []schema.GroupVersionKind {
 	kinds := []schema.GroupVersionKind{appobject.Application.GroupVersionKind()}
 	for _, child := range appobject.Children {

@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/children"
 )
 
-// Find reads the named Applications, each once and sorted by name. Without names, it lists the scope. It stops at the first Application
-// that cannot be read.
+// Find reads the named Applications, each once and sorted by name. Without names, it lists the scope. It stops at the
+// first Application that cannot be read.
 func Find(ctx context.Context, c *kube.Client, names []string, scope kube.Scope) ([]*State, error) {
 	if len(names) == 0 {
 		return List(ctx, c, scope)
@@ -51,16 +51,19 @@ func Read(ctx context.Context, c *kube.Client, name string) (*State, error) {
 	return Load(ctx, c, application)
 }
 
-// Load reads the children of an Application, which need not exist in the cluster, in the client's namespace. A child that cannot be read
-// and an invalid spec are not errors: see State.Err and State.Invalid.
+// Load reads the children of an Application, which need not exist in the cluster, in the client's namespace. A child
+// that cannot be read and an invalid spec are not errors: see State.Err and State.Invalid.
 func Load(ctx context.Context, c *kube.Client, application *unstructured.Unstructured) (*State, error) {
 	return Of(application, func(object appobject.ID) (*unstructured.Unstructured, error) {
 		return readLive(ctx, c, application, object)
 	})
 }
 
-// ReadChild reads one child again, for a caller that retries. App is the typed form of application. The child may be neither wanted nor there.
-func ReadChild(ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID) (*children.Child, error) {
+// ReadChild reads one child again, for a caller that retries. App is the typed form of application. The result may have
+// neither an intent nor a live object.
+func ReadChild(
+	ctx context.Context, c *kube.Client, app *v1alpha1.Application, application *unstructured.Unstructured, object appobject.ID,
+) (*children.Child, error) {
 	live, err := readLive(ctx, c, application, object)
 	if err != nil && !isDispensable(err, app, object) {
 		return nil, err
@@ -77,14 +80,15 @@ func readLive(ctx context.Context, c *kube.Client, application *unstructured.Uns
 	return live, err
 }
 
-// isDispensable reports whether a failed read can be ignored: the spec wants no such child, and the user may not read the kind.
+// isDispensable reports whether a failed read can be ignored: the spec does not ask for the child, and the user may not
+// read its kind.
 func isDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
 	intent, invalid := children.Wanted(app, object)
 	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 
-// List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for each kind. They are
-// sorted by namespace and name.
+// List reads all Applications of the client's namespace, or of the scope, with their children, in one paged list for
+// each kind. They are sorted by namespace and name.
 func List(ctx context.Context, c *kube.Client, scope kube.Scope) ([]*State, error) {
 	if scope.AllNamespaces {
 		c = c.In("")
@@ -140,7 +144,8 @@ func listObjects(
 	return found, err
 }
 
-// errNotGiven marks a desired child that is not among the objects of FromObjects. It may exist in the cluster all the same.
+// errNotGiven marks a desired child that is missing from the objects passed to FromObjects. The child may still exist
+// in the cluster.
 var errNotGiven = errors.New("no file has it")
 
 // FromObjects finds the children of an Application among objects from files, and needs no cluster.

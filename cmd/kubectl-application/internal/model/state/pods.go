@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// ReadPods reads the ReplicaSets and Pods of the Deployment. What could be read is kept, whatever went wrong with the rest.
+// ReadPods reads the ReplicaSets and pods of the Deployment. If one of the two lists fails, it still stores the other.
 func (s *State) ReadPods(ctx context.Context, c *kube.Client) error {
 	if s.Deployment == nil {
 		return nil
@@ -27,7 +27,8 @@ func (s *State) ReadPods(ctx context.Context, c *kube.Client) error {
 	return readPods(ctx, c, []*State{s}, client.MatchingLabelsSelector{Selector: selector})
 }
 
-// ReadAllPods is ReadPods for many Applications in the client's namespace, or in all, by one request for each kind.
+// ReadAllPods is like ReadPods for many Applications, with one paged list for each kind. It reads the client's
+// namespace, or all namespaces if that is empty.
 func ReadAllPods(ctx context.Context, c *kube.Client, all []*State) error {
 	if !slices.ContainsFunc(all, func(s *State) bool { return s.Deployment != nil }) {
 		return nil
@@ -72,13 +73,13 @@ func readPods(ctx context.Context, c *kube.Client, all []*State, options ...clie
 			s.Pods = append(s.Pods, podsOf[s.ReplicaSets[i].UID]...)
 		}
 		if err != nil && isSelected {
-			s.Pods = pods.Items // nobody knows whose they are: these have the labels
+			s.Pods = pods.Items // the owners are unknown without ReplicaSets, so rely on the selector
 		}
 	}
 	return errors.Join(err, podsErr)
 }
 
-// byController sorts objects by the uid of what controls them.
+// byController groups objects by the UID of their controller.
 func byController[T any, P interface {
 	*T
 	metav1.Object
@@ -92,7 +93,8 @@ func byController[T any, P interface {
 	return controlled
 }
 
-// ControlledBy returns those of the objects that the owner controls: others may have the same labels.
+// ControlledBy returns the objects that the owner controls. A label selector is not enough, because other objects may
+// have the same labels.
 func ControlledBy[T any, P interface {
 	*T
 	metav1.Object

@@ -18,7 +18,8 @@ const (
 	Failing
 )
 
-// SeverityOf rates an Application's phase, the reason of a condition, or a result of OfDeployment or OfSynced. An unknown one is Failing.
+// SeverityOf rates an Application's phase, the reason of a condition, or a result of OfDeployment or OfSynced. An
+// unknown one is Failing.
 func SeverityOf(reason string) Severity {
 	switch reason {
 	case Available, string(v1alpha1.PhaseRunning), v1alpha1.ReasonSynced, v1alpha1.ReasonReachable:

@@ -20,33 +20,35 @@ import (
 // State is one Application with its related objects.
 type State struct {
 	App *v1alpha1.Application
-	// Application is the same as the API server sent it.
+	// Application is App in unstructured form, as the API server returned it.
 	Application *unstructured.Unstructured
-	// Children are the objects that are wanted or there, in the order in which the operator applies them.
+	// Children lists the children that are desired or exist, in the order in which the operator applies them.
 	Children []*children.Child
-	// Deployment and Service are those that are there.
+	// Deployment and Service are the typed live objects, or nil if they do not exist.
 	Deployment *appsv1.Deployment
 	Service    *corev1.Service
-	// Invalid says why the operator applies nothing of the spec. It is nil as a rule.
+	// Invalid is set if the spec is invalid, so that the operator applies none of it.
 	Invalid error
-	// HasUnknownFields: the spec has fields that this plugin does not know, so only the operator can tell whether they are applied.
+	// HasUnknownFields is set if the spec has fields that this plugin does not know. The plugin then cannot check
+	// whether the spec is applied.
 	HasUnknownFields bool
-	// Unreadable says of which objects it is not known whether they are there, and why.
+	// Unreadable holds the error for each child that could not be read, and so may or may not exist.
 	Unreadable map[appobject.ID]error
-	// ReplicaSets and Pods are those of the Deployment, once they are read.
+	// ReplicaSets and Pods belong to the Deployment. ReadPods and ReadAllPods set them.
 	ReplicaSets []appsv1.ReplicaSet
 	Pods        []corev1.Pod
-	// PodEvents has the last warning of a pod that is still being created, by its name, and Endpoints counts those of the Service. Both are
-	// nil until they are read.
+	// PodEvents maps the name of a pod that is still being created to its last warning. Endpoints counts the Service's
+	// endpoints. Both are nil until they are read.
 	PodEvents map[string]string
 	Endpoints *Endpoints
-	// Autoscaler is the name of a HorizontalPodAutoscaler that targets the Deployment, once that is read.
+	// Autoscaler names a HorizontalPodAutoscaler that targets the Deployment and is not a child. ReadDetails sets it.
 	Autoscaler string
-	// Events are those of the Application and its children, once they are read.
+	// Events concern the Application and its children. ReadEvents sets them.
 	Events []corev1.Event
 }
 
-// Of puts the state of an Application together. Live returns a child, or nil if there is none.
+// Of builds the state of an Application. The function live returns the live object of a child, or nil if it does not
+// exist.
 func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstructured.Unstructured, error)) (*State, error) {
 	app, err := kube.AsApplication(application)
 	if err != nil {
@@ -79,7 +81,7 @@ func Of(application *unstructured.Unstructured, live func(appobject.ID) (*unstru
 	return s, nil
 }
 
-// Child returns the child that is this object. It may be neither wanted nor there.
+// Child returns the child with the given ID. The result may have neither an intent nor a live object.
 func (s *State) Child(object appobject.ID) (*children.Child, error) {
 	for _, child := range s.Children {
 		if child.Object == object {
@@ -109,7 +111,7 @@ func (s *State) Controlled() []*children.Child {
 	})
 }
 
-// storeTyped keeps a child by its Go type as well.
+// storeTyped sets s.Deployment or s.Service from a live child. It ignores other kinds.
 func (s *State) storeTyped(live *unstructured.Unstructured) error {
 	switch {
 	case live == nil:
@@ -125,10 +127,10 @@ func (s *State) storeTyped(live *unstructured.Unstructured) error {
 	}
 }
 
-// Err says what could not be read, or nil if everything could.
+// Err returns the joined errors of the children that could not be read, or nil.
 func (s *State) Err() error { return Err(s) }
 
-// Err is State.Err for several Applications. What was asked about all of them at once is said once.
+// Err is like State.Err for several Applications. An error that they share, such as a failed list, appears once.
 func Err(all ...*State) error {
 	var failed error
 	for _, s := range all {

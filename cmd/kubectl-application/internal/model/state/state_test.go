@@ -17,10 +17,13 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/kube"
 )
 
-// TestReadAllPodsSendsOneRequestPerKind: however many Applications there are, a request for each kind is enough.
+// The number of requests does not depend on the number of Applications.
 func TestReadAllPodsSendsOneRequestPerKind(t *testing.T) {
 	owned := func(name string, owner types.UID) metav1.ObjectMeta {
-		return metav1.ObjectMeta{Name: name, Namespace: "shop", UID: types.UID(name), OwnerReferences: []metav1.OwnerReference{{UID: owner, Controller: new(true)}}}
+		return metav1.ObjectMeta{
+			Name: name, Namespace: "shop", UID: types.UID(name),
+			OwnerReferences: []metav1.OwnerReference{{UID: owner, Controller: new(true)}},
+		}
 	}
 	requests := 0
 	cluster := interceptor.NewClient(fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(
@@ -39,7 +42,8 @@ func TestReadAllPodsSendsOneRequestPerKind(t *testing.T) {
 	}
 }
 
-// TestReadPods: pods of others may have the labels that the Deployment selects, and are not its pods.
+// A pod that matches the Deployment's selector but has another controller is omitted, unless ReplicaSets cannot be
+// listed.
 func TestReadPods(t *testing.T) {
 	labels := map[string]string{"app": "web"}
 	meta := func(name string, owner types.UID) metav1.ObjectMeta {
@@ -50,7 +54,8 @@ func TestReadPods(t *testing.T) {
 	}
 	cluster := fake.NewClientBuilder().WithScheme(kube.Scheme()).WithObjects(
 		&appsv1.ReplicaSet{ObjectMeta: meta("web-1", "web")}, &appsv1.ReplicaSet{ObjectMeta: meta("other-1", "other")},
-		&corev1.Pod{ObjectMeta: meta("web-1-a", "web-1")}, &corev1.Pod{ObjectMeta: meta("other-1-a", "other-1")}, &corev1.Pod{ObjectMeta: meta("job-a", "job")},
+		&corev1.Pod{ObjectMeta: meta("web-1-a", "web-1")}, &corev1.Pod{ObjectMeta: meta("other-1-a", "other-1")},
+		&corev1.Pod{ObjectMeta: meta("job-a", "job")},
 	).Build()
 	forbidden := errors.New("forbidden")
 	restricted := interceptor.NewClient(cluster, interceptor.Funcs{
@@ -70,7 +75,9 @@ func TestReadPods(t *testing.T) {
 		"no permission to list ReplicaSets": {cluster: restricted, err: forbidden, want: []string{"job-a", "other-1-a", "web-1-a"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := &State{Deployment: &appsv1.Deployment{ObjectMeta: meta("web", "app"), Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}}}}
+			s := &State{Deployment: &appsv1.Deployment{
+				ObjectMeta: meta("web", "app"), Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}},
+			}}
 			if err := s.ReadPods(t.Context(), &kube.Client{WithWatch: c.cluster, Namespace: "shop"}); !errors.Is(err, c.err) {
 				t.Fatal(err)
 			}

@@ -12,10 +12,10 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// maxEvents is how many of the last Events are shown.
+// maxEvents limits how many of the most recent Events a report shows.
 const maxEvents = 5
 
-// Event is one of the Application or its children.
+// Event summarizes a Kubernetes Event about the Application or one of its children.
 type Event struct {
 	Last    metav1.Time `json:"last"`
 	Type    string      `json:"type"`
@@ -25,7 +25,7 @@ type Event struct {
 	Count   int32       `json:"count"`
 }
 
-// eventsOf returns the last Events, the latest first.
+// eventsOf returns the most recent Events, the latest first.
 func eventsOf(s *state.State) []Event {
 	found := make([]Event, 0, len(s.Events))
 	for i := range s.Events {

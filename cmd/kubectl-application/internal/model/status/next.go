@@ -18,14 +18,15 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/shell"
 )
 
-// Next is the most useful next step.
+// Next is the command that a report recommends to the user.
 type Next struct {
-	// Why continues "Next:".
+	// Why is the purpose of the command, as a phrase that is printed after "Next:".
 	Why     string `json:"why"`
 	Command string `json:"command"`
 }
 
-// next returns the one command to go on with, or nil if there is nothing to do. What comes first holds up the rest.
+// next returns the command to recommend, or nil if there is nothing to do. The cases are ordered so that a problem
+// precedes the problems that it can cause or block.
 func next(target shell.Target, s *state.State, r *Report) *Next {
 	name, application := s.App.Name, spec.Reference(s.App.Name)
 	do := func(why string, args ...string) *Next {
@@ -85,14 +86,15 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 
 func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Service }
 
-// isPausedBySpec reports whether it is the Application that pauses its Deployment: the operator would pause it again.
+// isPausedBySpec reports whether the Application's spec pauses the Deployment, in which case the operator would undo a
+// resume.
 func isPausedBySpec(s *state.State) bool {
 	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
 		return child.Object == appobject.Deployment && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
 	})
 }
 
-// skippedChild returns the first wanted child of which an object of the name is in the way, or nil.
+// skippedChild returns the first desired child whose live object the operator may not write to, or nil.
 func skippedChild(s *state.State) *children.Child {
 	for _, child := range s.Children {
 		if child.Intent != nil && child.Hindrance() != "" {
@@ -102,7 +104,8 @@ func skippedChild(s *state.State) *children.Child {
 	return nil
 }
 
-// nextForSkippedChild returns what helps where the operator leaves alone an object that has a child's name.
+// nextForSkippedChild returns the command that helps when the operator may not write to the object that has a child's
+// name.
 func nextForSkippedChild(child *children.Child, do func(string, ...string) *Next) *Next {
 	if child.Verdict(child.Live).Decision == adoption.Wait {
 		return do(fmt.Sprintf("wait until the old %s is gone", child.Reference()), "wait", "--for=delete", child.Reference())

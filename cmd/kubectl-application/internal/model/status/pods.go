@@ -9,18 +9,18 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Trouble is what keeps pods from running, with the first pod that has it.
+// Trouble is one reason why pods do not run, with the number of affected pods and the name of the first.
 type Trouble struct {
 	Reason  string `json:"reason"`
 	Message string `json:"message,omitempty"`
 	Count   int    `json:"count"`
 	Pod     string `json:"pod"`
-	// Container is the one that ran and ended: its log tells more.
+	// Container names the container that has terminated, if any. Its log has the details.
 	Container string `json:"container,omitempty"`
 }
 
-// podProblems groups the pods that do not run and will not by themselves, by the reason.
-// A pod that is still being created counts if it has a warning among the Events, which are keyed by pod name.
+// podProblems groups the pods that are failing by reason. A pod that is still being created counts as failing if it has
+// a warning in events, which is keyed by pod name.
 func podProblems(pods []corev1.Pod, events map[string]string) []Trouble {
 	var all []Trouble
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
@@ -42,12 +42,13 @@ func podProblems(pods []corev1.Pod, events map[string]string) []Trouble {
 	return all
 }
 
-// hasEnded reports whether a pod has, and so was replaced.
+// hasEnded reports whether a pod is in a terminal phase. Its ReplicaSet has replaced such a pod.
 func hasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
 
-// unready returns the name of the first pod that is not ready, or nothing. One that cannot be scheduled, or lacks a volume, never runs.
+// unready returns the name of the first active pod that is not ready, or "". Pending pods count, because a pod that
+// cannot be scheduled or lacks a volume never starts running.
 func unready(pods []corev1.Pod) string {
 	for i := range pods {
 		isReady := slices.ContainsFunc(pods[i].Status.Conditions, func(c corev1.PodCondition) bool {

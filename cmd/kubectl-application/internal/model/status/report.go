@@ -1,4 +1,5 @@
-// Package status derives the report on an Application: whether it is in sync, why its pods do not run, and the next command to run.
+// Package status derives the report on an Application: whether it is in sync, why its pods do not run, and the next
+// command to run.
 package status
 
 import (
@@ -25,18 +26,18 @@ import (
 type Report struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
-	// Image is that of the spec, and LiveImage that of the Deployment where it is another.
+	// Image is the image in the spec. LiveImage is the Deployment's image, and is set only if it differs.
 	Image     string `json:"image"`
 	LiveImage string `json:"liveImage,omitempty"`
-	// InSync: the children match the spec, or conflictPolicy Yield leaves others what does not, and nobody has to act.
+	// InSync is set if the children match the spec, apart from yielded fields that need no action from the user.
 	InSync bool                      `json:"inSync"`
 	Phase  v1alpha1.ApplicationPhase `json:"phase,omitempty"`
-	// Ready is how many pods of how many are.
+	// Ready is the number of ready and desired pods, such as 2/3.
 	Ready string `json:"ready,omitempty"`
-	// Rollout is a word about the Deployment, and Pods what keeps its pods from running.
+	// Rollout is the Deployment's state from state.OfDeployment. Pods lists the reasons why its pods do not run.
 	Rollout string    `json:"rollout,omitempty"`
 	Pods    []Trouble `json:"pods,omitempty"`
-	// Synced is the reason of the condition Synced, with its message and since when it is so.
+	// Synced, Message and Since are the reason, the message and the last transition time of the condition Synced.
 	Synced  string       `json:"synced"`
 	Message string       `json:"message,omitempty"`
 	Since   *metav1.Time `json:"since,omitempty"`
@@ -58,7 +59,8 @@ type Report struct {
 	hasUnknownFields bool
 }
 
-// List returns the reports on Applications, problems first. The error names the parts that are unknown.
+// List returns the reports on Applications, problems first. The error names the children that could not be read or
+// planned.
 func List(target func(namespace string) shell.Target, states []*state.State, redact bool) ([]*Report, error) {
 	reports := make([]*Report, 0, len(states))
 	failed := state.Err(states...)
@@ -84,10 +86,11 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 	if synced := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionSynced); synced != nil {
 		r.Message, r.Since = synced.Message, &synced.LastTransitionTime
 		if synced.ObservedGeneration != s.App.Generation && synced.Status == metav1.ConditionTrue {
-			r.Message = "" // what matched was another spec
+			r.Message = "" // the message is about an older spec
 		}
 		r.InSync = synced.Status == metav1.ConditionTrue && synced.ObservedGeneration == s.App.Generation && s.App.DeletionTimestamp.IsZero() &&
-			(len(conflicting) == 0 || !conflictsBlockSync(s.App)) && !slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
+			(len(conflicting) == 0 || !conflictsBlockSync(s.App)) &&
+			!slices.ContainsFunc(s.Children, func(child *children.Child) bool { return r.isBehind(child, s.Deployment) })
 	}
 	if !r.InSync && r.Synced == v1alpha1.ReasonSynced {
 		r.Synced, r.Message, r.Since = r.Synced+" (no longer)", "", nil
@@ -101,7 +104,7 @@ func New(target shell.Target, s *state.State, conflicting []conflicts.Conflict) 
 			}
 		}
 	}
-	allUp := r.Rollout == state.Available && s.Deployment.Status.UnavailableReplicas == 0 // the operator may be down since
+	allUp := r.Rollout == state.Available && s.Deployment.Status.UnavailableReplicas == 0 // overrides Ready, which is stale if the operator is down
 	if ready := meta.FindStatusCondition(s.App.Status.Conditions, v1alpha1.ConditionReady); r.InSync && !allUp &&
 		ready != nil && ready.Status != metav1.ConditionTrue && ready.ObservedGeneration == s.App.Generation {
 		r.Waiting = ready.Message
@@ -130,10 +133,10 @@ func (r *Report) Service() string {
 	return strings.Join(parts, ", ")
 }
 
-// ServiceSeverity rates Service.
+// ServiceSeverity rates the summary that Service returns. Reachable must not be nil.
 func (r *Report) ServiceSeverity() state.Severity { return state.SeverityOf(r.Reachable.Reason) }
 
-// Unreachable returns why the Service does not lead to the pods, if it does not.
+// Unreachable returns the reason why the Service does not reach the pods, or "" if it does.
 func (r *Report) Unreachable() string {
 	if r.Reachable == nil || r.Reachable.Status == metav1.ConditionTrue {
 		return ""
@@ -146,7 +149,7 @@ func (r *Report) hasNoEndpoints(s *state.State) bool {
 	return r.Endpoints != nil && r.Endpoints.Ready == 0 && s.Deployment != nil && s.Deployment.Status.ReadyReplicas > 0
 }
 
-// Images tells the image that the Deployment has, and that of the spec where it is another.
+// Images returns the Deployment's image, followed by the spec's image if that differs.
 func (r *Report) Images() string {
 	if r.LiveImage == "" {
 		return r.Image
@@ -154,8 +157,9 @@ func (r *Report) Images() string {
 	return fmt.Sprintf("%s (spec: %s)", r.LiveImage, r.Image)
 }
 
-// conflictsBlockSync reports whether a contested field keeps an Application from being in sync. Under conflictPolicy Yield that is so only where
-// the operator says it: a whole container is contested, or a field was left to a manager that will never release it.
+// conflictsBlockSync reports whether conflicts keep an Application from being in sync. Under conflictPolicy Yield they
+// do so only if the operator reports Stalled: a whole container conflicts, or a field was yielded to a manager that
+// will never release it.
 func conflictsBlockSync(app *v1alpha1.Application) bool {
 	stalled := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionStalled)
 	reasons := []string{v1alpha1.ReasonFieldsYielded, v1alpha1.ReasonFieldConflict, v1alpha1.ReasonOwnershipLost}
@@ -163,7 +167,8 @@ func conflictsBlockSync(app *v1alpha1.Application) bool {
 		stalled != nil && stalled.ObservedGeneration == app.Generation && slices.Contains(reasons, stalled.Reason)
 }
 
-// isBehind reports whether a wanted child is missing, or has yet to be applied to, whatever the operator has reported: it may be down.
+// isBehind reports whether a desired child is missing or still needs an apply. It checks the live object, because the
+// status is stale if the operator is down.
 func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) bool {
 	switch {
 	case child.Intent == nil:
@@ -171,13 +176,13 @@ func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) 
 	case child.Live == nil || child.Hindrance() != "":
 		return true
 	case r.Synced != v1alpha1.ReasonSynced, r.hasUnknownFields:
-		return false // an apply would not change what others, a policy or fields unknown here make of it
+		return false // the difference may come from other managers, a policy or unknown spec fields
 	}
 	plan, err := child.DuringRollout(deployment).Plan()
 	return err != nil || len(plan.Steps) > 0
 }
 
-// urgency ranks Applications in a list: those that need somebody come first.
+// urgency ranks Applications in a list. A higher value needs attention sooner, and 0 needs none.
 func (r *Report) urgency() int {
 	switch {
 	case !r.InSync:
@@ -200,7 +205,8 @@ func (r *Report) Cause() string {
 	return cmp.Or(r.Waiting, r.Unreachable(), r.warning(), r.Message)
 }
 
-// SyncedSeverity rates Synced.
+// SyncedSeverity rates the field Synced. An Application that is in sync and not paused is healthy, even with yielded
+// fields.
 func (r *Report) SyncedSeverity() state.Severity {
 	if r.InSync && r.Synced != v1alpha1.ReasonPaused {
 		return state.Healthy
@@ -208,7 +214,7 @@ func (r *Report) SyncedSeverity() state.Severity {
 	return state.SeverityOf(r.Synced)
 }
 
-// Problem returns the Cause of an Application that needs attention, and nothing for another.
+// Problem returns the Cause if the Application needs attention or is paused, and otherwise "".
 func (r *Report) Problem() string {
 	if r.urgency() == 0 && r.Synced != v1alpha1.ReasonPaused {
 		return ""

@@ -50,12 +50,12 @@ var (
 	running = []corev1.ContainerState{{Running: &corev1.ContainerStateRunning{}}}
 )
 
-// TestNextRecommendsCommandForFirstProblem: what is in the way comes first, with the one command that helps.
 func TestNextRecommendsCommandForFirstProblem(t *testing.T) {
 	foreign := func(selector string) func(*state.State) {
 		return func(s *state.State) {
 			content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&appsv1.Deployment{
-				ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
+				ObjectMeta: metav1.ObjectMeta{Name: "web"},
+				Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": selector, "owner": "application-operator"}}},
 			})
 			content["kind"] = "Deployment"
 			intent, err := children.Wanted(s.App, appobject.Deployment)
@@ -117,7 +117,6 @@ func TestNextRecommendsCommandForFirstProblem(t *testing.T) {
 	}
 }
 
-// TestYieldedConflictsComeFirstOnlyIfStalledByThem: what is left to others holds nothing up, unless the operator says so.
 func TestYieldedConflictsComeFirstOnlyIfStalledByThem(t *testing.T) {
 	for reason, want := range map[string]string{
 		v1alpha1.ReasonForbidden:     "kubectl application diff web",
@@ -134,7 +133,7 @@ func TestYieldedConflictsComeFirstOnlyIfStalledByThem(t *testing.T) {
 	}
 }
 
-// TestImagesShowsLiveImageThatDiffersFromSpec: what is held up does not run yet, whatever the spec says.
+// If an update is blocked, the Deployment still runs the old image, and the report must show it.
 func TestImagesShowsLiveImageThatDiffersFromSpec(t *testing.T) {
 	for live, want := range map[string]string{"registry.example/web:1.4": "registry.example/web:1.4", "old": "old (spec: registry.example/web:1.4)"} {
 		r := New(shell.Target{}, statustest.State(func(s *state.State) {
@@ -146,8 +145,7 @@ func TestImagesShowsLiveImageThatDiffersFromSpec(t *testing.T) {
 	}
 }
 
-// TestNextEditsApplicationIfSpecPausesDeployment: what the Application pauses, the operator would pause again.
-// TestWaitingIsShownUntilAllPodsAreAvailable: why an Application is not Ready is told until all pods are available, whatever the operator has said last.
+// The message of the condition Ready is shown only while pods are unavailable, even if the condition is still False.
 func TestWaitingIsShownUntilAllPodsAreAvailable(t *testing.T) {
 	const reason = "Deployment web waits for its pods to become available"
 	for unavailable, want := range map[int32]string{1: reason, 0: ""} {
@@ -163,11 +161,12 @@ func TestWaitingIsShownUntilAllPodsAreAvailable(t *testing.T) {
 	}
 }
 
+// "kubectl rollout resume" would not last, because the operator would pause the Deployment again.
 func TestNextEditsApplicationIfSpecPausesDeployment(t *testing.T) {
 	r := New(shell.Target{}, statustest.State(func(s *state.State) {
 		statustest.PausedRollout(s)
 		s.App.Spec.Deployment = &runtime.RawExtension{Raw: []byte(`{"spec": {"paused": true}}`)}
-		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated // so that the child need not be as applied
+		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated // with this reason, the child may differ from its intent
 		child, err := children.New(s.App, appobject.Deployment, applied(t, nil))
 		if err != nil {
 			t.Fatal(err)
@@ -185,7 +184,7 @@ func TestInSync(t *testing.T) {
 		s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsYielded
 		stalled(s, v1alpha1.ReasonFieldsYielded)
 	}
-	// The operator is down, and has reported that all was well.
+	// withLive replaces the live Deployment while the status still says Synced, as when the operator is down.
 	withLive := func(live *unstructured.Unstructured) func(s *state.State) {
 		return func(s *state.State) {
 			child, err := children.New(s.App, appobject.Deployment, live)
@@ -195,7 +194,9 @@ func TestInSync(t *testing.T) {
 			s.Deployment, s.Children = nil, []*children.Child{child}
 		}
 	}
-	foreign := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": map[string]any{"name": "web"}}}
+	foreign := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": "apps/v1", "kind": "Deployment", "metadata": map[string]any{"name": "web"},
+	}}
 	applied, unset := applied(t, nil), applied(t, func(container map[string]any) { delete(container, "ports") })
 	mutated := func(s *state.State) { s.App.Status.Conditions[0].Reason = v1alpha1.ReasonFieldsMutated }
 	for name, tc := range map[string]struct {
@@ -221,7 +222,8 @@ func TestInSync(t *testing.T) {
 	}
 }
 
-// TestUnknownSpecFieldDoesNotCountAsOutOfSync: what a newer operator applies for a field that this plugin does not know is not to be given up.
+// The plugin cannot compute the children of a spec that has fields of a newer release, so it trusts the operator's
+// status.
 func TestUnknownSpecFieldDoesNotCountAsOutOfSync(t *testing.T) {
 	live := applied(t, func(container map[string]any) { delete(container, "ports") })
 	for field, want := range map[string]bool{"port": false, "future": true} {
@@ -244,7 +246,8 @@ func TestUnknownSpecFieldDoesNotCountAsOutOfSync(t *testing.T) {
 	}
 }
 
-// applied returns the Deployment that the operator has applied, after somebody has changed its container.
+// applied returns the Deployment that the operator has applied. If change is not nil, kubectl-edit then changes the
+// container with it.
 func applied(t *testing.T, change func(container map[string]any)) *unstructured.Unstructured {
 	t.Helper()
 	server := fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())

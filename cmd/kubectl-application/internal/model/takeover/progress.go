@@ -61,8 +61,9 @@ func WhyPending(child *children.Child, timedOut bool) error {
 	return nil
 }
 
-// SameSpec compares two versions of a child, and ignores a replica count that the Application does not set. The generation is no
-// substitute: an annotation increments that of a Deployment.
+// SameSpec reports whether two versions of a child have the same spec. It ignores a replica count that the Application
+// does not set. Comparing generations would not work, because a changed annotation also increments a Deployment's
+// generation.
 func SameSpec(application, a, b *unstructured.Unstructured) bool {
 	if _, sets, _ := unstructured.NestedFieldNoCopy(application.Object, "spec", "replicas"); !sets {
 		a, b = a.DeepCopy(), b.DeepCopy()

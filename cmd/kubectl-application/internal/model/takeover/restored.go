@@ -17,15 +17,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Restored is the adoption of restored objects by an existing Application.
+// Restored is the plan by which an existing Application adopts children that were restored from a backup.
 type Restored struct {
-	// Unowned are the children that need the consent.
+	// Unowned lists the children that need the consent annotation.
 	Unowned []*unstructured.Unstructured
 	// Steps describe the adoption. There are none if it is finished.
 	Steps []string
 }
 
-// PlanRestored plans the adoption for an Application. Unless the user has named it, its objects must have the operator's labels.
+// PlanRestored plans the adoption for an Application. Unless the user has named it, its objects must have the
+// operator's labels.
 func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed bool) (*Restored, error) {
 	if err := errors.Join(s.Err(), s.Invalid); err != nil {
 		return nil, err
@@ -71,7 +72,8 @@ func (r *Restored) add(child *children.Child) error {
 	return nil
 }
 
-// checkOrphanedReplicaSets fails if pods were restored without their Deployment. A new one would adopt them, and scale them to its own count.
+// checkOrphanedReplicaSets fails if ReplicaSets were restored without their Deployment. A new Deployment would adopt
+// them, and scale them to its own replica count.
 func checkOrphanedReplicaSets(ctx context.Context, c *kube.Client, s *state.State) error {
 	replicaSets := &appsv1.ReplicaSetList{}
 	if err := c.List(ctx, replicaSets, client.InNamespace(c.Namespace), client.MatchingLabels(s.App.Selector().MatchLabels)); err != nil {

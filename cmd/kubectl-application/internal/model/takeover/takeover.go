@@ -1,5 +1,5 @@
-// Package takeover plans the adoption of existing objects by an Application: which objects need the user's consent, and which claims of
-// their former owners are dropped. Package write carries it out.
+// Package takeover plans the adoption of existing objects by an Application: which objects need the user's consent, and
+// which claims of their former owners are dropped. Package write carries it out.
 package takeover
 
 import (
@@ -23,7 +23,7 @@ func isSpared(m managedfields.Manager) bool {
 	return m.IsAutoscaler() || m.Name == v1alpha1.FieldManagerKept
 }
 
-// Plan plans how the former owners lose their claims on a child. Defaulted is the result of WithDefaults.
+// Plan plans the removal of the former owners' claims on a child. Defaulted is the result of WithDefaults.
 func Plan(child *children.Child, defaulted *unstructured.Unstructured) *claims.Takeover {
 	return claims.PlanTakeover(child, defaulted, isSpared)
 }
@@ -37,8 +37,8 @@ func FormerOwners(ctx context.Context, c *kube.Client, child *children.Child) ([
 	return Plan(child, defaulted).From, nil
 }
 
-// WithDefaults returns the desired child with the API server's defaults, from a dry run that replaces the live spec. If the dry run is
-// rejected, it returns the desired child alone, and the defaults stay with their owners.
+// WithDefaults returns the desired child with the API server's defaults, from a dry run that replaces the live spec. If
+// the dry run is rejected, it returns the desired child alone, and the defaults stay with their owners.
 func WithDefaults(ctx context.Context, c *kube.Client, child *children.Child) (*unstructured.Unstructured, error) {
 	desired, replaced := child.Intent.Object(), child.Live.DeepCopy()
 	spec, err := json.Marshal(desired.Object["spec"])
@@ -54,7 +54,7 @@ func WithDefaults(ctx context.Context, c *kube.Client, child *children.Child) (*
 	}
 	desired.Object["spec"] = replaced.Object["spec"]
 	if !child.IsDesired(fieldpath.MakePathOrDie("spec", "replicas")) {
-		unstructured.RemoveNestedField(desired.Object, "spec", "replicas") // left to others, even while it equals the default
+		unstructured.RemoveNestedField(desired.Object, "spec", "replicas") // other managers keep the count, even if it equals the default
 	}
 	return desired, nil
 }

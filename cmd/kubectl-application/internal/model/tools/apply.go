@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// IsHook reports whether a manifest is created anew for an event of the release, instead of being applied. Helm's hooks count for every
-// tool, because "helm template" prints them with the other manifests.
+// IsHook reports whether a manifest is created anew for an event of the release, instead of being applied. Helm's hooks
+// count for every tool, because "helm template" prints them with the other manifests.
 func (t *Tool) IsHook(manifest metav1.Object) bool {
 	annotations := manifest.GetAnnotations()
 	return annotations[Helm.hook] != "" || t.hook != "" && annotations[t.hook] != ""
@@ -35,7 +35,9 @@ func (t *Tool) Migrates(entry managedfields.Entry) bool {
 }
 
 // Migrated returns a copy of an object in which the applier owns the fields of the selected entries.
-func Migrated(live *unstructured.Unstructured, applier managedfields.Manager, selects func(managedfields.Entry) bool) (*unstructured.Unstructured, error) {
+func Migrated(
+	live *unstructured.Unstructured, applier managedfields.Manager, selects func(managedfields.Entry) bool,
+) (*unstructured.Unstructured, error) {
 	live = live.DeepCopy()
 	rewrite, err := ownership.NewRewrite(live)
 	if errors.Is(err, ownership.ErrNoRecord) {

@@ -24,9 +24,9 @@ func IsClientSide(entry managedfields.Entry) bool {
 	return entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.Fields.Has(LastAppliedPath)
 }
 
-// FileManager returns the entry of the manager that applies the user's file, and false if only the plugin owns fields of the spec.
-// Server-side and client-side appliers rank before other writers, such as Helm 3. Then follow the owners of each decisive field, the
-// managers with more fields of the spec, and the latest one.
+// FileManager returns the entry of the manager that applies the user's file, or false if only the plugin owns fields of
+// the spec. It prefers, in this order: server-side and client-side appliers over other writers such as Helm 3, the
+// owner of each decisive field, the manager with more fields of the spec, and the latest writer.
 func FileManager(managed managedfields.Entries, decisive ...fieldpath.Path) (managedfields.Entry, bool) {
 	candidates := managed.Filter(func(e managedfields.Entry) bool {
 		return e.Name != kube.PluginManager && e.Subresource == "" && managedfields.Holds(e.Fields, specPath)

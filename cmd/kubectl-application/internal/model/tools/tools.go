@@ -1,4 +1,5 @@
-// Package tools describes the deployment tools, Helm, Argo CD, Flux and kubectl: how each tracks objects, and how it applies them.
+// Package tools describes the deployment tools, Helm, Argo CD, Flux and kubectl: how each tracks objects, and how it
+// applies them.
 package tools
 
 import (
@@ -17,7 +18,8 @@ type Tool struct {
 	Manager string
 	// Forces is set if it always applies with force, so that it overwrites a conflicting field instead of failing.
 	Forces bool
-	// KeepAnnotation stops it from deleting an object that leaves its source. It is empty if the tool itself deletes nothing.
+	// KeepAnnotation stops the tool from deleting an object that is removed from the tool's source. It is empty if the
+	// tool itself deletes nothing.
 	KeepAnnotation string
 
 	// syncs is set if it resets objects to the state in Git by itself.
@@ -31,15 +33,16 @@ type Tool struct {
 	managedBy string
 	// managerIsMark is set if its entry in managedFields is a mark too.
 	managerIsMark bool
-	// adds are the key prefixes of the labels and annotations that it adds to each manifest. Unlike marks, they include keys that other
-	// programs use too.
+	// adds are the key prefixes of the labels and annotations that it adds to each manifest. Unlike marks, they include
+	// keys that other programs use too.
 	adds []string
 
 	// migratesUpdates are the managers whose Update entries it folds into its own entry before it applies.
 	migratesUpdates []string
-	// migratesPrefix selects further managers to fold, by the beginning of their names and whatever their operation.
+	// migratesPrefix selects further managers to fold, by the beginning of their names and regardless of their operation.
 	migratesPrefix string
-	// MigratesLate is set if it migrates only after an apply has succeeded, so that the first apply can conflict with those entries.
+	// MigratesLate is set if it migrates only after an apply has succeeded, so that the first apply can conflict with
+	// those entries.
 	MigratesLate bool
 }
 
@@ -55,7 +58,8 @@ const (
 
 // The known tools.
 var (
-	// Helm also tracks the objects of FluxHelm, which leaves their deletion to Helm's library.
+	// Helm also counts as tracking the objects of FluxHelm, because helm-controller deletes them through Helm's
+	// library.
 	Helm = &Tool{
 		Name: "Helm", Manager: "helm", KeepAnnotation: "helm.sh/resource-policy: keep", hook: helmHook,
 		marks: []string{helmMarks, helmReleaseMark}, managedBy: "Helm",
@@ -91,7 +95,8 @@ var (
 	table = []*Tool{Helm, ArgoCD, Flux, FluxHelm, Kubectl}
 )
 
-// ByManager returns the tool that applies as a field manager. An unknown manager is taken for a plain, unforced Server-Side Apply.
+// ByManager returns the tool that applies as a field manager. An unknown manager is taken for a plain, unforced
+// Server-Side Apply.
 func ByManager(manager string) *Tool {
 	if n := slices.IndexFunc(table, func(t *Tool) bool { return t.Manager == manager }); n >= 0 {
 		return table[n]

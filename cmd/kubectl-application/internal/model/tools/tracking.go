@@ -31,12 +31,13 @@ func (t *Tool) Tracks(object metav1.Object) bool {
 	return t.managerIsMark && slices.ContainsFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == t.Manager })
 }
 
-// All returns the tools that delete an object when it leaves their source.
+// All returns the tools that delete an object when it is removed from their source, such as a chart or a Git
+// repository.
 func All() []*Tool {
 	return slices.DeleteFunc(slices.Clone(table), func(t *Tool) bool { return t.KeepAnnotation == "" })
 }
 
-// Of returns the tools that would delete an object if it left their source.
+// Of returns the tools that track an object, and would delete it if it were removed from their source.
 func Of(object metav1.Object) []*Tool {
 	return slices.DeleteFunc(All(), func(t *Tool) bool { return !t.Tracks(object) })
 }

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// TestArgoCDIsRecognizedByItsFieldManager: the label by which Argo CD knows its objects can have any name.
+// Argo CD's tracking label can have any name, so the label alone proves nothing.
 func TestArgoCDIsRecognizedByItsFieldManager(t *testing.T) {
 	for manager, want := range map[string]bool{"argocd-controller": true, "argocd-server": false, "kubectl": false} {
 		object := &unstructured.Unstructured{Object: map[string]any{}}
@@ -20,10 +20,12 @@ func TestArgoCDIsRecognizedByItsFieldManager(t *testing.T) {
 	}
 }
 
-// TestHelmReleaseNeedsHelmKeepAnnotation: what Flux has Helm install goes by Helm's annotation, and not by Flux' own.
+// An object that Flux installs through Helm is protected by Helm's annotation, not by Flux's.
 func TestHelmReleaseNeedsHelmKeepAnnotation(t *testing.T) {
 	object := &unstructured.Unstructured{Object: map[string]any{}}
-	object.SetLabels(map[string]string{"app.kubernetes.io/managed-by": "Helm", "helm.toolkit.fluxcd.io/name": "shop", "helm.toolkit.fluxcd.io/namespace": "flux-system"})
+	object.SetLabels(map[string]string{
+		"app.kubernetes.io/managed-by": "Helm", "helm.toolkit.fluxcd.io/name": "shop", "helm.toolkit.fluxcd.io/namespace": "flux-system",
+	})
 	if got := Warnings(object); len(got) != 1 || !strings.Contains(got[0], "helm.sh/resource-policy: keep") {
 		t.Errorf("%q", got)
 	}

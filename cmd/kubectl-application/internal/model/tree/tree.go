@@ -21,10 +21,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Row is one line of the tree, and those beneath it.
+// Row is one line of the tree, with the rows below it.
 type Row struct {
 	Name, Ready, Status string
-	// Contested is how many fields are, or nothing where none can be.
+	// Contested is the number of conflicting fields. It is empty for objects that the operator does not apply, such as
+	// pods.
 	Contested string
 	Created   time.Time
 	// Severity rates the status.
@@ -32,7 +33,7 @@ type Row struct {
 	Children []Row
 }
 
-// revisionAnnotation is where the Deployment controller counts its ReplicaSets.
+// revisionAnnotation holds the revision number that the Deployment controller gives a ReplicaSet.
 const revisionAnnotation = "deployment.kubernetes.io/revision"
 
 // Of returns the tree of an Application that has the given conflicts.
@@ -64,7 +65,7 @@ func applicationStatus(app *v1alpha1.Application) string {
 	return string(app.Status.Phase) + ", " + synced
 }
 
-// countConflicts returns how many fields are contested in the object of this kind.
+// countConflicts returns the number of conflicts in the object of a kind, as text.
 func countConflicts(conflicting []conflicts.Conflict, kind string) string {
 	n := 0
 	for i := range conflicting {
@@ -114,7 +115,7 @@ func serviceRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 	return []Row{row}
 }
 
-// observedRows returns the rows of the children that describe themselves.
+// observedRows returns the rows of the children whose entry in desired.Table has an Observe function.
 func observedRows(found *state.State, conflicting []conflicts.Conflict) (rows []Row) {
 	for _, object := range appobject.Children {
 		child, err := found.Child(object)
@@ -126,7 +127,10 @@ func observedRows(found *state.State, conflicting []conflicts.Conflict) (rows []
 			continue
 		}
 		o, kind := child.Observe(found.Deployment), child.Live.GetKind()
-		row := Row{Name: kind + "/" + child.Live.GetName(), Status: o.Summary, Contested: countConflicts(conflicting, kind), Created: child.Live.GetCreationTimestamp().Time}
+		row := Row{
+			Name: kind + "/" + child.Live.GetName(), Status: o.Summary,
+			Contested: countConflicts(conflicting, kind), Created: child.Live.GetCreationTimestamp().Time,
+		}
 		if o.Warning != "" {
 			problem, _, _ := strings.Cut(o.Warning, ":")
 			row.Status, row.Severity = row.Status+", "+cmp.Or(o.Unreachable, problem), state.Notice
@@ -148,7 +152,8 @@ func serviceStatus(service *corev1.Service) string {
 	return strings.Join(parts, " ")
 }
 
-// absentRow tells why there is nothing to be seen of a child, if there should be something.
+// absentRow returns a row for a child that is unreadable, or desired but missing. For any other absent child it returns
+// nil.
 func absentRow(found *state.State, conflicting []conflicts.Conflict, object appobject.ID, isDesired bool) []Row {
 	kind := object.GroupVersionKind().Kind
 	r := Row{Name: kind + "/" + object.Name(found.App), Contested: countConflicts(conflicting, kind)}
@@ -163,7 +168,7 @@ func absentRow(found *state.State, conflicting []conflicts.Conflict, object appo
 	return []Row{r}
 }
 
-// markForeign says so if the object is of the child's name only.
+// markForeign prefixes a status with a warning if the Application does not control the object.
 func markForeign(app *v1alpha1.Application, object metav1.Object, status string) string {
 	if metav1.IsControlledBy(object, app) {
 		return status

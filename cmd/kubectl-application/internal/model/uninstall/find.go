@@ -20,10 +20,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// collector is what a child waits for whose Application is gone.
+// collector is the entry of Loss.Waits for children whose Application no longer exists.
 const collector = "garbage collector"
 
-// Find returns the losses in the client's namespace, or in all. It returns a partial result together with the error.
+// Find returns the Loss of each Application in the client's namespace, or in all namespaces if that is empty. It may
+// return a partial result together with an error.
 func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
 	all, err := state.List(ctx, c, kube.Scope{})
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
@@ -40,8 +41,8 @@ func Find(ctx context.Context, c *kube.Client) ([]Loss, error) {
 	return append(losses, abandoned...), errors.Join(state.Err(all...), err)
 }
 
-// abandonedChildren returns the children of Applications that are gone. The garbage collector deletes them, but only while it can look up
-// whether their owner exists: without the definition it leaves them.
+// abandonedChildren returns the children whose Applications no longer exist. The garbage collector deletes them only
+// while it can look up their owner, so they would stay once the CRD is removed.
 func abandonedChildren(ctx context.Context, c *kube.Client, existing []*state.State) ([]Loss, error) {
 	owners := map[types.UID]bool{}
 	for _, s := range existing {
@@ -51,10 +52,12 @@ func abandonedChildren(ctx context.Context, c *kube.Client, existing []*state.St
 	for _, object := range children.Objects {
 		list := &metav1.PartialObjectMetadataList{}
 		keep := func(page *metav1.PartialObjectMetadataList) error {
-			list.Items = append(list.Items, slices.DeleteFunc(page.Items, func(child metav1.PartialObjectMetadata) bool { return len(child.OwnerReferences) == 0 })...)
+			list.Items = append(list.Items,
+				slices.DeleteFunc(page.Items, func(child metav1.PartialObjectMetadata) bool { return len(child.OwnerReferences) == 0 })...)
 			return nil
 		}
-		if err := kube.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() && (meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
+		if err := kube.Pages(ctx, c, object.GroupVersionKind(), keep, client.InNamespace(c.Namespace)); object.Row().IsOptional() &&
+			(meta.IsNoMatchError(err) || apierrors.IsForbidden(err)) {
 			continue
 		} else if err != nil {
 			return nil, err
@@ -86,7 +89,8 @@ func isApplication(owner *metav1.OwnerReference) bool {
 	return err == nil && group.Group == v1alpha1.GroupName && owner.Kind == v1alpha1.Kind
 }
 
-// confirmNoCRD makes sure that there is no definition, and so no Applications: a proxy may answer 404 as well.
+// confirmNoCRD returns an error unless the CRD of Applications is really absent. A 404 does not prove that, because it
+// may come from a proxy.
 func confirmNoCRD(ctx context.Context, c *kube.Client) error {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})

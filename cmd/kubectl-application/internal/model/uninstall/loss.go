@@ -16,8 +16,8 @@ type Loss struct {
 	// Children are references such as deployment/web.
 	Children []string
 	Kept     bool
-	// Waits lists the finalizers of the Application, or the garbage collector if the Application is gone. Only the operator removes the
-	// operator's finalizer.
+	// Waits lists the finalizers of the Application, or the garbage collector if the Application is gone. Only the
+	// operator removes the operator's finalizer.
 	Waits []string
 }
 
@@ -32,10 +32,11 @@ func (l Loss) Fate() string {
 	return "deleted"
 }
 
-// Exists reports whether the Application is still there.
+// Exists reports whether the Application still exists, and not only its children.
 func (l Loss) Exists() bool { return !slices.Contains(l.Waits, collector) }
 
-// lossOf checks the finalizers, because deletionPolicy has no effect until the operator has set its finalizer.
+// lossOf returns the effect of deleting an Application. It checks the finalizers, because deletionPolicy has no effect
+// until the operator has set its finalizer.
 func lossOf(s *state.State) Loss {
 	l := Loss{Namespace: s.App.Namespace, Name: s.App.Name, Waits: s.App.Finalizers}
 	for _, child := range s.Controlled() {

@@ -67,7 +67,6 @@ func TestChildrenAreKeptOnlyWithOrphanPolicyAndFinalizer(t *testing.T) {
 	}
 }
 
-// TestTerminatingApplicationWaitsForItsFinalizers: whatever has a finalizer holds up the rest.
 func TestTerminatingApplicationWaitsForItsFinalizers(t *testing.T) {
 	now := metav1.Now()
 	l := lossOf(application(t, "web", uid, func(app *v1alpha1.Application) {

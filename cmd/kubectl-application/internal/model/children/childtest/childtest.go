@@ -1,4 +1,5 @@
-// Package childtest gives unit tests an Application's Deployment, whose ownership is tracked by the API server's field manager.
+// Package childtest provides unit tests with an Application's Deployment. The API server's field manager code tracks
+// the ownership of its fields.
 package childtest
 
 import (
@@ -31,7 +32,7 @@ const (
 	Replicas  = ".spec.replicas"
 )
 
-// Select selects fields of the Deployment.
+// Select returns a selection of the given field paths of the Deployment.
 func Select(fields ...string) *children.Selection {
 	return &children.Selection{Fields: map[appobject.ID][]string{appobject.Deployment: fields}}
 }
@@ -46,13 +47,13 @@ func StateOf(t *testing.T, child *children.Child) *state.State {
 	return &state.State{App: child.App, Application: &unstructured.Unstructured{Object: content}, Children: []*children.Child{child}}
 }
 
-// World is an Application's Deployment on a server.
+// World holds an Application's Deployment on an in-memory server.
 type World struct {
 	t      *testing.T
 	Server *fieldserver.Server
 }
 
-// New returns a Deployment that the operator has applied.
+// New returns a World in which the operator has applied Spec.
 func New(t *testing.T) *World {
 	t.Helper()
 	w := &World{t: t, Server: fieldserver.New(appobject.TypesOf(appobject.Deployment), appobject.Deployment.GroupVersionKind())}
@@ -60,7 +61,8 @@ func New(t *testing.T) *World {
 	return w
 }
 
-// Reconcile applies as the operator does, and returns the contested fields.
+// Reconcile sends the operator's apply for a spec, and returns the conflicts. It fails the test if the server's
+// response disagrees with the predicted conflicts.
 func (w *World) Reconcile(spec string) []ownership.Conflict {
 	w.t.Helper()
 	intent, err := children.Wanted(w.Application(spec), appobject.Deployment)
@@ -81,7 +83,7 @@ func (w *World) Reconcile(spec string) []ownership.Conflict {
 	return conflicts
 }
 
-// Settle plays what the operator does until the child is as the spec wants it, and fails if that is contested.
+// Settle sends the operator's planned applies until the Deployment matches the spec. It fails the test on a conflict.
 func (w *World) Settle(spec string) {
 	w.t.Helper()
 	for range 5 {
@@ -113,7 +115,7 @@ func (w *World) Overwrite(manager, config string) *World {
 	return w
 }
 
-// Update changes the Deployment as another manager.
+// Update changes the Deployment by an Update request of another manager.
 func (w *World) Update(manager string, change func(map[string]any)) *World {
 	w.t.Helper()
 	if err := w.Server.Update(manager, change); err != nil {

@@ -42,15 +42,15 @@ spec:
 	end = "}]}}}"
 )
 
-// Scenario is a Deployment, or a Service, with a history.
+// Scenario describes a Deployment or Service that the operator has applied, and that other managers have then changed.
 type Scenario struct {
 	Object appobject.ID
 	Spec   string
-	// Others write after the operator has applied.
+	// Others makes the other managers' writes, after the operator's apply.
 	Others func(t *testing.T, s *fieldserver.Server)
 }
 
-// Scenarios are the known histories, by name.
+// Scenarios holds the predefined scenarios by name.
 var Scenarios = map[string]Scenario{
 	"none": {Spec: Spec, Others: func(*testing.T, *fieldserver.Server) {}},
 	"scaled": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
@@ -166,7 +166,8 @@ func Settle(t *testing.T, application *unstructured.Unstructured, all ...*childr
 	return found
 }
 
-// Child plays the history of a scenario.
+// Child replays the writes of a scenario, and returns the resulting child. For some scenario names it also adjusts the
+// live object to match a real API server's.
 func Child(t *testing.T, name string, s Scenario) *children.Child {
 	t.Helper()
 	if s.Object == "" {
@@ -195,7 +196,7 @@ func Child(t *testing.T, name string, s Scenario) *children.Child {
 	case "whole-map":
 		delete(container(live.Object), "env") // the API server stores no null
 	case "scaled", "autoscaled":
-		// As the scale subresource records it: by its name, and without a time.
+		// The scale subresource records its name in the entry, but no time.
 		entries := live.GetManagedFields()
 		for i := range entries {
 			if entries[i].Manager != v1alpha1.FieldManager {

@@ -13,10 +13,10 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// Now is the time of the tests.
+// Now is the fixed current time in the tests.
 var Now = fixture.Start.Truncate(time.Second)
 
-// State returns an Application that has rolled out, after a change.
+// State returns the state of an Application that has rolled out, modified by change if that is not nil.
 func State(change func(*state.State)) *state.State {
 	app := fixture.App()
 	app.Status = v1alpha1.ApplicationStatus{
@@ -41,21 +41,26 @@ func NotSynced(reason, message string) func(*state.State) {
 	}
 }
 
-// Waiting adds two pods whose container waits, and has ended before if ended is set.
+// Waiting adds two pods whose container is waiting for the given reason. If ended is set, the container has terminated
+// before.
 func Waiting(reason string, ended bool) func(*state.State) {
 	return func(s *state.State) {
 		s.Deployment = fixture.Deployment(fixture.Counts(3, 3, 1))
 		for _, name := range []string{"web-b", "web-a"} {
-			status := corev1.ContainerStatus{Name: "app", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: "it says why"}}}
+			status := corev1.ContainerStatus{
+				Name: "app", State: corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: "it says why"}},
+			}
 			if ended {
 				status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ExitCode: 1}
 			}
-			s.Pods = append(s.Pods, corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}}})
+			s.Pods = append(s.Pods, corev1.Pod{
+				ObjectMeta: metav1.ObjectMeta{Name: name}, Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{status}},
+			})
 		}
 	}
 }
 
-// Conflicts returns one or two conflicts, or none.
+// Conflicts returns n sample conflicts. The maximum is 2.
 func Conflicts(n int) []conflicts.Conflict {
 	return []conflicts.Conflict{
 		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Wanted: int64(3), Live: int64(5), Owners: []conflicts.Owner{{Manager: "kubectl", Operation: "Update", Subresource: "scale"}}},
