@@ -43,7 +43,7 @@ func (c *Cluster) writeAPIServerFiles() error {
 
 func (c *Cluster) startAPIServer() error {
 	if err := c.Audit().endCutLine(); err != nil {
-		return fmt.Errorf("go on with the audit log: %w", err)
+		return fmt.Errorf("prepare the audit log for appending: %w", err)
 	}
 	args := []string{
 		"--etcd-servers=http://" + c.etcdPort.address(),

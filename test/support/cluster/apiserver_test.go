@@ -24,12 +24,12 @@ import (
 )
 
 func testAPIServer(t *testing.T, c *Cluster) {
-	t.Run("Identities", func(t *testing.T) { testIdentities(t, c) })
-	t.Run("AuditLog", func(t *testing.T) { testAuditLog(t, c) })
-	t.Run("Forced", func(t *testing.T) { testForced(t, c) })
-	t.Run("CRDs", func(t *testing.T) { testCRDs(t, c) })
-	t.Run("KubectlVersion", func(t *testing.T) { testKubectlVersion(t, c) })
-	t.Run("Existing", func(t *testing.T) { testExisting(t, c) })
+	t.Run("RBAC applies to the users of ConfigFor and KubeconfigFor", func(t *testing.T) { testIdentities(t, c) })
+	t.Run("the audit log records requests, and filters select them", func(t *testing.T) { testAuditLog(t, c) })
+	t.Run("Forced agrees with the API server on each value of the force parameter", func(t *testing.T) { testForced(t, c) })
+	t.Run("Start installs CRDs, and InstallCRDs can install them again", func(t *testing.T) { testCRDs(t, c) })
+	t.Run("kubectl and the API server report the pinned version", func(t *testing.T) { testKubectlVersion(t, c) })
+	t.Run("Start connects to an existing cluster, and Stop leaves it running", func(t *testing.T) { testExisting(t, c) })
 }
 
 func testIdentities(t *testing.T, c *Cluster) {
@@ -93,7 +93,7 @@ func testAuditLog(t *testing.T, c *Cluster) {
 
 	events, err = c.Audit().Since(mark, append(mine, OnResource("configmaps"), InAPIGroup(""), InNamespace("default"), Named("audited"))...)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(events).To(HaveLen(2), "the mark leaves out the create:\n%s", events)
+	g.Expect(events).To(HaveLen(2), "the create request precedes the mark:\n%s", events)
 	refused, forced := events[0], events[1]
 	g.Expect(refused.Code()).To(Equal(409))
 	g.Expect(refused.Forced()).To(BeFalse())
@@ -112,7 +112,7 @@ func testAuditLog(t *testing.T, c *Cluster) {
 	watcher, err := configMaps.Watch(watching, metav1.ListOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	watches := []Filter{ByUser("auditee"), WithVerb("watch")}
-	g.Expect(c.Audit().Since(mark, watches...)).To(HaveLen(1), "a watch is there while it lasts")
+	g.Expect(c.Audit().Since(mark, watches...)).To(HaveLen(1), "a watch is logged while it is still open")
 	watcher.Stop()
 	stop()
 	g.Eventually(func() (Events, error) { return c.Audit().Since(mark, append(watches, Complete())...) }).Should(HaveLen(1))
@@ -144,7 +144,7 @@ func testForced(t *testing.T, c *Cluster) {
 func testCRDs(t *testing.T, c *Cluster) {
 	g := NewWithT(t)
 	g.Expect(c.Kubectl(t.Context(), "get", "examples.cluster.test")).To(BeEmpty())
-	g.Expect(c.InstallCRDs("testdata")).To(Succeed(), "installing twice updates")
+	g.Expect(c.InstallCRDs("testdata")).To(Succeed(), "a second installation updates the CRDs")
 }
 
 func testKubectlVersion(t *testing.T, c *Cluster) {
@@ -196,10 +196,10 @@ func testExisting(t *testing.T, c *Cluster) {
 
 	g.Expect(existing.Stop()).To(Succeed())
 	g.Expect(existing.Dir()).NotTo(BeADirectory())
-	g.Expect(c.waitForAPI(t.Context())).To(Succeed(), "an existing cluster goes on running")
+	g.Expect(c.waitForAPI(t.Context())).To(Succeed(), "an existing cluster keeps running")
 }
 
-func TestAuditLogWithIncompleteLines(t *testing.T) {
+func TestAuditLogSkipsIncompleteLines(t *testing.T) {
 	g := NewWithT(t)
 	path := t.TempDir() + "/audit.log"
 	log := &AuditLog{path: path}
@@ -219,21 +219,21 @@ func TestAuditLogWithIncompleteLines(t *testing.T) {
 	}
 
 	g.Expect(os.WriteFile(path, whole[:len(whole)-5], 0o600)).To(Succeed())
-	g.Expect(verbs(Mark{})).To(Equal([]string{"first", "second"}), "the third is still being written")
+	g.Expect(verbs(Mark{})).To(Equal([]string{"first", "second"}), "the third line is still being written")
 
 	inSecond := Mark{offset: int64(len(line("first")) + 3)}
 	g.Expect(os.WriteFile(path, whole, 0o600)).To(Succeed())
 	g.Expect(verbs(Mark{offset: int64(len(line("first")))})).To(Equal([]string{"second", "third"}))
-	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}), "the second was being written when the mark was set")
+	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}), "the second line was being written when the mark was set")
 	g.Expect(verbs(Mark{offset: int64(len(whole))})).To(BeEmpty())
 
 	log.from -= keptBytes + 1 // as if there was much more of it
 	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}))
-	g.Expect(log.kept).To(HaveLen(1), "what is before the mark is not kept")
+	g.Expect(log.kept).To(HaveLen(1), "events before the mark are evicted from the cache")
 	g.Expect(verbs(Mark{})).To(Equal([]string{"first", "second", "third"}))
 }
 
-func TestAuditLogAfterACrash(t *testing.T) {
+func TestAuditLogSkipsALineTruncatedByACrash(t *testing.T) {
 	g := NewWithT(t)
 	log := &AuditLog{path: t.TempDir() + "/audit.log"}
 	g.Expect(log.endCutLine()).To(Succeed(), "no log yet")
@@ -264,7 +264,7 @@ func TestAuditLogAfterACrash(t *testing.T) {
 	g.Expect(log.Since(Mark{offset: mark.offset})).To(HaveLen(1))
 }
 
-func TestConfigIsACopy(t *testing.T) {
+func TestConfigReturnsACopy(t *testing.T) {
 	g := NewWithT(t)
 	c := &Cluster{admin: &rest.Config{Host: "https://127.0.0.1:1"}}
 	c.Config().Host = "https://example.com"

@@ -10,7 +10,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-func TestMissingBinaries(t *testing.T) {
+func TestStartExplainsHowToBuildMissingBinaries(t *testing.T) {
 	g := NewWithT(t)
 	t.Chdir(t.TempDir())
 	assets := t.TempDir()
@@ -24,7 +24,7 @@ func TestMissingBinaries(t *testing.T) {
 	g.Expect(err).To(MatchError(And(ContainSubstring(EnvAssets), ContainSubstring("make controlplane"))))
 }
 
-func TestBinariesOfOwnAssets(t *testing.T) {
+func TestBinaryPrefersAssetsAndFallsBackToTheRepository(t *testing.T) {
 	g := NewWithT(t)
 	assets := t.TempDir()
 	own := filepath.Join(assets, "etcd")
@@ -32,10 +32,10 @@ func TestBinariesOfOwnAssets(t *testing.T) {
 	t.Setenv(EnvAssets, assets)
 
 	g.Expect(binary("etcd")).To(Equal(own))
-	g.Expect(binary("kwok")).To(HaveSuffix("bin/controlplane/kwok"), "the usual assets hold no kwok")
+	g.Expect(binary("kwok")).To(HaveSuffix("bin/controlplane/kwok"), "the standard envtest assets do not include kwok")
 }
 
-func TestControlPlaneUnderAnotherName(t *testing.T) {
+func TestControlPlaneBinaryRejectsAnUnknownComponentName(t *testing.T) {
 	g := NewWithT(t)
 	t.Setenv(EnvAssets, "")
 	server, err := binary("kube-apiserver")

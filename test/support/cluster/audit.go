@@ -183,4 +183,4 @@ func (l *AuditLog) endCutLine() error {
 	return errors.Join(err, f.Close())
 }
 
-var errNoAuditLog = errors.New("the audit log of an existing cluster can't be read; start one of our own to use it")
+var errNoAuditLog = errors.New("the audit log of an existing cluster can't be read; let this package start the cluster instead")

@@ -15,12 +15,12 @@ import (
 
 func testControllers(t *testing.T, c *Cluster) {
 	client := kubernetes.NewForConfigOrDie(c.Config())
-	t.Run("Nodes", func(t *testing.T) { testNodes(t, client) })
-	t.Run("Rollout", func(t *testing.T) { testRollout(t, client) })
-	t.Run("BrokenImage", func(t *testing.T) { testBrokenImage(t, client) })
-	t.Run("CustomOwner", func(t *testing.T) { testCustomOwner(t, c, client) })
-	t.Run("NamespaceDeletion", func(t *testing.T) { testNamespaceDeletion(t, client) })
-	t.Run("Restart", func(t *testing.T) { testControllersSurviveRestart(t, c, client) })
+	t.Run("the fake nodes are schedulable", func(t *testing.T) { testNodes(t, client) })
+	t.Run("a Deployment rolls out, and its Pods are deleted with it", func(t *testing.T) { testRollout(t, client) })
+	t.Run("Pods with a broken image stay Pending", func(t *testing.T) { testBrokenImage(t, client) })
+	t.Run("the garbage collector deletes the dependents of a custom resource", func(t *testing.T) { testCustomOwner(t, c, client) })
+	t.Run("the deletion of a non-empty namespace completes", func(t *testing.T) { testNamespaceDeletion(t, client) })
+	t.Run("the controllers keep working after the API server restarts", func(t *testing.T) { testControllersSurviveRestart(t, c, client) })
 }
 
 func testNodes(t *testing.T, client kubernetes.Interface) {

@@ -25,7 +25,7 @@ func TestClusters(t *testing.T) {
 	kept, temporary := sideBySide(t)
 	t.Run("APIServer", func(t *testing.T) { testAPIServer(t, kept) })
 	t.Run("Controllers", func(t *testing.T) { testControllers(t, temporary) })
-	t.Run("Stop", func(t *testing.T) { testStop(t, kept, temporary) })
+	t.Run("Stop cleans up and reports a component that crashed", func(t *testing.T) { testStop(t, kept, temporary) })
 }
 
 func sideBySide(t *testing.T) (kept, temporary *Cluster) {
@@ -56,7 +56,7 @@ func sideBySide(t *testing.T) (kept, temporary *Cluster) {
 	}
 
 	kept, temporary = clusters[0], clusters[1]
-	g.Expect(kept.Audit().All(WithVerb("stale"))).To(BeEmpty(), "the log of the other cluster is gone")
+	g.Expect(kept.Audit().All(WithVerb("stale"))).To(BeEmpty(), "the audit log of the previous cluster is removed")
 	first, second := kubernetes.NewForConfigOrDie(kept.Config()), kubernetes.NewForConfigOrDie(temporary.Config())
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "only-in-the-first"}}
 	_, err := first.CoreV1().Namespaces().Create(t.Context(), namespace, metav1.CreateOptions{})
@@ -72,7 +72,7 @@ func testStop(t *testing.T, kept, temporary *Cluster) {
 	g.Expect(syscall.Kill(etcd.Pid(), syscall.SIGKILL)).To(Succeed())
 	g.Eventually(etcd.Done()).Should(BeClosed())
 	ids := pids(temporary)
-	g.Expect(temporary.Stop()).To(MatchError(ContainSubstring("etcd ended by itself (signal: killed)")))
+	g.Expect(temporary.Stop()).To(MatchError(ContainSubstring("etcd exited unexpectedly (signal: killed)")))
 	expectGone(t, temporary.Dir(), ids)
 
 	g.Expect(kept.Stop()).To(Succeed())
@@ -81,7 +81,7 @@ func testStop(t *testing.T, kept, temporary *Cluster) {
 	g.Expect(kept.layout.etcdData()).NotTo(BeADirectory())
 }
 
-func TestClusterEndsWithItsOwner(t *testing.T) {
+func TestClusterStopsWhenItsParentProcessExits(t *testing.T) {
 	for name, end := range map[string]syscall.Signal{
 		"interrupted": syscall.SIGINT,
 		"terminated":  syscall.SIGTERM,
@@ -101,27 +101,27 @@ func TestClusterEndsWithItsOwner(t *testing.T) {
 	}
 }
 
-func TestFailedStartLeavesNothing(t *testing.T) {
+func TestFailedStartLeavesNoFiles(t *testing.T) {
 	for name, tc := range map[string]struct {
 		options Options
 		timeout time.Duration
 		want    []string
 	}{
-		"a flag that kube-apiserver doesn't know": {
+		"an unknown kube-apiserver flag": {
 			options: Options{APIServerArgs: []string{"--no-such-flag"}},
 			timeout: patience,
-			want:    []string{"kube-apiserver ended by itself", "unknown flag: --no-such-flag"},
+			want:    []string{"kube-apiserver exited unexpectedly", "unknown flag: --no-such-flag"},
 		},
-		"an audit policy that can't be read": {
+		"an invalid audit policy": {
 			options: Options{AuditPolicy: "kind: Nonsense"},
 			timeout: patience,
-			want:    []string{"kube-apiserver ended by itself", "audit policy"},
+			want:    []string{"kube-apiserver exited unexpectedly", "audit policy"},
 		},
-		"too little time": {
+		"a deadline that expires before the API server is ready": {
 			timeout: 100 * time.Millisecond,
 			want:    []string{"wait for kube-apiserver to become ready", "deadline", "last lines of etcd"},
 		},
-		"no such CRDs": {
+		"a CRD path that does not exist": {
 			options: Options{CRDs: []string{"testdata/no-such-folder"}},
 			timeout: patience,
 			want:    []string{"CustomResourceDefinitions", "no-such-folder"},
@@ -151,7 +151,7 @@ func TestStartedProcess(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = c.Stop() })
 
-	t.Run("is logged and copied", func(t *testing.T) {
+	t.Run("the output of a process is logged and copied to Output", func(t *testing.T) {
 		g := NewWithT(t)
 		var output strings.Builder
 		p, err := c.StartProcess(ProcessOptions{Name: "echo", Path: "/bin/sh", Args: []string{"-c", "echo $GREETING; exit 3"}, Env: []string{"GREETING=hello"}, Output: &output})
@@ -159,11 +159,11 @@ func TestStartedProcess(t *testing.T) {
 		g.Expect(p.Err()).To(MatchError("exit status 3"))
 		g.Expect(output.String()).To(Equal("hello\n"))
 		g.Expect(os.ReadFile(p.Log())).To(BeEquivalentTo("hello\n"))
-		g.Expect(p.Stop()).To(MatchError(ContainSubstring("exit status 3")), "stopping what has ended tells how it did")
-		g.Expect(c.failure()).To(Succeed(), "a program of the user's isn't a component")
+		g.Expect(p.Stop()).To(MatchError(ContainSubstring("exit status 3")), "Stop returns the exit status of a process that has already exited")
+		g.Expect(c.failure()).To(Succeed(), "a process from StartProcess is not a control plane component")
 	})
 
-	t.Run("ends when asked to", func(t *testing.T) {
+	t.Run("Stop terminates a process gracefully", func(t *testing.T) {
 		g := NewWithT(t)
 		p, err := c.StartProcess(ProcessOptions{Name: "wait", Path: "/bin/sh", Args: []string{"-c", "trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.05; done"}})
 		g.Expect(err).NotTo(HaveOccurred())
@@ -177,7 +177,7 @@ func TestStartedProcess(t *testing.T) {
 		g.Expect(log()).To(Equal("ready\nbye\n"))
 	})
 
-	t.Run("ends with the cluster", func(t *testing.T) {
+	t.Run("a process is killed when the cluster stops", func(t *testing.T) {
 		g := NewWithT(t)
 		p, err := c.StartProcess(ProcessOptions{Name: "forever", Path: "/bin/sh", Args: []string{"-c", "while :; do sleep 0.05; done"}})
 		g.Expect(err).NotTo(HaveOccurred())
@@ -188,7 +188,7 @@ func TestStartedProcess(t *testing.T) {
 	})
 }
 
-func TestReservedPort(t *testing.T) {
+func TestReservedPortCannotBeBoundOrDialed(t *testing.T) {
 	g := NewWithT(t)
 	first, err := reservePort(unix.SO_REUSEPORT)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -196,14 +196,14 @@ func TestReservedPort(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(second.number).NotTo(Equal(first.number))
 	_, err = net.Listen("tcp", first.address())
-	g.Expect(err).To(MatchError(syscall.EADDRINUSE), "nobody else gets it")
+	g.Expect(err).To(MatchError(syscall.EADDRINUSE), "no other listener can bind the port")
 	_, err = net.Dial("tcp", first.address())
-	g.Expect(err).To(MatchError(syscall.ECONNREFUSED), "nobody serves on it yet")
+	g.Expect(err).To(MatchError(syscall.ECONNREFUSED), "the reserving socket does not listen")
 	g.Expect(first.release()).To(Succeed())
 	g.Expect(second.release()).To(Succeed())
 }
 
-func TestReservedAddress(t *testing.T) {
+func TestReservedAddressCanBeListenedOnRepeatedly(t *testing.T) {
 	g := NewWithT(t)
 	c := &Cluster{}
 	address, err := c.ReserveAddress()

@@ -43,7 +43,7 @@ func runOwner() {
 	}
 	fmt.Println(c.Dir(), strings.Trim(fmt.Sprint(pids(c)), "[]"))
 	if os.Getenv(envOwner) == "panicking" {
-		panic("as a test that fails badly")
+		panic("simulating a test that panics")
 	}
 	select {}
 }

@@ -110,11 +110,11 @@ func (p *Process) Stop() error {
 	select {
 	case <-p.done:
 		if p.err != nil {
-			return fmt.Errorf("%s ended with %w; its last lines:\n%s", p.name, p.err, p.LogTail())
+			return fmt.Errorf("%s exited with %w; its last lines:\n%s", p.name, p.err, p.LogTail())
 		}
 		return nil
 	case <-time.After(stopTimeout):
-		return errors.Join(fmt.Errorf("%s didn't end within %s after SIGTERM and was killed", p.name, stopTimeout), p.Kill())
+		return errors.Join(fmt.Errorf("%s didn't exit within %s after SIGTERM and was killed", p.name, stopTimeout), p.Kill())
 	}
 }
 
@@ -174,5 +174,5 @@ func (p *Process) failure() error {
 	if p.err != nil {
 		state = p.err.Error()
 	}
-	return fmt.Errorf("%s ended by itself (%s); its last lines:\n%s", p.name, state, p.LogTail())
+	return fmt.Errorf("%s exited unexpectedly (%s); its last lines:\n%s", p.name, state, p.LogTail())
 }

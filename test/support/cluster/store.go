@@ -12,7 +12,7 @@ import (
 	"syscall"
 )
 
-var errStoreOutOfReach = errors.New("an existing cluster's store is out of reach")
+var errStoreOutOfReach = errors.New("the etcd of an existing cluster is not accessible")
 
 // StoreCopy is a copy of all that a cluster had stored at some time.
 type StoreCopy struct {
@@ -123,7 +123,7 @@ func (c *Cluster) askAboutAlarms(ctx context.Context, question, answer any) erro
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return fmt.Errorf("etcd answered %s", response.Status)
+		return fmt.Errorf("etcd returned %s", response.Status)
 	}
 	return json.NewDecoder(response.Body).Decode(answer)
 }

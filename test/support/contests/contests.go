@@ -46,12 +46,12 @@ const (
 
 // All are the contests that there are.
 var All = []Contest{
-	{"a second operator of the name", internal, "operated", v1alpha1.ReasonThrottled, applyAsOperator},
-	{"the same, beside a conflict that only the API server knows of", yielding, "yielding", v1alpha1.ReasonThrottled, applyBesideLimit},
-	{"C9: a client that sorts a list", sortable, "sorted", v1alpha1.ReasonOrderContested, sortVariables},
+	{"a second operator with the same field manager", internal, "operated", v1alpha1.ReasonThrottled, applyAsOperator},
+	{"a second operator, plus a conflict that only validation reveals", yielding, "yielding", v1alpha1.ReasonThrottled, applyBesideLimit},
+	{"a client that reorders the environment variables", sortable, "sorted", v1alpha1.ReasonOrderContested, sortVariables},
 	{"a client that deletes the child", internal, "deleted", v1alpha1.ReasonThrottled, deleteDeployment},
-	{"a client that writes into the child's status", internal, "scribbled", v1alpha1.ReasonSynced, scribble},
-	{"a webhook that changes its mind", internal, flipped, v1alpha1.ReasonThrottled, touchDeployment},
+	{"a client that overwrites the child's status", internal, "scribbled", v1alpha1.ReasonSynced, scribble},
+	{"a webhook that sets a different image on every write", internal, flipped, v1alpha1.ReasonThrottled, touchDeployment},
 }
 
 // Arena is where contests take place.

@@ -89,7 +89,7 @@ func patch(ctx context.Context, proxy *Proxy) error {
 		Do(ctx).Error()
 }
 
-func TestStatuses(t *testing.T) {
+func TestStatusFaultReturnsTheErrorWithoutForwarding(t *testing.T) {
 	for code, is := range map[int]func(error) bool{
 		400: apierrors.IsBadRequest,
 		401: apierrors.IsUnauthorized,
@@ -115,7 +115,7 @@ func TestStatuses(t *testing.T) {
 	}
 }
 
-func TestConnections(t *testing.T) {
+func TestConnectionFaultsApplyUntilCleared(t *testing.T) {
 	for _, c := range []struct {
 		fault  Fault
 		err    string
@@ -152,7 +152,7 @@ func TestConnections(t *testing.T) {
 	}
 }
 
-func TestHangEndsWithItsRule(t *testing.T) {
+func TestHangEndsWhenItsRuleIsRemoved(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _ := start(t)
 	rule := proxy.Add(Match{}, Hang(time.Hour))
@@ -164,7 +164,7 @@ func TestHangEndsWithItsRule(t *testing.T) {
 	g.Eventually(done).Should(Receive(MatchError(ContainSubstring("EOF"))))
 }
 
-func TestLateOnesArriveWhenTheirRuleEnds(t *testing.T) {
+func TestLateRequestIsForwardedWhenItsRuleIsRemoved(t *testing.T) {
 	g := NewWithT(t)
 	proxy, api := start(t)
 	rule := proxy.Add(Match{}, InTurn(Late()))
@@ -175,7 +175,7 @@ func TestLateOnesArriveWhenTheirRuleEnds(t *testing.T) {
 	g.Eventually(api.methods).Should(Equal("PATCH PATCH"))
 }
 
-func TestInTurn(t *testing.T) {
+func TestInTurnAppliesOneFaultPerRequest(t *testing.T) {
 	g := NewWithT(t)
 	proxy, api := start(t)
 	proxy.Add(Match{}, InTurn(Status(500), CutAfter()))
@@ -185,7 +185,7 @@ func TestInTurn(t *testing.T) {
 	g.Expect(api.methods()).To(Equal("PATCH PATCH"))
 }
 
-func TestFirstRuleCounts(t *testing.T) {
+func TestFirstMatchingRuleApplies(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _ := start(t)
 	other := proxy.Add(Match{Name: func(name string) bool { return name != "web" }}, CutBefore())
@@ -211,7 +211,7 @@ func TestWatch(t *testing.T) {
 		return bufio.NewReader(response.Body)
 	}
 
-	t.Run("passes at once, and can be cut off", func(t *testing.T) {
+	t.Run("events are streamed without buffering until CutOff breaks the connection", func(t *testing.T) {
 		g := NewWithT(t)
 		proxy, api := start(t)
 		events := watch(t, proxy)
@@ -226,7 +226,7 @@ func TestWatch(t *testing.T) {
 		g.Eventually(func() int { return proxy.CutOff(Match{}) }).Should(BeZero())
 	})
 
-	t.Run("ends within an event if truncated", func(t *testing.T) {
+	t.Run("Truncated breaks the connection in the middle of an event", func(t *testing.T) {
 		g := NewWithT(t)
 		proxy, api := start(t)
 		proxy.Add(Match{Verbs: []string{"watch"}}, Truncated())
@@ -238,7 +238,7 @@ func TestWatch(t *testing.T) {
 	})
 }
 
-func TestRequest(t *testing.T) {
+func TestParseIdentifiesVerbAndResource(t *testing.T) {
 	for _, c := range []struct {
 		method, target, content, body string
 		want                          Request
@@ -263,13 +263,13 @@ func TestRequest(t *testing.T) {
 			r.Header.Set("Content-Type", c.content)
 			c.want.Path = r.URL.Path
 			g.Expect(parse(r)).To(Equal(c.want))
-			g.Expect(io.ReadAll(r.Body)).To(BeEquivalentTo(c.body), "the body is there to be sent on")
+			g.Expect(io.ReadAll(r.Body)).To(BeEquivalentTo(c.body), "the body can still be read for forwarding")
 		})
 	}
 }
 
 // TestBinaryNames: typed clients send objects of built-in kinds in an encoding of their own.
-func TestBinaryNames(t *testing.T) {
+func TestNameIsReadFromAProtobufBody(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _ := start(t)
 	rule := proxy.Add(Match{}, Pass())
@@ -280,12 +280,12 @@ func TestBinaryNames(t *testing.T) {
 	g.Expect(rule.Met()).To(ConsistOf(And(HaveField("Verb", "create"), HaveField("Name", "web"))))
 }
 
-func TestUnreachable(t *testing.T) {
+func TestProxyBreaksTheConnectionIfTheServerIsUnreachable(t *testing.T) {
 	g := NewWithT(t)
 	proxy, err := Start(&rest.Config{Host: "http://127.0.0.1:1"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(patch(t.Context(), proxy)).To(MatchError(ContainSubstring("EOF")))
 	g.Expect(proxy.Close()).To(Succeed())
 	g.Expect(patch(t.Context(), proxy)).To(MatchError(ContainSubstring("connection refused")))
-	g.Expect(proxy.Close()).To(Succeed(), "a second time does nothing")
+	g.Expect(proxy.Close()).To(Succeed(), "a second Close does nothing")
 }

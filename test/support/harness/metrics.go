@@ -18,7 +18,7 @@ import (
 // Metric sums up all series of the named metrics of the running operator.
 func (e *Environment) Metric(ctx context.Context, names ...string) (float64, error) {
 	if e.operator == nil {
-		return 0, errors.New("the operator does not run")
+		return 0, errors.New("the operator is not running")
 	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+e.metrics+"/metrics", nil)
 	if err != nil {
@@ -83,7 +83,7 @@ func (e *Environment) AwaitEverythingSeen(ctx context.Context) error {
 		return seen, nil
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for the operator to look at %d Applications: %w", len(applications.Items), errors.Join(err, last))
+		return fmt.Errorf("waiting for the operator to reconcile %d Applications: %w", len(applications.Items), errors.Join(err, last))
 	}
 	return nil
 }

@@ -54,7 +54,7 @@ func (e *Environment) StartOperatorThrough(ctx context.Context, proxy string, fl
 
 func (e *Environment) start(ctx context.Context, kubeconfig string, flags ...string) error {
 	if e.operator != nil {
-		return errors.New("the operator runs already")
+		return errors.New("the operator is already running")
 	}
 	var err error
 	if e.metrics, err = e.ReserveAddress(); err != nil {
@@ -136,7 +136,7 @@ func waitServing(ctx context.Context, operator *cluster.Process, url string) err
 	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
 		select {
 		case <-operator.Done():
-			return false, fmt.Errorf("the operator ended: %w", operator.Err())
+			return false, fmt.Errorf("the operator exited: %w", operator.Err())
 		default:
 		}
 		request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
@@ -152,7 +152,7 @@ func waitServing(ctx context.Context, operator *cluster.Process, url string) err
 	})
 	if err != nil {
 		log, _ := os.ReadFile(operator.Log())
-		return fmt.Errorf("waiting for the operator to answer at %s: %w\n%s", url, err, log)
+		return fmt.Errorf("waiting for the operator to respond at %s: %w\n%s", url, err, log)
 	}
 	return nil
 }
@@ -187,7 +187,7 @@ func (e *Environment) RestartOperator(ctx context.Context, flags ...string) erro
 // OperatorLog returns what the running operator has logged.
 func (e *Environment) OperatorLog() (string, error) {
 	if e.operator == nil {
-		return "", errors.New("the operator does not run")
+		return "", errors.New("the operator is not running")
 	}
 	log, err := os.ReadFile(e.operator.Log())
 	return string(log), err

@@ -86,11 +86,11 @@ func (p *Probe) await(ctx context.Context, generation int64) error {
 		}
 		live := p.application.DeepCopy()
 		err := p.env.Client.Get(ctx, client.ObjectKeyFromObject(live), live)
-		missing = fmt.Sprintf("a report of generation %d", generation)
+		missing = fmt.Sprintf("a status for generation %d", generation)
 		return live.Status.ObservedGeneration >= generation, err
 	})
 	if err != nil {
-		return fmt.Errorf("the operator does not get round to the probe, which lacks %s: %w", missing, err)
+		return fmt.Errorf("the operator has not reconciled the probe, which lacks %s: %w", missing, err)
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (e *Environment) OperatorFailure() error {
 	}
 	select {
 	case <-e.operator.Done():
-		return fmt.Errorf("the operator ended by itself: %w; its last lines:\n%s", e.operator.Err(), e.operator.LogTail())
+		return fmt.Errorf("the operator exited unexpectedly: %w; its last lines:\n%s", e.operator.Err(), e.operator.LogTail())
 	default:
 		return nil
 	}

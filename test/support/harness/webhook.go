@@ -94,7 +94,7 @@ func (w *Webhook) Close(ctx context.Context) error {
 	err := w.Unregister(ctx)
 	w.server.Close()
 	if err != nil {
-		return errors.Join(errors.New("ending a webhook"), err)
+		return errors.Join(errors.New("closing a webhook"), err)
 	}
 	return nil
 }

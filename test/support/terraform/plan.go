@@ -27,7 +27,7 @@ func plan(path string, schema map[string]any, value any) error {
 		case schema["type"] == nil && schema["x-kubernetes-int-or-string"] == nil:
 			return nil // the type is taken from the value, with all that is in it
 		case schema["type"] != "object":
-			return fmt.Errorf("%s is no object", path)
+			return fmt.Errorf("%s is not an object", path)
 		case closed:
 			return planFields(path, properties, value)
 		case isMap:
@@ -38,7 +38,7 @@ func plan(path string, schema map[string]any, value any) error {
 			return nil
 		}
 		if schema["type"] != "array" {
-			return fmt.Errorf("%s is no list", path)
+			return fmt.Errorf("%s is not a list", path)
 		}
 		var failed []error
 		for n, item := range value {
