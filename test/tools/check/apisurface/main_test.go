@@ -39,7 +39,7 @@ func expectSurface(t *testing.T, got, want surface) {
 	}
 }
 
-func TestCheck(t *testing.T) {
+func TestCheckAllowsOnlyAdditions(t *testing.T) {
 	released := surface{"make-target test": "", "operator-flag --address": `string default="a: b"`}
 	for _, c := range []struct {
 		name   string

@@ -21,8 +21,8 @@ import (
 func main() {
 	if len(os.Args) != 4 {
 		fmt.Fprintln(os.Stderr, "usage: crdcompat RELEASES CRD ACCEPTED\n"+
-			"RELEASES is a folder with an install.yaml in a folder for each release, ACCEPTED a file with the changes, one a line,\n"+
-			"that are meant.")
+			"RELEASES has one folder per release, each with an install.yaml.\n"+
+			"ACCEPTED is a file that lists the intended changes, one per line.")
 		os.Exit(2)
 	}
 	if err := run(os.Stdout, os.Args[1], os.Args[2], os.Args[3]); err != nil {
@@ -34,7 +34,7 @@ func main() {
 func run(out io.Writer, releases, current, accepted string) error {
 	installs, err := filepath.Glob(filepath.Join(releases, "*", "install.yaml"))
 	if err != nil || len(installs) == 0 {
-		return errors.Join(fmt.Errorf("%s holds no release", releases), err)
+		return errors.Join(fmt.Errorf("%s contains no release", releases), err)
 	}
 	is, err := readCRD(current)
 	if err != nil {
@@ -53,7 +53,7 @@ func run(out io.Writer, releases, current, accepted string) error {
 		release, broken := filepath.Base(filepath.Dir(install)), compare(was, is)
 		unused = slices.DeleteFunc(unused, func(line string) bool { return slices.Contains(broken, line) })
 		if broken = slices.DeleteFunc(broken, func(change string) bool { return slices.Contains(meant, change) }); len(broken) > 0 {
-			return fmt.Errorf("compared with %s, objects or clients break:\n%s\nIf a change is meant, put its line into %s and say why",
+			return fmt.Errorf("compared with %s, objects or clients break:\n%s\nIf a change is intended, add its line to %s, below a comment with the reason",
 				release, strings.Join(broken, "\n"), accepted)
 		}
 		fmt.Fprintf(out, "crdcompat: compatible with %s\n", release)
@@ -86,7 +86,7 @@ func compare(was, is *apiextensionsv1.CustomResourceDefinition) []string {
 		before := &was.Spec.Versions[i]
 		n := slices.IndexFunc(is.Spec.Versions, func(v apiextensionsv1.CustomResourceDefinitionVersion) bool { return v.Name == before.Name })
 		if n < 0 {
-			s.add(before.Name, "was removed; whoever wrote at it cannot apply any more")
+			s.add(before.Name, "was removed; clients that wrote this version can no longer apply")
 			continue
 		}
 		compareVersion(s, before, &is.Spec.Versions[n])
@@ -119,7 +119,7 @@ func subresources(v *apiextensionsv1.CustomResourceDefinitionVersion) map[string
 		return found
 	}
 	if v.Subresources.Status != nil {
-		found["status"] = "there"
+		found["status"] = "enabled"
 	}
 	if scale := v.Subresources.Scale; scale != nil {
 		found["scale"] = strings.Join([]string{scale.SpecReplicasPath, scale.StatusReplicasPath, deref(scale.LabelSelectorPath, "")}, " ")
@@ -139,7 +139,7 @@ func readCRD(path string) (*apiextensionsv1.CustomResourceDefinition, error) {
 		err := decoder.Decode(&object)
 		switch {
 		case errors.Is(err, io.EOF) && found == nil:
-			return nil, fmt.Errorf("%s holds no CustomResourceDefinition", path)
+			return nil, fmt.Errorf("%s contains no CustomResourceDefinition", path)
 		case errors.Is(err, io.EOF):
 			return found, nil
 		case err != nil:
@@ -147,7 +147,7 @@ func readCRD(path string) (*apiextensionsv1.CustomResourceDefinition, error) {
 		case object["kind"] != "CustomResourceDefinition":
 			continue
 		case found != nil:
-			return nil, fmt.Errorf("%s holds more than one CustomResourceDefinition", path)
+			return nil, fmt.Errorf("%s contains more than one CustomResourceDefinition", path)
 		}
 		found = &apiextensionsv1.CustomResourceDefinition{}
 		if err := runtime.DefaultUnstructuredConverter.FromUnstructuredWithValidation(object, found, true); err != nil {

@@ -40,7 +40,7 @@ func (s *schemas) compare(path string, was, is *apiextensionsv1.JSONSchemaProps)
 	case wasMap != nil && isMap != nil:
 		s.compare(path+"{}", wasMap, isMap)
 	case wasMap != nil && !allowsAny(is):
-		s.add(path, "keys of one's own are no longer allowed")
+		s.add(path, "additional properties are no longer allowed")
 	}
 }
 

@@ -73,7 +73,7 @@ func TestLintRules(t *testing.T) {
 		delete(messages, place)
 	}
 	if diff := cmp.Diff(map[string]string{}, messages); diff != "" {
-		t.Errorf("unwanted findings (+):\n%s", diff)
+		t.Errorf("unexpected findings (+):\n%s", diff)
 	}
 }
 
@@ -96,7 +96,7 @@ func wantedFindings(t *testing.T, repository string) map[string]string {
 		}
 	}
 	if len(wanted) == 0 {
-		t.Fatal("testdata/lint announces no findings")
+		t.Fatal("testdata/lint has no want comments")
 	}
 	return wanted
 }
@@ -116,7 +116,7 @@ func cutFinding(line string) (place, message string, ok bool) {
 var forcedText = regexp.MustCompile(`(?i)^force$|(^|[?&])force(=|&|$)|\bforce\W+true\b|--force\b|\bforce-conflicts\b`)
 
 // TestNoForceInText finds what a linter of identifiers can't: requests that are made forced by their text.
-func TestNoForceInText(t *testing.T) {
+func TestNoStringLiteralForcesAnApply(t *testing.T) {
 	files := token.NewFileSet()
 	for _, path := range goFiles(t, root) {
 		if strings.HasPrefix(path, "test/") || strings.HasSuffix(path, "_test.go") {
@@ -132,7 +132,7 @@ func TestNoForceInText(t *testing.T) {
 	}
 }
 
-func TestForcedLiterals(t *testing.T) {
+func TestForcedLiteralsRecognizesEachSpellingOfForce(t *testing.T) {
 	const forced, harmless = true, false
 	for text, want := range map[string]bool{
 		`"force"`:                      forced,

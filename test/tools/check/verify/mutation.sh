@@ -46,6 +46,6 @@ awk '
 	/^NOT COVERED/ { missed++ }
 	END {
 		score = killed + lived ? 100 * killed / (killed + lived) : 0
-		printf "mutation: %d of %d changes noticed, %.0f %%; %d more are in code that they do not run\n", killed, killed + lived, score, missed
+		printf "mutation: %d of %d mutants killed, %.0f %%; %d more are in code that the tests do not cover\n", killed, killed + lived, score, missed
 		exit score < 90
 	}' test/tools/check/verify/survivors.txt result

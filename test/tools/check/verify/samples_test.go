@@ -14,7 +14,7 @@ import (
 )
 
 // TestSamplesInReadmes: where a page links a sample and shows it, it shows what is in the file.
-func TestSamplesInReadmes(t *testing.T) {
+func TestDocsQuoteSamplesVerbatim(t *testing.T) {
 	shown := regexp.MustCompile("\\]\\((\\S*/samples/\\S+\\.yaml)\\)[^\n]*\n\n```yaml\n((?s:.*?))```")
 	count := 0
 	for path, text := range pages(t) {
@@ -24,7 +24,7 @@ func TestSamplesInReadmes(t *testing.T) {
 				t.Fatal(err)
 			}
 			if string(sample) != match[2] {
-				t.Errorf("%s does not show %s as it is", path, match[1])
+				t.Errorf("%s does not quote %s verbatim", path, match[1])
 			}
 			count++
 		}
@@ -36,7 +36,7 @@ func TestSamplesInReadmes(t *testing.T) {
 
 // TestU4: a kubelet makes the samples Ready where pods may not run as root. Their image listens on 8080 as another user; the same
 // program's usual image wants root, and port 80.
-func TestU4(t *testing.T) {
+func TestSamplesUseANonRootImage(t *testing.T) {
 	ours := "apiVersion: " + v1alpha1.SchemeGroupVersion.String() + "\nkind: " + v1alpha1.Kind + "\n" // Argo CD has Applications too
 	count := 0
 	err := filepath.WalkDir(filepath.Join(root, "deploy/samples"), func(path string, _ fs.DirEntry, err error) error {
