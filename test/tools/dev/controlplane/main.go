@@ -47,10 +47,10 @@ func main() {
 func usage(w io.Writer, name string) {
 	fmt.Fprintf(w, `%q is not the name of a control plane component.
 
-This binary runs the component that it is called by, so call it through a link
+This binary runs the component that it is invoked as, so call it through a link
 that has one of these names:
   %s
-"controlplane --names" prints them one a line.
+"controlplane --names" prints them one per line.
 `, name, strings.Join(names(), "\n  "))
 }
 

@@ -19,7 +19,7 @@ func demoCommand() *cobra.Command {
 	i := &installation{}
 	cmd := &cobra.Command{
 		Use:   "demo",
-		Short: "Show and check what the operator does, in a cluster of its own",
+		Short: "Demonstrate and verify the operator's behavior in a temporary cluster",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return demo(cmd.Context(), cmd.OutOrStdout(), i)
@@ -70,7 +70,7 @@ func whileRunning(ctx context.Context, operator *cluster.Process, do func(contex
 	go func() {
 		select {
 		case <-operator.Done():
-			cancel(errors.New("the operator ended by itself"))
+			cancel(errors.New("the operator exited unexpectedly"))
 		case <-ctx.Done():
 		}
 	}()

@@ -35,7 +35,7 @@ func down(ctx context.Context, out io.Writer, s *state) error {
 		if err := os.Remove(s.kubeconfig()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
-		fmt.Fprintln(out, "No cluster runs.")
+		fmt.Fprintln(out, "No cluster is running.")
 		return nil
 	}
 	if err := syscall.Kill(running.pid, syscall.SIGTERM); err != nil && !errors.Is(err, syscall.ESRCH) {

@@ -46,13 +46,13 @@ func newState(t *testing.T) *state {
 	return s
 }
 
-func TestUpAndDown(t *testing.T) {
+func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	var out bytes.Buffer
 
 	g.Expect(down(t.Context(), &out, s)).To(Succeed())
-	g.Expect(out.String()).To(ContainSubstring("No cluster runs"))
+	g.Expect(out.String()).To(ContainSubstring("No cluster is running"))
 
 	// Two at once start one cluster.
 	var outs [2]bytes.Buffer
@@ -70,7 +70,7 @@ func TestUpAndDown(t *testing.T) {
 
 	out.Reset()
 	g.Expect(up(t.Context(), &out, s)).To(Succeed())
-	g.Expect(out.String()).To(ContainSubstring("runs already"))
+	g.Expect(out.String()).To(ContainSubstring("is already running"))
 	g.Expect(answeringServer(t, s)).To(Equal(first))
 	testRunInBackground(t, s)
 
@@ -78,8 +78,8 @@ func TestUpAndDown(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(syscall.Kill(running.pid, syscall.SIGKILL)).To(Succeed())
 	g.Eventually(s.owner).Should(BeNil())
-	g.Expect(s.kubeconfig()).To(BeARegularFile(), "the killed owner couldn't remove it")
-	g.Expect(up(t.Context(), &out, s)).To(Succeed(), "what is left of a killed cluster is no obstacle")
+	g.Expect(s.kubeconfig()).To(BeARegularFile(), "the killed owner couldn't remove the kubeconfig")
+	g.Expect(up(t.Context(), &out, s)).To(Succeed(), "the files of a killed cluster do not prevent a new start")
 	answeringServer(t, s)
 
 	out.Reset()
@@ -102,7 +102,7 @@ func testRunInBackground(t *testing.T, s *state) {
 	}
 	answeringServer(t, s)
 
-	t.Run("unless the user names another one", func(t *testing.T) {
+	t.Run("run uses the cluster in KUBECONFIG if USE_EXISTING_CLUSTER is set", func(t *testing.T) {
 		g := NewWithT(t)
 		t.Setenv(cluster.EnvExisting, "true")
 		t.Setenv(clientcmd.RecommendedConfigPathEnvVar, "no-such-file")
@@ -115,7 +115,7 @@ func testRunInBackground(t *testing.T, s *state) {
 	})
 }
 
-func TestInterruptedUpLeavesNothing(t *testing.T) {
+func TestInterruptedUpLeavesNoCluster(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -131,17 +131,17 @@ func TestInterruptedUpLeavesNothing(t *testing.T) {
 	g.Expect(s.kubeconfig()).NotTo(BeAnExistingFile())
 }
 
-func TestFailedUpTellsWhy(t *testing.T) {
+func TestFailedUpReportsTheCause(t *testing.T) {
 	g := NewWithT(t)
 	s := newState(t)
 	assets := t.TempDir()
 	g.Expect(os.WriteFile(filepath.Join(assets, "kube-apiserver"), []byte("#!/bin/sh\necho no luck\nexit 1\n"), 0o755)).To(Succeed())
 	t.Setenv("KUBEBUILDER_ASSETS", assets)
-	g.Expect(up(t.Context(), t.Output(), s)).To(MatchError(And(ContainSubstring("kube-apiserver ended by itself"), ContainSubstring("no luck"))))
+	g.Expect(up(t.Context(), t.Output(), s)).To(MatchError(And(ContainSubstring("kube-apiserver exited unexpectedly"), ContainSubstring("no luck"))))
 }
 
 func TestRun(t *testing.T) {
-	t.Run("ends in order when interrupted", func(t *testing.T) {
+	t.Run("stops the operator gracefully and then the cluster when interrupted", func(t *testing.T) {
 		g := NewWithT(t)
 		s := newState(t)
 		ctx, cancel := context.WithCancel(t.Context())
@@ -151,7 +151,7 @@ func TestRun(t *testing.T) {
 		g.Expect(s.owner()).To(BeNil())
 	})
 
-	t.Run("needs a built operator", func(t *testing.T) {
+	t.Run("fails with advice if the operator binary is missing", func(t *testing.T) {
 		g := NewWithT(t)
 		i := fakeOperator(t, "")
 		i.binary = "no-such-binary"
@@ -159,10 +159,10 @@ func TestRun(t *testing.T) {
 	})
 }
 
-func TestDemoFailsWithTheOperator(t *testing.T) {
+func TestDemoFailsIfTheOperatorExits(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(demo(t.Context(), t.Output(), fakeOperator(t, "echo sorry; exit 4"))).
-		To(MatchError(And(ContainSubstring("the operator ended by itself"), ContainSubstring("sorry"))))
+		To(MatchError(And(ContainSubstring("the operator exited unexpectedly"), ContainSubstring("sorry"))))
 }
 
 func TestShellJoin(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 )
 
 // TestU2: one short line for each outcome, and none for what only a developer of the operator wants to know.
-func TestU2(t *testing.T) {
+func TestShortLogPrintsOneLinePerOutcome(t *testing.T) {
 	g := NewWithT(t)
 	var out strings.Builder
 	log := &shortLog{out: &out}

@@ -49,9 +49,9 @@ func (i *installation) samples() string { return filepath.Join(i.deploy, "sample
 func (i *installation) check() error {
 	for path, advice := range map[string]string{
 		i.binary:    "build it with `make build`",
-		i.crds():    "run this from the repository's root, or name the folder by --deploy",
-		i.rbac():    "run this from the repository's root, or name the folder by --deploy",
-		i.samples(): "run this from the repository's root, or name the folder by --deploy",
+		i.crds():    "run this from the repository's root, or name the folder with --deploy",
+		i.rbac():    "run this from the repository's root, or name the folder with --deploy",
+		i.samples(): "run this from the repository's root, or name the folder with --deploy",
 	} {
 		if _, err := os.Stat(path); err != nil {
 			if errors.Is(err, fs.ErrNotExist) {

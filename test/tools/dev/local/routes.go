@@ -28,7 +28,7 @@ func (i *installation) applyStorefront(ctx context.Context, t *terminal) error {
 		{"create", "clusterrolebinding", routeRole, "--clusterrole=" + routeRole, "--user=" + operatorAccount},
 	} {
 		if _, err := t.cluster.Kubectl(ctx, args...); err != nil {
-			return fmt.Errorf("grant the rights to HTTPRoutes: %w", err)
+			return fmt.Errorf("grant permissions for HTTPRoutes: %w", err)
 		}
 	}
 	if _, err := t.kubectl(ctx, "apply", "--server-side", "--filename", filepath.Join(i.samples(), "storefront.yaml")); err != nil {

@@ -21,7 +21,7 @@ func runCommand(s *state) *cobra.Command {
 		Use:   "run",
 		Short: "Run the operator in the foreground, with a control plane and the samples",
 		Long: "Run the operator in the foreground, with a control plane and the samples.\n" +
-			"Uses the control plane in the background if there is one, else starts its own.",
+			"Uses the control plane in the background if there is one, and otherwise starts its own.",
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			err := run(cmd.Context(), cmd.OutOrStdout(), s, i)
@@ -69,9 +69,9 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 		return operator.Stop()
 	case <-operator.Done():
 		if err := operator.Err(); err != nil {
-			return fmt.Errorf("the operator ended by itself: %w", err)
+			return fmt.Errorf("the operator exited unexpectedly: %w", err)
 		}
-		return errors.New("the operator ended by itself")
+		return errors.New("the operator exited unexpectedly")
 	}
 }
 
@@ -173,25 +173,25 @@ In another terminal:
 
 %[1]s
 
-# 1. See what the Application became.
+# 1. List the Application and the objects that the operator created for it.
 kubectl --namespace %[2]s get appl,deployment,service,pods
 
-# 2. Change it, and watch the rolling update.
+# 2. Change the image, and watch the rolling update.
 kubectl --namespace %[2]s patch appl %[3]s --type=merge --patch '{"spec":{"image":"nginxinc/nginx-unprivileged:1.30"}}'
 kubectl --namespace %[2]s rollout status deployment %[3]s
 
-# 3. Take a field from the operator. It doesn't fight: the Application names the conflict.
+# 3. Scale the Deployment directly. The operator does not revert it, but reports a conflict in the Application.
 kubectl --namespace %[2]s scale deployment %[3]s --replicas=5
 kubectl --namespace %[2]s get appl %[3]s --output=yaml
 
-# 4. See who owns what, what is contested, and what ends it.
+# 4. Show the owner of each field, the conflict, and the ways to resolve it.
 kubectl application owners %[3]s --namespace=%[2]s
 kubectl application status %[3]s --namespace=%[2]s
 
-# 5. End the conflict: the Application gets its own number back, and nothing is left of yours.
+# 5. Resolve the conflict: remove kubectl's claim, so that the operator restores the spec's replica count.
 kubectl application take %[3]s --namespace=%[2]s --all --yes
 
-Ctrl-C stops everything that this command started. What the operator does follows, a line for each outcome.
+Ctrl-C stops everything that this command started. The operator's log follows, with one line per outcome.
 
 `, exports(path), sampleNamespace, sampleName)
 	return nil

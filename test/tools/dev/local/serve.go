@@ -33,7 +33,7 @@ func serveCommand(s *state) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			report := os.NewFile(reportFile, "report")
 			if info, err := report.Stat(); err != nil || info.Mode()&os.ModeNamedPipe == 0 {
-				return errors.New("only `local up` starts this")
+				return errors.New("this command is internal to `local up`")
 			}
 			// The cluster's processes must not keep it open.
 			syscall.CloseOnExec(reportFile)

@@ -32,7 +32,7 @@ type owner struct {
 }
 
 // errOwned is returned by own if a cluster runs already.
-var errOwned = errors.New("a cluster runs here already")
+var errOwned = errors.New("a cluster is already running here")
 
 // own makes this process the owner until the returned function is called.
 func (s *state) own(command string) (release func(), err error) {
@@ -88,7 +88,7 @@ func (s *state) owner() (*owner, error) {
 		return nil, nil // nobody holds it
 	}
 	if !errors.Is(err, syscall.EWOULDBLOCK) {
-		return nil, fmt.Errorf("look at the lock %s: %w", f.Name(), err)
+		return nil, fmt.Errorf("check the lock %s: %w", f.Name(), err)
 	}
 	content, err := os.ReadFile(f.Name())
 	if err != nil {

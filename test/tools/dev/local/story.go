@@ -33,7 +33,7 @@ func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 }
 
 func showOwnership(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("2. The operator owns only the fields that it applied, and says so.")
+	t.say("2. The operator owns only the fields that it applied, as managedFields shows.")
 	managers, err := t.kubectl(ctx, namespaceFlag, "get", deployment, "--show-managed-fields", managersPath)
 	if err != nil {
 		return err
@@ -42,7 +42,7 @@ func showOwnership(ctx context.Context, t *terminal, _ *installation) error {
 }
 
 func showConflict(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("3. Someone scales the Deployment. The operator leaves it at that and names the conflict.")
+	t.say("3. A user scales the Deployment. The operator does not revert the change, but reports a conflict.")
 	if err := t.all(ctx,
 		[]string{namespaceFlag, "scale", deployment, "--replicas=5"},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Synced=False", waitLimit},
@@ -72,7 +72,7 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 }
 
 func showResolution(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("4. The Application agrees to that number, so nothing is contested any more.")
+	t.say("4. Setting the same replica count in the Application resolves the conflict.")
 	if err := t.all(ctx,
 		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":5}}`},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
@@ -96,7 +96,7 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 
 // showRelease leaves nothing behind (U5): the next edit of the spec would be contested by whoever still shares the field.
 func showRelease(ctx context.Context, t *terminal, _ *installation) error {
-	t.say("5. kubectl shares the number still. The operator gets it for itself, and the next edit of the spec counts again.")
+	t.say("5. kubectl still shares the field. Removing its claim lets the next edit of the spec apply without a conflict.")
 	if err := t.all(ctx,
 		[]string{"application", "take", sampleName, namespaceFlag, "--field=.spec.replicas", "--yes"},
 		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":2}}`},

@@ -50,7 +50,7 @@ func up(ctx context.Context, out io.Writer, s *state) error {
 		return err
 	}
 	if running != nil {
-		fmt.Fprintln(out, "A control plane runs already.")
+		fmt.Fprintln(out, "A control plane is already running.")
 	}
 	path, err := filepath.Abs(s.kubeconfig())
 	if err != nil {
@@ -111,7 +111,7 @@ func startServing(ctx context.Context, s *state) error {
 	case len(said) > 0:
 		return errors.New(string(said))
 	}
-	return fmt.Errorf("the process in the background ended without a word; see %s", s.log())
+	return fmt.Errorf("the background process exited without reporting a result; see %s", s.log())
 }
 
 // waitUntilPublished waits until the owner, whoever it is, has a ready cluster.
@@ -124,7 +124,7 @@ func waitUntilPublished(ctx context.Context, s *state) error {
 			return false, err
 		}
 		if running == nil {
-			return false, errors.New("its process has ended")
+			return false, errors.New("its process has exited")
 		}
 		_, err = os.Stat(s.kubeconfig())
 		return err == nil, nil

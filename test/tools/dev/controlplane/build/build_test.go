@@ -54,14 +54,14 @@ func TestFingerprintCoversInputs(t *testing.T) {
 	}
 	write(t, filepath.Join(module, "new_test.go"), "package main")
 	if after, err := fingerprint(module); err != nil || after != before {
-		t.Errorf("a test changed the fingerprint (or %v)", err)
+		t.Errorf("adding a test file changed the fingerprint, or caused an error: %v", err)
 	}
 }
 
 func TestUpToDate(t *testing.T) {
 	folder := t.TempDir()
 	if upToDate(folder, "a") {
-		t.Error("an empty folder is up to date")
+		t.Error("an empty folder is reported as up to date")
 	}
 	write(t, filepath.Join(folder, binaryName), "")
 	if err := os.Symlink(binaryName, filepath.Join(folder, "etcd")); err != nil {
@@ -71,16 +71,16 @@ func TestUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !upToDate(folder, "a") {
-		t.Error("a finished build isn't up to date")
+		t.Error("a finished build is reported as out of date")
 	}
 	if upToDate(folder, "b") {
-		t.Error("a build of other sources is up to date")
+		t.Error("a build of other sources is reported as up to date")
 	}
 	if err := os.Remove(filepath.Join(folder, binaryName)); err != nil {
 		t.Fatal(err)
 	}
 	if upToDate(folder, "a") {
-		t.Error("a build without its binary is up to date")
+		t.Error("a build without its binary is reported as up to date")
 	}
 }
 

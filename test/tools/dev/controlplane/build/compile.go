@@ -46,7 +46,7 @@ func compile(ctx context.Context, module, folder string) error {
 	progress.Close()
 	switch {
 	case ctx.Err() != nil:
-		return errors.New("interrupted; what was compiled so far is kept for the next build")
+		return errors.New("interrupted; the packages compiled so far are cached for the next build")
 	case err != nil:
 		return fmt.Errorf("go build: %w", err)
 	}
@@ -88,7 +88,7 @@ func kubernetesRelease(ctx context.Context, module string) (release, error) {
 	}
 	fields := strings.Fields(string(out))
 	if len(fields) != 2 {
-		return release{}, fmt.Errorf("find the version of %s in go.mod: unexpected answer %q", kubernetesModule, out)
+		return release{}, fmt.Errorf("find the version of %s in go.mod: unexpected output %q", kubernetesModule, out)
 	}
 	return release{version: fields[0], buildDate: fields[1]}, nil
 }
