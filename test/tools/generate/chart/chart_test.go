@@ -9,7 +9,7 @@ import (
 
 type fields = map[string]any
 
-func TestMerge(t *testing.T) {
+func TestMergeMakesAdditionsConditionalAndRejectsChanges(t *testing.T) {
 	base := fields{"args": []any{"a", "b"}, "list": []any{fields{"name": "x", "port": 1}}, "same": 1}
 	with := fields{"args": []any{"new", "a", "b"}, "list": []any{fields{"name": "x", "port": 1, "more": 2}}, "same": 1, "added": fields{"k": "v"}}
 	want := fields{
@@ -22,12 +22,12 @@ func TestMerge(t *testing.T) {
 	}
 	for _, changed := range []fields{{"same": 2}, {"args": []any{"a"}}, {"args": []any{"b", "c"}}, {"args": "a"}} {
 		if got, err := merge(base, changed, "on"); err == nil {
-			t.Errorf("%v: %v", changed, got)
+			t.Errorf("merging %v: got %v, want an error", changed, got)
 		}
 	}
 }
 
-func TestEmit(t *testing.T) {
+func TestEmitWritesYAMLWithTemplateDirectives(t *testing.T) {
 	const want = `alert: '{{ "{{" }} $value }} fields'
 args:
 - --a
@@ -59,11 +59,11 @@ none: []
 		t.Errorf("%v, got\n%s", err, out.String())
 	}
 	if err := emit(&out, fields{"list": []any{fields{"a": optional{".on", 1}}}}, 0); err == nil {
-		t.Error("a directive beside a dash")
+		t.Error("got no error for a list item that starts with an optional field")
 	}
 }
 
-func TestSet(t *testing.T) {
+func TestSetChangesAFieldByPath(t *testing.T) {
 	object := fields{"spec": fields{"args": []any{"a"}, "list": []any{fields{"b": 1}}}}
 	for path, value := range map[string]any{"spec.args+": "c", "spec.list.0.b": 2, "metadata.annotations.example~com/x": "y"} {
 		if _, err := set(object, strings.Split(path, "."), value); err != nil {

@@ -44,11 +44,11 @@ func TestDefaultsTemplate(t *testing.T) {
 
 	const group = `new-group: {inner: {text: 'a "}}"', list: [1]}}`
 	for name, tc := range map[string]struct{ given, want string }{
-		"later values are added at any depth":  {"{old: {a: 2}}", "{old: {a: 2, added: true}, " + group + "}"},
-		"a later group is completed":           {"{new-group: {inner: {list: [1]}}}", "{" + group + "}"},
-		"empty values stay":                    {"{old: {added: false}, new-group: {inner: {text: '', list: []}}}", "{old: {added: false}, new-group: {inner: {text: '', list: []}}}"},
-		"removed values of the first stay out": {"{old: {}}", "{old: {added: true}, " + group + "}"},
-		"a free-form map gets no keys":         {"{labels: {}}", "{labels: {}, " + group + "}"},
+		"values newer than the first chart are defaulted at any depth": {"{old: {a: 2}}", "{old: {a: 2, added: true}, " + group + "}"},
+		"a partly set new group gets its missing defaults":             {"{new-group: {inner: {list: [1]}}}", "{" + group + "}"},
+		"explicitly empty values are not defaulted":                    {"{old: {added: false}, new-group: {inner: {text: '', list: []}}}", "{old: {added: false}, new-group: {inner: {text: '', list: []}}}"},
+		"absent values of the first chart are not defaulted":           {"{old: {}}", "{old: {added: true}, " + group + "}"},
+		"a free-form map gets no keys":                                 {"{labels: {}}", "{labels: {}, " + group + "}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var got, want fields

@@ -84,7 +84,7 @@ func merge(value, with any, condition string) (any, error) {
 			return mergeList(value, with, condition)
 		}
 	}
-	return nil, fmt.Errorf("%v becomes %v", value, with)
+	return nil, fmt.Errorf("the component changes %v to %v", value, with)
 }
 
 func mergeMap(value, with map[string]any, condition string) (any, error) {
@@ -122,7 +122,7 @@ func mergeList(value, with []any, condition string) (any, error) {
 		merged = append(merged, both)
 	}
 	if found != len(value) {
-		return nil, fmt.Errorf("%d entries are gone", len(value)-found)
+		return nil, fmt.Errorf("the component removes %d entries", len(value)-found)
 	}
 	return merged, nil
 }

@@ -76,7 +76,7 @@ func run(crdFile, schemasFile string) error {
 func add(crd map[string]any, field string, schema any) error {
 	addition, ok := schema.(map[string]any)
 	if !ok {
-		return errors.New("the schema is no object")
+		return errors.New("the schema is not an object")
 	}
 	versions := versionsOf(crd)
 	if len(versions) == 0 {

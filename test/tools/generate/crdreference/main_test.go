@@ -45,7 +45,7 @@ Rules between fields:
 | ` + "`word` | string, up to 7 characters |  |" + `
 `
 
-func TestReference(t *testing.T) {
+func TestReferenceListsFieldsAndRulesBetweenFields(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "crd.yaml")
 	if err := os.WriteFile(file, []byte(definition), 0o600); err != nil {
 		t.Fatal(err)
