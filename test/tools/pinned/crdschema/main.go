@@ -37,7 +37,7 @@ func run(file, goPackage string) error {
 	}
 	crd := &apiextensionsv1.CustomResourceDefinition{}
 	if err := yaml.UnmarshalStrict(raw, crd); err != nil {
-		return fmt.Errorf("%s is no CustomResourceDefinition: %w", file, err)
+		return fmt.Errorf("%s is not a CustomResourceDefinition: %w", file, err)
 	}
 	version := goPackage[strings.LastIndex(goPackage, "/")+1:]
 	// Not as published in OpenAPI v2, where for kubectl's sake nothing is told below x-kubernetes-preserve-unknown-fields,
@@ -50,7 +50,7 @@ func run(file, goPackage string) error {
 	served := servedName(crd, version)
 	root, found := swagger.Definitions[served]
 	if !found {
-		return fmt.Errorf("%s serves no %s: there is no definition %s", crd.Name, version, served)
+		return fmt.Errorf("%s does not serve %s: there is no definition %s", crd.Name, version, served)
 	}
 	// applyconfiguration-gen looks a type up by its Go package.
 	swagger.Definitions[util.ToRESTFriendlyName(goPackage+"."+crd.Spec.Names.Kind)] = root
