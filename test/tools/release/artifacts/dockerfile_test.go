@@ -24,7 +24,7 @@ func instructions(t *testing.T) []string {
 	for line := range strings.Lines(string(content)) {
 		line = strings.TrimSpace(line)
 		if strings.HasSuffix(line, `\`) {
-			t.Fatalf("%q goes on in the next line", line)
+			t.Fatalf("%q continues on the next line, which this test does not support", line)
 		}
 		if line != "" && !strings.HasPrefix(line, "#") {
 			found = append(found, line)
@@ -36,7 +36,7 @@ func instructions(t *testing.T) []string {
 // TestDockerfileBuilds does what an image's build does: it copies what is to be copied, and runs the build command there.
 func TestDockerfileBuilds(t *testing.T) {
 	if runtime.GOOS != "linux" {
-		t.Skip("the binary is to be run")
+		t.Skip("the test runs a Linux binary")
 	}
 	source, out := t.TempDir(), t.TempDir()
 	environment := append(os.Environ(), "TARGETOS=linux", "TARGETARCH="+runtime.GOARCH, "VERSION=v1.2.3", "COMMIT=abcdef")
@@ -64,13 +64,13 @@ func TestDockerfileBuilds(t *testing.T) {
 		}
 	}
 	if !built {
-		t.Fatal("nothing is built")
+		t.Fatal("the Dockerfile has no go build command")
 	}
 
 	path := filepath.Join(out, "application-operator")
 	output, err := exec.CommandContext(t.Context(), path, "--version").Output()
 	if err != nil || !strings.HasPrefix(string(output), "application-operator v1.2.3 (commit abcdef,") {
-		t.Errorf("it says %q, %v", output, err)
+		t.Errorf("--version printed %q, error %v", output, err)
 	}
 	binary, err := elf.Open(path)
 	if err != nil {
@@ -78,10 +78,10 @@ func TestDockerfileBuilds(t *testing.T) {
 	}
 	defer binary.Close()
 	if libraries, err := binary.ImportedLibraries(); err != nil || len(libraries) > 0 {
-		t.Errorf("it needs %v, %v: the image has no libraries", libraries, err)
+		t.Errorf("the binary needs the libraries %v (error %v), but the image has none", libraries, err)
 	}
 	if slices.ContainsFunc(binary.Progs, func(p *elf.Prog) bool { return p.Type == elf.PT_INTERP }) {
-		t.Error("it needs a dynamic loader, which the image has not")
+		t.Error("the binary needs a dynamic loader, but the image has none")
 	}
 }
 
@@ -95,11 +95,11 @@ func TestDockerfileShipsTheBinaryAlone(t *testing.T) {
 		`ENTRYPOINT ["/application-operator"]`,
 	}
 	if last < 0 || !slices.Equal(lines[last:], want) {
-		t.Errorf("the image is made by\n%s", strings.Join(lines[max(0, last):], "\n"))
+		t.Errorf("unexpected final stage:\n%s", strings.Join(lines[max(0, last):], "\n"))
 	}
 	// The build runs on the builder's own platform, whatever the target's.
 	if !strings.HasPrefix(lines[0], "FROM --platform=$BUILDPLATFORM golang:") || !strings.HasSuffix(lines[0], " AS build") {
-		t.Errorf("it begins with %q", lines[0])
+		t.Errorf("the Dockerfile begins with %q", lines[0])
 	}
 	goMod, err := os.ReadFile("../../../../go.mod")
 	if err != nil {
@@ -107,12 +107,12 @@ func TestDockerfileShipsTheBinaryAlone(t *testing.T) {
 	}
 	version := strings.TrimSuffix(strings.TrimPrefix(lines[0], "FROM --platform=$BUILDPLATFORM golang:"), " AS build")
 	if !strings.Contains(string(goMod), "\ngo "+version) {
-		t.Errorf("it builds with Go %s, which is not that of go.mod", version)
+		t.Errorf("the Dockerfile uses Go %s, which differs from go.mod", version)
 	}
 }
 
 // TestDockerignore: what is copied is sent to the builder, and nothing else is.
-func TestDockerignore(t *testing.T) {
+func TestDockerignoreAllowsExactlyTheCopiedPaths(t *testing.T) {
 	content, err := os.ReadFile(dockerfile + ".dockerignore")
 	if err != nil {
 		t.Fatal(err)
@@ -135,7 +135,7 @@ func TestDockerignore(t *testing.T) {
 	slices.Sort(sent)
 	slices.Sort(copied)
 	if !ignored || !slices.Equal(sent, copied) {
-		t.Errorf("sends %v, copies %v", sent, copied)
+		t.Errorf("the build context has %v, but the Dockerfile copies %v", sent, copied)
 	}
 }
 

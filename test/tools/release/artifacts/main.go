@@ -22,15 +22,15 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	r := &release{}
-	flag.StringVar(&r.version, "version", "", "the release's version, as in v1.2.3")
-	flag.StringVar(&r.commit, "commit", "unknown", "the commit that it is made of")
-	flag.StringVar(&r.created, "date", epoch.Format(time.RFC3339), "when the commit was made, by RFC 3339")
+	flag.StringVar(&r.version, "version", "", "the release's version, such as v1.2.3")
+	flag.StringVar(&r.commit, "commit", "unknown", "the commit that the release is built from")
+	flag.StringVar(&r.created, "date", epoch.Format(time.RFC3339), "the commit's date, in RFC 3339 format")
 	flag.StringVar(&r.image, "image", "mycompany.io/application-operator", "the operator's image, without a tag")
-	flag.StringVar(&r.plugin, "plugin", "", "folder of the plugin's command; empty: no archives of it")
-	flag.StringVar(&r.onlyPlugin, "only-plugin", "", "make nothing but the archive of the plugin for this platform, as in linux/amd64")
+	flag.StringVar(&r.plugin, "plugin", "", "folder of the plugin's command; if empty, no plugin archives are built")
+	flag.StringVar(&r.onlyPlugin, "only-plugin", "", "build only the plugin's archive for this platform, such as linux/amd64")
 	flag.StringVar(&r.deploy, "deploy", filepath.Join("deploy", "default"), "folder of the manifests")
 	flag.StringVar(&r.kustomize, "kustomize", filepath.Join("bin", "tools", "kustomize"), "kustomize's binary")
-	flag.StringVar(&r.output, "output", "dist", "folder for the release; what it holds is replaced")
+	flag.StringVar(&r.output, "output", "dist", "folder for the release; its content is replaced")
 	flag.Parse()
 	r.build, r.modules = r.goBuild, listModules
 	if err := r.make(ctx, os.Stdout); err != nil {
@@ -92,13 +92,13 @@ func (r *release) make(ctx context.Context, out io.Writer) error {
 
 func (r *release) check() error {
 	if !strings.HasPrefix(r.version, "v") {
-		return fmt.Errorf("%q is no version of a release: it reads as v1.2.3", r.version)
+		return fmt.Errorf("%q is not a release version: use the form v1.2.3", r.version)
 	}
 	if _, err := version.ParseSemantic(r.version); err != nil {
-		return fmt.Errorf("%q is no version of a release: %w", r.version, err)
+		return fmt.Errorf("%q is not a release version: %w", r.version, err)
 	}
 	if r.image == "" || strings.ContainsAny(r.image, "@ ") {
-		return fmt.Errorf("%q is not a valid image name: it has neither tag nor digest", r.image)
+		return fmt.Errorf("%q is not a valid image name: give a name without a tag or digest", r.image)
 	}
 	if r.output == "" || filepath.Clean(r.output) == "." || filepath.Clean(r.output) == string(filepath.Separator) {
 		return errors.New("the output needs a folder of its own")

@@ -42,7 +42,7 @@ func newRelease(t *testing.T) *release {
 	}
 }
 
-func TestRelease(t *testing.T) {
+func TestReleaseWritesAllArtifactsAndTheirChecksums(t *testing.T) {
 	r := newRelease(t)
 	if err := r.make(t.Context(), io.Discard); err != nil {
 		t.Fatal(err)
@@ -82,11 +82,11 @@ func TestRelease(t *testing.T) {
 		}
 	}
 	if diff := cmp.Diff(map[string]string{"checksums.txt": sums.String()}, files); diff != "" {
-		t.Errorf("the rest (-want +got):\n%s", diff)
+		t.Errorf("remaining files (-want +got):\n%s", diff)
 	}
 }
 
-func TestChart(t *testing.T) {
+func TestChartHasTheVersionAndImageOfTheRelease(t *testing.T) {
 	r := newRelease(t)
 	if err := r.make(t.Context(), io.Discard); err != nil {
 		t.Fatal(err)
@@ -102,7 +102,7 @@ func TestChart(t *testing.T) {
 	}
 }
 
-func TestSBOM(t *testing.T) {
+func TestSBOMListsTheModulesOfTheBinaries(t *testing.T) {
 	r := newRelease(t)
 	if err := r.make(t.Context(), io.Discard); err != nil {
 		t.Fatal(err)
@@ -121,10 +121,10 @@ func TestSBOM(t *testing.T) {
 		t.Errorf("%v, %v", modules, err)
 	}
 	if slices.ContainsFunc(modules, func(m module) bool { return strings.HasPrefix(m.path, "github.com/onsi/") }) {
-		t.Error("the operator is not built from what its tests need")
+		t.Error("the operator's modules include a test dependency")
 	}
 	if _, err := listModules(t.Context(), "./missing"); err == nil {
-		t.Error("no error without a program")
+		t.Error("got no error for a missing package")
 	}
 }
 
@@ -145,7 +145,7 @@ func TestReleaseIsReproducible(t *testing.T) {
 	_, first, _ = strings.Cut(first, "install.yaml")
 	_, second, _ = strings.Cut(second, "install.yaml")
 	if diff := cmp.Diff(first, second); diff != "" || strings.Contains(second, "stale") {
-		t.Errorf("the second time (-first +second):\n%s", diff)
+		t.Errorf("the checksums of two runs differ (-first +second):\n%s", diff)
 	}
 }
 
@@ -166,19 +166,19 @@ func TestManifestsNameTheImage(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := r.manifests(t.Context()); err == nil || !strings.Contains(err.Error(), "deprecated") {
-		t.Errorf("a warning: %v", err)
+		t.Errorf("got error %v, want kustomize's warning", err)
 	}
 }
 
-func TestReleaseFails(t *testing.T) {
+func TestReleaseFailsOnInvalidOptionsAndToolErrors(t *testing.T) {
 	for name, change := range map[string]func(*release){
-		"no version":         func(r *release) { r.version = "" },
-		"no v":               func(r *release) { r.version = "1.2.3" },
-		"not a version":      func(r *release) { r.version = "v1.2" },
-		"an image by digest": func(r *release) { r.image = "registry.example/operator@sha256:1234" },
-		"the working tree":   func(r *release) { r.output = "./" },
-		"no build":           func(r *release) { r.build = func(context.Context, platform, string) error { return errors.New("no") } },
-		"no kustomize":       func(r *release) { r.kustomize = filepath.Join(t.TempDir(), "missing") },
+		"an empty version":                 func(r *release) { r.version = "" },
+		"a version without the v":          func(r *release) { r.version = "1.2.3" },
+		"a version without a patch number": func(r *release) { r.version = "v1.2" },
+		"an image by digest":               func(r *release) { r.image = "registry.example/operator@sha256:1234" },
+		"output into the working tree":     func(r *release) { r.output = "./" },
+		"a failing build":                  func(r *release) { r.build = func(context.Context, platform, string) error { return errors.New("no") } },
+		"a missing kustomize binary":       func(r *release) { r.kustomize = filepath.Join(t.TempDir(), "missing") },
 	} {
 		r := newRelease(t)
 		change(r)
@@ -188,7 +188,7 @@ func TestReleaseFails(t *testing.T) {
 	}
 }
 
-func TestGoBuild(t *testing.T) {
+func TestGoBuildStampsVersionAndCommit(t *testing.T) {
 	r := newRelease(t)
 	r.plugin = filepath.Join("testdata", "hello")
 	// Go keeps the result as long as nothing changes that the test itself has looked at.
@@ -201,10 +201,10 @@ func TestGoBuild(t *testing.T) {
 	}
 	output, err := exec.CommandContext(t.Context(), binary).Output()
 	if err != nil || string(output) != "v1.2.3 abcdef\n" {
-		t.Errorf("it says %q, %v", output, err)
+		t.Errorf("the binary printed %q, error %v", output, err)
 	}
 	if err := r.goBuild(t.Context(), platform{"plan10", "amd64"}, binary); err == nil || !strings.Contains(err.Error(), "plan10") {
-		t.Errorf("got %v: the compiler's words are missing", err)
+		t.Errorf("got error %v, want the compiler's output", err)
 	}
 }
 

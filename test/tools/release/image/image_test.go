@@ -58,7 +58,7 @@ func unpack(t *testing.T, image v1.Image) []byte {
 	header, err := files.Next()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(config.Config.Entrypoint).To(Equal([]string{"/" + header.Name}))
-	g.Expect(header.Mode&0o005).To(BeEquivalentTo(0o005), "any user may run it")
+	g.Expect(header.Mode&0o005).To(BeEquivalentTo(0o005), "any user may run the binary")
 	binary, err := io.ReadAll(files)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(files.Next()).Error().To(MatchError(io.EOF))
@@ -84,7 +84,7 @@ func TestArchiveIsStaticAndReproducible(t *testing.T) {
 	g.Expect(binary.Progs).NotTo(ContainElement(HaveField("ProgHeader.Type", elf.PT_INTERP)))
 }
 
-func TestDeploy(t *testing.T) {
+func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the test runs the image's binary")
 	}
