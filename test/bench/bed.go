@@ -43,7 +43,7 @@ type bed struct {
 func shipped() (*corev1.Container, error) {
 	manifest, err := os.ReadFile(filepath.Join("deploy", "manager", "deployment.yaml"))
 	if err != nil {
-		return nil, fmt.Errorf("it is run from the top of the repository: %w", err)
+		return nil, fmt.Errorf("run the benchmark from the root of the repository: %w", err)
 	}
 	deployment := &appsv1.Deployment{}
 	if err := yaml.Unmarshal(manifest, deployment); err != nil {

@@ -63,8 +63,8 @@ func measureBystander(ctx context.Context) error {
 			run  func(ctx context.Context) ([]time.Duration, error)
 		}{
 			{"quiet", func(ctx context.Context) ([]time.Duration, error) { return b.edits(ctx, watching) }},
-			{"50 contests", func(ctx context.Context) ([]time.Duration, error) { return b.editsDuring(ctx, watching, arena) }},
-			{"the same strikes, paused", func(ctx context.Context) ([]time.Duration, error) {
+			{"competing writers", func(ctx context.Context) ([]time.Duration, error) { return b.editsDuring(ctx, watching, arena) }},
+			{"competing writers, Applications paused", func(ctx context.Context) ([]time.Duration, error) {
 				for _, c := range contests.All {
 					if err := b.apply(ctx, c.Prefix, contestsOfAKind, strings.Replace(c.Spec, "{", "{paused: true, ", 1)); err != nil {
 						return nil, err
@@ -74,7 +74,7 @@ func measureBystander(ctx context.Context) error {
 			}},
 		}
 		table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
-		fmt.Fprintln(table, "| phase\t| edits\t| p50, ms\t| p90, ms\t| p50 to quiet\t| p90 to quiet\t| the operator's writes\t|")
+		fmt.Fprintln(table, "| phase\t| edits\t| p50, ms\t| p90, ms\t| p50 / quiet\t| p90 / quiet\t| the operator's writes\t|")
 		fmt.Fprintln(table, "| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t|")
 		var quiet []time.Duration
 		for _, phase := range phases {
@@ -160,7 +160,7 @@ func arrived(ctx context.Context, deployments watch.Interface, image string) err
 		case <-ctx.Done():
 			return ctx.Err()
 		case <-timeout:
-			return fmt.Errorf("%s has not arrived within a minute", image)
+			return fmt.Errorf("the Deployment did not get image %s within a minute", image)
 		case event, open := <-deployments.ResultChan():
 			if !open {
 				return fmt.Errorf("the watch ended")

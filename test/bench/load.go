@@ -207,10 +207,10 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 		return err
 	}
 	if len(sent) > 0 {
-		fmt.Fprintf(os.Stderr, "sent at rest:\n%s\n", sent)
+		fmt.Fprintf(os.Stderr, "requests while idle:\n%s\n", sent)
 	}
 	if len(calm.took) == 0 || len(beside.took) == 0 {
-		return errors.New("no edit has arrived")
+		return errors.New("no edit reached its Deployment")
 	}
 	edits := calm.edits + beside.edits
 	fmt.Printf("\n%d Applications, %d edits of %d planned. Processor time, in seconds: operator %.0f", l.size, edits, l.size*minutes/tenth, computed(l.OperatorPid()))
@@ -225,9 +225,9 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 		{"p50 beside a hot Application, ms", ms(beside, 50), 100, false},
 		{"p99 beside a hot Application, ms", ms(beside, 99), 1000, false},
 		{"requests per edit", float64(calm.requests+beside.requests) / float64(edits), 6, false}, // an apply, an Event, and the status as Pods are replaced
-		{"edits that never arrived", float64(edits - len(calm.took) - len(beside.took)), 0, true},
-		{"queued in the end", queued, 0, true},
-		{"requests at rest", float64(len(sent)), 0, true},
+		{"edits never applied", float64(edits - len(calm.took) - len(beside.took)), 0, true},
+		{"queued at the end", queued, 0, true},
+		{"requests while idle", float64(len(sent)), 0, true},
 		{"goroutines / before", after.goroutines / before.goroutines, 1.1, true},
 		{"open files and connections / before", after.files / before.files, 1.1, true},
 		{"live heap / before", after.heap / before.heap, 1.1, true},
@@ -253,13 +253,13 @@ type conclusions []conclusion
 // write writes a table, and returns an error if a firm goal is not met.
 func (all conclusions) write(to io.Writer) (err error) {
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
-	fmt.Fprintln(table, "| the operator's\t| found\t| goal\t|\t|\n| ---\t| ---\t| ---\t| ---\t|")
+	fmt.Fprintln(table, "| operator metric\t| measured\t| goal\t|\t|\n| ---\t| ---\t| ---\t| ---\t|")
 	for _, c := range all {
 		verdict := "met"
 		if c.value > c.most {
 			verdict = "not met"
 			if c.firm {
-				err = errors.Join(err, fmt.Errorf("%s: %.4g, and not %.4g at most", c.what, c.value, c.most))
+				err = errors.Join(err, fmt.Errorf("%s: got %.4g, want at most %.4g", c.what, c.value, c.most))
 			}
 		}
 		fmt.Fprintf(table, "| %s\t| %.4g\t| ≤ %.4g\t| %s\t|\n", c.what, c.value, c.most, verdict)

@@ -6,15 +6,15 @@ import (
 )
 
 // TestConclusions: only a goal that does not depend on the machine is an error.
-func TestConclusions(t *testing.T) {
+func TestOnlyMachineIndependentGoalsCauseAnError(t *testing.T) {
 	for _, c := range []struct {
 		name         string
 		all          conclusions
 		failure, row string
 	}{
-		{"met", conclusions{{"lost", 0, 0, true}}, "", "| lost | 0 | ≤ 0 | met |"},
-		{"slow machine", conclusions{{"p99, ms", 2000, 1000, false}}, "", "| p99, ms | 2000 | ≤ 1000 | not met |"},
-		{"fault", conclusions{{"lost", 3, 0, true}, {"queued", 0, 0, true}}, "lost: 3, and not 0 at most", "| lost | 3 | ≤ 0 | not met |"},
+		{"a goal that is met", conclusions{{"lost", 0, 0, true}}, "", "| lost | 0 | ≤ 0 | met |"},
+		{"a missed latency goal is only printed", conclusions{{"p99, ms", 2000, 1000, false}}, "", "| p99, ms | 2000 | ≤ 1000 | not met |"},
+		{"a missed machine-independent goal is an error", conclusions{{"lost", 3, 0, true}, {"queued", 0, 0, true}}, "lost: got 3, want at most 0", "| lost | 3 | ≤ 0 | not met |"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var table strings.Builder

@@ -63,7 +63,7 @@ func measureResync(ctx context.Context) error {
 		}
 		slices.Sort(between)
 		table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
-		fmt.Fprintln(table, "| waiting\t| edits of these\t| p50, ms\t| p90, ms\t| writes before, p50\t| at most\t|")
+		fmt.Fprintln(table, "| queued Applications\t| edits\t| p50, ms\t| p90, ms\t| earlier writes, p50\t| earlier writes, max\t|")
 		fmt.Fprintln(table, "| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t|")
 		fmt.Fprintf(table, "| %d\t| %d\t| %d\t| %d\t| %d\t| %d\t|\n", waiting, len(took), quantile(took, 50).Milliseconds(), quantile(took, 90).Milliseconds(),
 			between[(len(between)-1)/2], between[len(between)-1])

@@ -146,7 +146,7 @@ func (s *schemas) heap(ctx context.Context) (float64, error) {
 			return strconv.ParseFloat(value, 64)
 		}
 	}
-	return 0, errors.Join(errors.New("the API server does not tell its heap"), lines.Err())
+	return 0, errors.Join(errors.New("the API server does not report its heap size"), lines.Err())
 }
 
 func (s *schemas) apply(ctx context.Context, manager, manifest string) error {

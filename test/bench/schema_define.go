@@ -18,7 +18,7 @@ import (
 func (s *schemas) define(ctx context.Context) error {
 	raw, err := os.ReadFile(filepath.Join("deploy", "crd", v1alpha1.SchemeGroupVersion.Group+"_applications.yaml"))
 	if err != nil {
-		return fmt.Errorf("it is run from the top of the repository: %w", err)
+		return fmt.Errorf("run the benchmark from the root of the repository: %w", err)
 	}
 	full := map[string]any{}
 	for field, where := range map[string]struct{ document, kind string }{

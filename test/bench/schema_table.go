@@ -29,7 +29,7 @@ func (s *schemas) print(ctx context.Context) error {
 	row("---", func(*variant) string { return "---" })
 	row("size without descriptions, KB", func(v *variant) string { return fmt.Sprint(v.size / 1000) })
 	row("properties", func(v *variant) string { return fmt.Sprint(v.properties) })
-	row("API server's memory for it, MiB", func(v *variant) string { return fmt.Sprintf("%.1f", v.heap/(1<<20)) })
+	row("API server's memory for the CRD, MiB", func(v *variant) string { return fmt.Sprintf("%.1f", v.heap/(1<<20)) })
 	row("API server's CPU for an edit, ms", func(v *variant) string {
 		return fmt.Sprintf("%.2f (%.2f–%.2f)", quantile(v.perEdit, 50).Seconds()*1000, quantile(v.perEdit, 0).Seconds()*1000, quantile(v.perEdit, 100).Seconds()*1000)
 	})
@@ -83,9 +83,9 @@ var traits = []struct {
 		}
 		names, err := s.Kubectl(ctx, "get", "applications."+v.group, "web", `--output=jsonpath={.spec.deployment.spec.template.spec.containers[?(@.name=="exporter")].env[*].name}`)
 		if names != "A B C" {
-			return "one loses it", err
+			return "one variable is lost", err
 		}
-		return "both keep it", err
+		return "both variables are kept", err
 	}},
 	{"Terraform's `kubernetes_manifest` can plan it", func(_ context.Context, _ *schemas, v *variant) (string, error) {
 		versions, _, err := unstructured.NestedSlice(v.definition.Object, "spec", "versions")

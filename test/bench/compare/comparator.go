@@ -96,7 +96,7 @@ func authorize(ctx context.Context, env *harness.Environment) error {
 	}
 	binding.Name = comparators
 	if err := env.Client.Create(ctx, binding); err != nil {
-		return fmt.Errorf("granting the comparators' rights: %w", err)
+		return fmt.Errorf("granting the comparators' permissions: %w", err)
 	}
 	return nil
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // TestDelays: an edit has arrived with the first successful write of its Deployment that began after it.
-func TestDelays(t *testing.T) {
+func TestDelaysEndAtTheNextSuccessfulDeploymentWrite(t *testing.T) {
 	request := func(resource, name string, code int32, from, to int) cluster.Event {
 		at := func(second int) metav1.MicroTime { return metav1.NewMicroTime(time.Unix(int64(second), 0)) }
 		return cluster.Event{Event: auditv1.Event{

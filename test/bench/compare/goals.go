@@ -69,7 +69,7 @@ func writeGoals(to io.Writer, setting Setting, all []Figures) error {
 		goals = fullGoals
 	}
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
-	fmt.Fprintln(table, "| phase\t| the operator's\t| min\t| median\t| max\t| goal\t|\t|")
+	fmt.Fprintln(table, "| phase\t| operator metric\t| min\t| median\t| max\t| goal\t|\t|")
 	fmt.Fprintln(table, "| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t| ---\t|")
 	for _, g := range goals {
 		values := g.values(all)

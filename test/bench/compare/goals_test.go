@@ -8,7 +8,7 @@ import (
 )
 
 // TestValues: a ratio is one of figures of the same round and phase.
-func TestValues(t *testing.T) {
+func TestGoalRatiosUseTheSameRoundAndPhase(t *testing.T) {
 	figure := func(side, phase string, round int, own time.Duration) Figures {
 		return Figures{Side: side, Phase: phase, Round: round, Concerned: 10, Own: own}
 	}
@@ -29,7 +29,7 @@ func TestValues(t *testing.T) {
 		{goal{phase: "edit", value: own, beside: Limit}, nil},
 	} {
 		if diff := cmp.Diff(c.want, c.goal.values(all)); diff != "" {
-			t.Errorf("%s beside %q: (-want +got)\n%s", c.goal.phase, c.goal.beside, diff)
+			t.Errorf("%s relative to %q: (-want +got)\n%s", c.goal.phase, c.goal.beside, diff)
 		}
 	}
 }

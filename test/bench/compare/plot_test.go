@@ -12,7 +12,7 @@ import (
 )
 
 // TestPlot: each side has a bar in each phase, and its colour in all of them.
-func TestPlot(t *testing.T) {
+func TestPlotHasABarPerSideAndPhase(t *testing.T) {
 	figure := func(side, phase string, own int) Figures {
 		return Figures{Side: side, Phase: phase, Concerned: 1, Own: time.Duration(own) * time.Millisecond}
 	}

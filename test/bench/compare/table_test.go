@@ -7,7 +7,7 @@ import (
 )
 
 // TestWriteShards: there is a table for each setting, in which the rounds of a side are one row.
-func TestWriteShards(t *testing.T) {
+func TestWriteShardsPrintsATablePerSettingAndARowPerSide(t *testing.T) {
 	figure := func(applications int, side string, round int, wall time.Duration) Figures {
 		return Figures{
 			Setting: Setting{Applications: applications}, Side: side, Phase: "edit", Round: round, Concerned: applications,

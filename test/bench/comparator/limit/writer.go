@@ -53,7 +53,7 @@ func Run(ctx context.Context, c client.Client, workers int, input io.Reader) err
 			if err := told.Decode(&written); errors.Is(err, io.EOF) {
 				return nil
 			} else if err != nil {
-				return fmt.Errorf("reading what was written: %w", err)
+				return fmt.Errorf("reading the input: %w", err)
 			}
 			app := &v1alpha1.Application{ObjectMeta: written.ObjectMeta, Spec: spec}
 			app.Spec.Image = written.Image

@@ -15,7 +15,7 @@ import (
 )
 
 // TestSameChildren: the comparison is fair only if all sides want the same.
-func TestSameChildren(t *testing.T) {
+func TestAllSidesBuildTheSameChildren(t *testing.T) {
 	spec, err := workload.Spec()
 	if err != nil {
 		t.Fatal(err)
