@@ -31,10 +31,10 @@
     const large = size >= 24 || (size >= 18.66 && style.fontWeight >= 700);
     if (ratio < (large ? 3 : 4.5)) complaints.add(`contrast ${ratio.toFixed(2)} of ${element.tagName}.${element.className} "${text.slice(0, 30)}"`);
   }
-  if (texts < 10) complaints.add(`only ${texts} texts can be seen`);
-  if (document.documentElement.scrollWidth > innerWidth) complaints.add(`it is ${document.documentElement.scrollWidth} wide, on a screen of ${innerWidth}`);
+  if (texts < 10) complaints.add(`only ${texts} text elements are visible`);
+  if (document.documentElement.scrollWidth > innerWidth) complaints.add(`the page is ${document.documentElement.scrollWidth}px wide, but the viewport only ${innerWidth}px`);
   for (const element of document.querySelectorAll("a, button, input, summary")) {
-    if (element.checkVisibility() && !(element.textContent.trim() || element.ariaLabel || element.labels?.length)) complaints.add(`${element.outerHTML} has no name`);
+    if (element.checkVisibility() && !(element.textContent.trim() || element.ariaLabel || element.labels?.length)) complaints.add(`${element.outerHTML} has no accessible name`);
   }
   return [...complaints];
 })();

@@ -59,9 +59,9 @@ func TestPages(t *testing.T) {
 			})
 		}
 	}
-	t.Run("keyboard", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
-	t.Run("changes", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
-	t.Run("300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
+	t.Run("the Tab key reaches every control", func(t *testing.T) { reachesAll(t, newTab(t, browser), live+"shop/web") })
+	t.Run("the page updates without a reload and keeps its filter", func(t *testing.T) { keepsUp(t, w, newTab(t, browser), live+"shop/web") })
+	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }
 
 // filters finds Applications in a long list, whose colours follow the severity. The filter outlasts an update.
@@ -102,7 +102,7 @@ func reachesAll(t *testing.T, tab context.Context, address string) {
 		do(t, tab, chromedp.KeyEvent(kb.Tab))
 	}
 	if missed := evaluate[[]string](t, tab, usable+`.filter((e) => !e.reached).map((e) => e.outerHTML.slice(0, 80))`); len(missed) > 0 {
-		t.Errorf("of %d, no way leads to\n%s", all, strings.Join(missed, "\n"))
+		t.Errorf("of %d controls, the Tab key does not reach\n%s", all, strings.Join(missed, "\n"))
 	}
 }
 
@@ -139,7 +139,7 @@ func open(t *testing.T) context.Context {
 		do(t, browser)
 		return browser
 	}
-	t.Skipf("no browser to look at the pages with: install Chromium, so that one of %s is on PATH", strings.Join(browsers, ", "))
+	t.Skipf("no browser found: install Chromium, so that one of %s is on PATH", strings.Join(browsers, ", "))
 	return nil
 }
 
@@ -156,7 +156,7 @@ func newTab(t *testing.T, browser context.Context) context.Context {
 			if err != nil {
 				return
 			}
-			t.Errorf("the console says %s", message)
+			t.Errorf("unexpected console message: %s", message)
 		}
 	})
 	t.Cleanup(func() {
