@@ -66,7 +66,7 @@ func TestGitOps(t *testing.T) {
 		_, err := flux.Apply(ctx, manifests[s.name].DeepCopy(), ssa.DefaultApplyOptions())
 		g.Expect(err).NotTo(HaveOccurred())
 		unseen := live(ctx, g, env.Client, manifests[s.name])
-		g.Expect(health(t, unseen)).To(Equal("Progressing"), "no operator has seen it")
+		g.Expect(health(t, unseen)).To(Equal("Progressing"), "the operator has not reconciled the Application yet")
 		g.Expect(fluxStatus(g, unseen)).To(Equal(status.InProgressStatus))
 	}
 	g.Expect(env.StartOperator(ctx)).To(Succeed())
@@ -76,7 +76,7 @@ func TestGitOps(t *testing.T) {
 	}).Should(Succeed())
 
 	for _, s := range states {
-		t.Run(s.name, func(t *testing.T) {
+		t.Run("Argo CD and Flux report the health and no diff in state "+s.name, func(t *testing.T) {
 			g := NewWithT(t)
 			g.SetDefaultEventuallyTimeout(harness.Patience)
 			g.Eventually(func() string { return reason(live(ctx, g, env.Client, manifests[s.name]), "Synced") }).Should(Equal(s.synced))
@@ -104,7 +104,7 @@ func TestGitOps(t *testing.T) {
 			}).Should(Succeed())
 		})
 	}
-	t.Run("drift", func(t *testing.T) {
+	t.Run("Flux detects and reverts a manual edit of the spec", func(t *testing.T) {
 		g := NewWithT(t)
 		g.SetDefaultEventuallyTimeout(harness.Patience)
 		wanted := manifests["ready"]
@@ -119,7 +119,7 @@ func TestGitOps(t *testing.T) {
 		g.Expect(flux.Apply(ctx, wanted.DeepCopy(), ssa.DefaultApplyOptions())).Error().NotTo(HaveOccurred())
 		g.Eventually(image).Should(Equal("a"))
 	})
-	t.Run("a whole life", func(t *testing.T) {
+	t.Run("Flux's status follows an Application through creation, edit and deletion", func(t *testing.T) {
 		g := NewWithT(t)
 		ctx, cancel := context.WithTimeout(ctx, harness.Patience)
 		defer cancel()
@@ -151,7 +151,7 @@ func TestGitOps(t *testing.T) {
 		}
 		g.Expect(seen).To(HaveExactElements(status.InProgressStatus, status.CurrentStatus, status.InProgressStatus, status.CurrentStatus, status.TerminatingStatus))
 	})
-	t.Run("pruning", func(t *testing.T) {
+	t.Run("Flux does not prune the CRD", func(t *testing.T) {
 		g := NewWithT(t)
 		_, err := env.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join("..", "..", "..", "deploy", "crd"))
 		g.Expect(err).NotTo(HaveOccurred())
@@ -162,7 +162,7 @@ func TestGitOps(t *testing.T) {
 		// As the kustomize-controller does with what is no longer in Git.
 		entry, err := flux.Delete(ctx, definition, ssa.DeleteOptions{Exclusions: map[string]string{"kustomize.toolkit.fluxcd.io/prune": "disabled"}})
 		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(entry.Action).To(Equal(ssa.SkippedAction), "all Applications would go with it")
+		g.Expect(entry.Action).To(Equal(ssa.SkippedAction), "deleting the CRD would delete all Applications")
 	})
 }
 
