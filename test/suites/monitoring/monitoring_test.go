@@ -60,7 +60,7 @@ func TestRules(t *testing.T) {
 
 // TestU7: each alert has a severity, a summary that fits into the subject of a mail, a first command, and a
 // runbook that is there, at an address that the kustomization alone knows.
-func TestU7(t *testing.T) {
+func TestEachAlertHasASeveritySummaryCommandAndRunbook(t *testing.T) {
 	headings := map[string]bool{}
 	for line := range strings.Lines(string(read(t, readme))) {
 		if heading, ok := strings.CutPrefix(line, "### "); ok {
@@ -83,14 +83,14 @@ func TestU7(t *testing.T) {
 	}
 	addresses := regexp.MustCompile(`(?m)^- sourceValue: https://\S+/deploy/components/monitoring/README\.md$`).FindAll(read(t, component+"/kustomization.yaml"), -1)
 	if len(addresses) != 1 {
-		t.Errorf("the runbook has %d addresses", len(addresses))
+		t.Errorf("the kustomization has %d runbook URLs, want 1", len(addresses))
 	}
 }
 
 // TestNamesOfMetrics: rules and dashboard name only metrics that exist. The operator's own are in the generated table; the
 // others are in testdata/borrowed.txt, each of which test/suites/production finds in a running operator, or come from Prometheus and
 // kube-state-metrics.
-func TestNamesOfMetrics(t *testing.T) {
+func TestRulesAndDashboardUseOnlyExistingMetrics(t *testing.T) {
 	known := map[string]bool{"up": true, "kube_deployment_status_replicas_available": true}
 	for _, match := range regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| (\\w+) .*").FindAllStringSubmatch(string(read(t, component+"/metrics.md")), -1) {
 		if strings.Contains(match[0], "| Deprecated: ") {
@@ -119,7 +119,7 @@ func TestNamesOfMetrics(t *testing.T) {
 		for _, name := range metricsOf(t, query) {
 			used[name] = true
 			if !known[name] {
-				t.Errorf("there is no metric %s, as in %s", name, query)
+				t.Errorf("unknown metric %s in %s", name, query)
 			}
 		}
 	}

@@ -2,7 +2,7 @@
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
-- name: one of two replicas is enough
+- name: ApplicationOperatorDown does not fire while one of two replicas is up
   interval: 1m
   input_series:
   - series: 'up{job="application-operator-metrics",pod="a"}'
@@ -24,7 +24,7 @@ tests:
         summary: "No operator answers"
         description: "Nothing that an Application asks for is applied; pods that run are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
         runbook_url: "#applicationoperatordown"
-- name: each of several operators counts
+- name: ApplicationOperatorDown fires for one of several operators
   interval: 1m
   input_series:
   - series: 'up{job="application-operator-metrics",namespace="application-operator-system",pod="a"}'
@@ -42,7 +42,7 @@ tests:
         summary: "No operator answers"
         description: "Nothing that an Application asks for is applied; pods that run are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
         runbook_url: "#applicationoperatordown"
-- name: nothing is scraped at all
+- name: ApplicationOperatorDown fires if no target is scraped
   interval: 1m
   alert_rule_test:
   - eval_time: 5m
@@ -50,7 +50,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations: *down
-- name: one of several operators has no pods, which kube-state-metrics alone tells
+- name: ApplicationOperatorDown fires if only kube-state-metrics shows that one of several operators has no pods
   interval: 1m
   input_series:
   - series: 'up{job="application-operator-metrics",namespace="application-operator-system",pod="a"}'
@@ -65,7 +65,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: application-operator-blue}
       exp_annotations: *down
-- name: replicas that crash again and again answer now and then
+- name: ApplicationOperatorDown fires for crash-looping replicas that are occasionally up
   interval: 1m
   input_series:
   - series: 'up{job="application-operator-metrics",namespace="ops",pod="a"}'
@@ -82,7 +82,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: ops}
       exp_annotations: *down
-- name: a Deployment of somebody else has such a name
+- name: ApplicationOperatorDown ignores an unrelated Deployment with a similar name
   interval: 1m
   input_series:
   - series: 'up{job="application-operator-metrics",namespace="application-operator-system",pod="a"}'
@@ -92,7 +92,7 @@ tests:
   alert_rule_test:
   - eval_time: 20m
     alertname: ApplicationOperatorDown
-- name: one leader is enough, and a hand-over takes less than two minutes
+- name: ApplicationOperatorWithoutLeader fires only after two minutes in which no replica is the leader
   interval: 1m
   input_series:
   - series: 'leader_election_master_status{name="application-operator.application.mycompany.io",namespace="ops",pod="a"}'
@@ -116,7 +116,7 @@ tests:
         summary: "No operator leads in ops"
         description: "There are replicas, but none applies anything. Begin with: kubectl get lease --namespace ops --output yaml"
         runbook_url: "#applicationoperatorwithoutleader"
-- name: one failure every five minutes, as of a single Application
+- name: ApplicationOperatorReconcileErrors fires for one failure every five minutes, as a single Application causes
   interval: 1m
   input_series:
   - series: 'controller_runtime_reconcile_errors_total{controller="application-operator",namespace="ops"}'
@@ -134,7 +134,7 @@ tests:
         summary: "Reconciles keep failing"
         description: "2 reconciles failed in ten minutes. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationoperatorreconcileerrors"
-- name: two minutes until a change is applied
+- name: ApplicationOperatorSlow fires if changes take two minutes to apply
   interval: 1m
   input_series:
   - series: 'application_operator_time_to_synced_seconds_bucket{namespace="ops",le="60"}'
@@ -154,7 +154,7 @@ tests:
         summary: "Changes take 1m 54s"
         description: "One change in ten takes at least this long to be applied. Begin with: kubectl top pods --namespace ops"
         runbook_url: "#applicationoperatorslow"
-- name: a reconcile that does not end
+- name: ApplicationOperatorStuck fires for a reconcile that does not finish
   interval: 1m
   input_series:
   - series: 'workqueue_longest_running_processor_seconds{name="application-operator",namespace="ops",pod="a"}'
@@ -174,7 +174,7 @@ tests:
         summary: "A reconcile hangs"
         description: "One has been running for 10m 0s. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationoperatorstuck"
-- name: a certificate that cannot be read
+- name: ApplicationOperatorCertificateUnreadable fires while reading the certificate keeps failing
   interval: 1m
   input_series:
   - series: 'certwatcher_read_certificate_errors_total{job="application-operator-metrics",namespace="ops",pod="a"}'
@@ -194,7 +194,7 @@ tests:
         summary: "A new certificate cannot be read"
         description: "The old one is served on until it expires. Begin with: kubectl get secrets --namespace ops"
         runbook_url: "#applicationoperatorcertificateunreadable"
-- name: a quota is no conflict, nor a pause
+- name: ApplicationsNotSynced fires for Forbidden, but not for FieldConflict or Paused
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Synced",status="False",reason="Forbidden"}'
@@ -222,7 +222,7 @@ tests:
         summary: "3 Applications not applied: Forbidden"
         description: "Their children do not match the spec. Begin with: kubectl get appl --all-namespaces"
         runbook_url: "#applicationsnotsynced"
-- name: what is pending has not failed
+- name: ApplicationsFailed counts failed Applications, but not pending ones
   interval: 1m
   input_series:
   - series: 'application_operator_applications{namespace="ops",phase="Failed"}'
@@ -244,7 +244,7 @@ tests:
         summary: "2 Applications have failed"
         description: "They do not roll out, or the API server refuses them. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsfailed"
-- name: pods that crash after the rollout
+- name: ApplicationsUnavailable fires for pods that crash after the rollout
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Available",status="False",reason="MinimumReplicasUnavailable"}'
@@ -264,7 +264,7 @@ tests:
         summary: "Applications lack available pods"
         description: "For a quarter of an hour, there have been Deployments with too few of them. Begin with: kubectl get appl --all-namespaces"
         runbook_url: "#applicationsunavailable"
-- name: pods that are available between their crashes, and others that start
+- name: ApplicationsUnavailable fires for pods that are briefly available between crashes, but not for short-lived starts
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Available",status="False",reason="MinimumReplicasUnavailable"}'
@@ -275,7 +275,7 @@ tests:
   - eval_time: 30m
     alertname: ApplicationsUnavailable
     exp_alerts: *unavailable
-- name: a conflict of an hour
+- name: ApplicationFieldsContested fires once a conflict has lasted an hour
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Synced",status="False",reason="FieldConflict"}'
@@ -295,7 +295,7 @@ tests:
         summary: "2 Applications held up by a conflict"
         description: "For an hour, other managers have owned fields that these Applications set, so their changes are not applied. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationfieldscontested"
-- name: writes that do not last
+- name: ApplicationsThrottled fires instead of ApplicationsNotSynced if another client keeps undoing writes
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Synced",status="False",reason="Throttled"}'
@@ -317,7 +317,7 @@ tests:
         summary: "3 Applications are being undone: Throttled"
         description: "Another client keeps undoing what the operator writes, which has slowed down. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
-- name: drift that keeps coming
+- name: ApplicationDriftKeepsComing fires for repeated drift repairs
   interval: 1m
   input_series:
   - series: 'application_operator_drift_repaired_total{namespace="ops",kind="Service"}'
@@ -337,7 +337,7 @@ tests:
         summary: "A Service keeps being changed back"
         description: "59 times in an hour the operator has repaired what somebody changed or deleted. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationdriftkeepscoming"
-- name: a leader crashes, and its successor counts the same
+- name: alerts keep their timers and counts when the leader crashes and another replica takes over
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",pod="a",condition="Synced",status="False",reason="Forbidden"}'
@@ -389,7 +389,7 @@ tests:
         summary: "2 Applications held up by a conflict"
         description: "For an hour, other managers have owned fields that these Applications set, so their changes are not applied. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationfieldscontested"
-- name: what is undone once is no reason to warn
+- name: ApplicationsThrottled does not fire for a single sample
   interval: 1m
   input_series:
   - series: 'application_operator_application_conditions{namespace="ops",condition="Synced",status="False",reason="Throttled"}'
