@@ -16,7 +16,7 @@ const (
 	tokenIssuer   = "https://kubernetes.default.svc.cluster.local"
 )
 
-// writeAPIServerFiles writes the files that kube-apiserver's flags name.
+// writeAPIServerFiles writes the certificates, keys and audit policy that kube-apiserver's flags refer to.
 func (c *Cluster) writeAPIServerFiles() error {
 	serving, err := c.authority.issueServing()
 	if err != nil {
@@ -58,11 +58,11 @@ func (c *Cluster) startAPIServer() error {
 		"--service-account-issuer=" + tokenIssuer,
 		"--service-account-key-file=" + c.layout.pkiFile("token.pub"),
 		"--service-account-signing-key-file=" + c.layout.pkiFile("token.key"),
-		// Without these it looks for an address of this machine that Pods could use,
-		// and fails on one that has no network.
+		// Without these two flags, the API server looks for a host address that Pods can reach, and fails on a
+		// machine without a network.
 		"--advertise-address=127.0.0.1",
 		"--endpoint-reconciler-type=none",
-		// Blocking: an event is in the file before the response is complete.
+		// In blocking mode, an event is written to the file before the response completes.
 		"--audit-log-mode=blocking-strict",
 		"--audit-log-path=" + c.layout.auditLog(),
 		"--audit-log-maxsize=0", // no rotation
@@ -71,14 +71,14 @@ func (c *Cluster) startAPIServer() error {
 		"--profiling=false",
 	}
 	if !c.options.Controllers {
-		// Nobody makes the service accounts that it would insist on.
+		// The plugin requires service accounts, and no controller is running to create them.
 		args = append(args, "--disable-admission-plugins=ServiceAccount")
 	}
 	return c.startComponent(apiServerName, nil, append(args, c.options.APIServerArgs...)...)
 }
 
-// StopAPIServer ends kube-apiserver as abruptly as a crash does. Connections
-// break, and new ones are refused until StartAPIServer.
+// StopAPIServer kills kube-apiserver to simulate a crash. Open connections break, and new connections are refused
+// until StartAPIServer is called.
 func (c *Cluster) StopAPIServer() error {
 	if c.existing {
 		return errors.New("an existing cluster's API server can't be stopped")
@@ -102,8 +102,8 @@ func (c *Cluster) StartAPIServer(ctx context.Context) error {
 	return c.waitForAPI(ctx)
 }
 
-// LogFile returns the file with everything a component or a process of
-// StartProcess printed, such as "kube-apiserver".
+// LogFile returns the path of the log of a component, such as "kube-apiserver", or of a process started by
+// StartProcess.
 func (c *Cluster) LogFile(name string) string {
 	return filepath.Join(c.layout.logs(), fmt.Sprintf("%s.log", name))
 }

@@ -84,7 +84,7 @@ func testAuditLog(t *testing.T, c *Cluster) {
 	_, err = configMaps.Apply(t.Context(), apply, metav1.ApplyOptions{FieldManager: "forcer", Force: true})
 	g.Expect(err).NotTo(HaveOccurred())
 
-	// Everything is there at once: nothing is awaited in this test.
+	// Events are logged before the response completes, so the test does not need to wait for them.
 	mine := []Filter{ByUser("auditee"), ByUserAgent("audit-test/"), Writes()}
 	events, err := c.Audit().Since(before, append(mine, WithVerb("create"))...)
 	g.Expect(err).NotTo(HaveOccurred())
@@ -118,14 +118,14 @@ func testAuditLog(t *testing.T, c *Cluster) {
 	g.Eventually(func() (Events, error) { return c.Audit().Since(mark, append(watches, Complete())...) }).Should(HaveLen(1))
 }
 
-// testForced asks the API server itself what forces: such a request takes a field that another manager owns.
+// testForced compares Event.Forced with the API server: an apply of a conflicting field succeeds only if it is forced.
 func testForced(t *testing.T, c *Cluster) {
 	g := NewWithT(t)
 	client := kubernetes.NewForConfigOrDie(c.Config()).CoreV1().RESTClient()
 	apply := func(manager, force string) error {
 		return client.Patch(types.ApplyYAMLPatchType).Namespace("default").Resource("configmaps").Name("contested").
 			Param("fieldManager", manager).Param("force", force).
-			// In JSON: the API server records no patch whose body is nothing but YAML.
+			// The body is JSON, because the API server does not record a patch whose body is YAML but not valid JSON.
 			Body(fmt.Appendf(nil, `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "contested"}, "data": {"owner": %q}}`, manager)).
 			Do(t.Context()).Error()
 	}
@@ -227,7 +227,7 @@ func TestAuditLogSkipsIncompleteLines(t *testing.T) {
 	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}), "the second line was being written when the mark was set")
 	g.Expect(verbs(Mark{offset: int64(len(whole))})).To(BeEmpty())
 
-	log.from -= keptBytes + 1 // as if there was much more of it
+	log.from -= keptBytes + 1 // simulates a cache that exceeds its limit
 	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}))
 	g.Expect(log.kept).To(HaveLen(1), "events before the mark are evicted from the cache")
 	g.Expect(verbs(Mark{})).To(Equal([]string{"first", "second", "third"}))

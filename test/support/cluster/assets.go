@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// binary returns the path of a component's binary. Each is looked up by itself:
-// the usual envtest assets hold no controllers, so those then come from ours.
+// binary returns the path of a component's binary. Each binary is looked up separately, because the standard envtest
+// assets include no controllers; those then come from bin/controlplane.
 func binary(name string) (string, error) {
 	var folders []string
 	if assets := os.Getenv(EnvAssets); assets != "" {
@@ -35,8 +35,8 @@ func binary(name string) (string, error) {
 		name, strings.Join(folders, " or "), EnvAssets)
 }
 
-// KubectlPath returns the path of kubectl: the one beside the other binaries or
-// else, for use with an existing cluster, the one in PATH.
+// KubectlPath returns the path of the kubectl that belongs to the control plane binaries. For use with an existing
+// cluster, it falls back to the kubectl in PATH.
 func KubectlPath() (string, error) {
 	path, err := binary("kubectl")
 	if err == nil {
@@ -48,8 +48,7 @@ func KubectlPath() (string, error) {
 	return "", err
 }
 
-// repositoryRoot finds the repository that the working directory is in: tests
-// run in their package's folder.
+// repositoryRoot searches upwards from the working directory, because tests run in their package's directory.
 func repositoryRoot() (string, error) {
 	dir, err := os.Getwd()
 	if err != nil {

@@ -1,15 +1,14 @@
-# What suites need to know about every request; later rules apply only where no
-# earlier one did.
+# The default audit policy of the test suites. The first rule that matches a request applies.
 apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages:
 - RequestReceived
 rules:
-# Half of all requests: tests look for what they wait for, and the API server reads from itself. Nobody asks for either.
+# Polling by tests and the API server's own reads are half of all requests, and no test inspects them.
 - level: None
   users: [admin, "system:apiserver"]
   verbs: [get, list, watch]
-# Frequent, and nobody asks for their content.
+# Leases and Events are written often, and no test inspects their content.
 - level: Metadata
   resources:
   - group: coordination.k8s.io
@@ -18,13 +17,13 @@ rules:
     resources: [events]
   - group: events.k8s.io
     resources: [events]
-# Their content is secret.
+# The content of these resources is secret.
 - level: Metadata
   resources:
   - group: ""
     resources: [secrets, serviceaccounts/token]
   - group: authentication.k8s.io
-# Written by the control plane itself all the time: what was asked for is enough.
+# The control plane writes these resources constantly, so responses are not logged.
 - level: Request
   verbs: [create, update, patch, delete, deletecollection]
   resources:
@@ -32,7 +31,7 @@ rules:
     resources: [pods, pods/status, pods/binding, nodes, nodes/status, endpoints]
   - group: discovery.k8s.io
     resources: [endpointslices]
-# What tests do, and what the control plane does by itself: nobody asks for the answers.
+# No test inspects the responses to its own writes or to those of the control plane.
 - level: Request
   users: [admin, "system:apiserver", "system:kube-controller-manager", "system:kube-scheduler"]
   verbs: [create, update, patch, delete, deletecollection]

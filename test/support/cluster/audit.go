@@ -14,39 +14,37 @@ import (
 	"time"
 )
 
-// AuditLog reads what kube-apiserver recorded about the requests it served.
+// AuditLog reads the audit log of kube-apiserver.
 //
-// An event is in the log before its response is complete, so a test finds each
-// request that a client call has returned from. A watch has two events, when it
-// starts and when it ends. A crash of the API server may lose the events of
-// requests that it was serving.
+// An event is logged before its response completes, so a request is in the log as soon as the client call returns. A
+// watch has two events: one when it starts and one when it ends. If the API server crashes, the events of in-flight
+// requests may be lost.
 type AuditLog struct {
 	path string
 
 	mu sync.Mutex
-	// kept are the events between two points of the log. Tests ask many times a
-	// second, and reading costs more than all else that they do.
+	// cached holds the parsed events between the offsets from and to. Tests query the log many times a second, and
+	// parsing it each time would dominate their cost.
 	kept     []keptEvent
 	from, to int64
 }
 
 type keptEvent struct {
-	begin int64 // where its line begins
+	begin int64 // offset of the event's line in the file
 	Event
 }
 
-// keptBytes is how much of the log may be kept that nobody asked for just now.
+// maxCachedBytes is the size of the cached part of the log above which events before the queried mark are evicted.
 const keptBytes = 64 << 20
 
-// Mark is a point in an audit log. The zero Mark is its beginning.
+// Mark is a position in an audit log. The zero Mark is the start of the log.
 type Mark struct {
 	offset int64
-	// Received leaves out requests that came before it, and were recorded later. The zero time leaves out none.
+	// Received excludes requests that arrived before this time but were logged after it. The zero time excludes none.
 	Received time.Time
 }
 
-// Audit returns the cluster's audit log. That of an existing cluster can't be
-// read; its methods return an error.
+// Audit returns the cluster's audit log. The log of an existing cluster can't be read, so its methods return an error.
 func (c *Cluster) Audit() *AuditLog {
 	if c.existing {
 		return &AuditLog{}
@@ -54,13 +52,12 @@ func (c *Cluster) Audit() *AuditLog {
 	return c.audit
 }
 
-// Mark returns the end of the log, for Since to start from. A request that is
-// being served just now comes before it.
+// Mark returns the current end of the log, for use with Since. Requests that are in flight count as before the mark.
 func (l *AuditLog) Mark() (Mark, error) {
 	if l.path == "" {
 		return Mark{}, errNoAuditLog
 	}
-	now := time.Now().Truncate(time.Microsecond) // as requests are dated
+	now := time.Now().Truncate(time.Microsecond) // the precision of audit timestamps
 	info, err := os.Stat(l.path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return Mark{}, nil // nothing was logged yet
@@ -91,12 +88,12 @@ func (l *AuditLog) Since(mark Mark, filters ...Filter) (Events, error) {
 	return events, nil
 }
 
-// firstSince returns the index of the first kept event after the mark.
+// firstSince returns the index of the first cached event at or after the offset.
 func (l *AuditLog) firstSince(offset int64) int {
 	return sort.Search(len(l.kept), func(i int) bool { return l.kept[i].begin >= offset })
 }
 
-// readOn keeps the events from the mark, or earlier, to the present end.
+// fillCache updates the cache so that it covers at least the events from the mark to the current end of the log.
 func (l *AuditLog) readOn(mark int64) error {
 	switch {
 	case mark < l.from:
@@ -127,8 +124,8 @@ func (l *AuditLog) All(filters ...Filter) (Events, error) {
 	return l.Since(Mark{}, filters...)
 }
 
-// linesSince returns the complete lines after the mark, and where they begin. The
-// API server may be writing one while this reads, or while Mark looked.
+// linesSince returns the complete lines after the mark, and their offset. It skips a partial line at either end,
+// because the API server may have been writing one when the mark was taken, and may be writing one now.
 func (l *AuditLog) linesSince(mark int64) ([]byte, int64, error) {
 	f, err := os.Open(l.path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -139,7 +136,7 @@ func (l *AuditLog) linesSince(mark int64) ([]byte, int64, error) {
 	}
 	defer f.Close()
 
-	// One byte earlier, to see whether the mark is at the beginning of a line.
+	// Start one byte earlier, to see whether the mark is at the beginning of a line.
 	from := max(0, mark-1)
 	if _, err := f.Seek(from, io.SeekStart); err != nil {
 		return nil, mark, err
@@ -158,12 +155,11 @@ func (l *AuditLog) linesSince(mark int64) ([]byte, int64, error) {
 	return content[:bytes.LastIndexByte(content, '\n')+1], from, nil
 }
 
-// cutOff ends a line that a crash of the API server left unfinished. A NUL can't
-// be in JSON.
+// truncationMarker terminates a line that a crash of the API server left incomplete. NUL cannot occur in JSON.
 var cutOff = []byte("\x00\n")
 
-// endCutLine makes the next event start a line of its own, whatever the API
-// server that wrote the last one was in the middle of. None may be running.
+// terminatePartialLine terminates an incomplete last line, so that the next event starts on a new line. The API server
+// must not be running.
 func (l *AuditLog) endCutLine() error {
 	f, err := os.OpenFile(l.path, os.O_RDWR|os.O_APPEND, 0)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -8,12 +8,12 @@ import (
 	auditv1 "k8s.io/apiserver/pkg/apis/audit/v1"
 )
 
-// Event is one recorded request.
+// Event is the audit record of one request.
 type Event struct {
 	auditv1.Event
 }
 
-// Events are recorded requests, in the order they ended.
+// Events is a list of audit records, in the order in which the requests completed.
 type Events []Event
 
 // Query returns the query parameters of the request.
@@ -28,16 +28,17 @@ func (e Event) Query() url.Values {
 // FieldManager returns the field manager that the request named, if any.
 func (e Event) FieldManager() string { return e.Query().Get("fieldManager") }
 
-// Forced reports whether the request was a forced apply: to the API server, any value means that but false and 0.
+// Forced reports whether the request was a forced apply. The API server treats every value of the force parameter as
+// true, except "false" and "0".
 func (e Event) Forced() bool {
 	values := e.Query()["force"]
 	return len(values) > 0 && values[0] != "0" && !strings.EqualFold(values[0], "false")
 }
 
-// DryRun reports whether the request was one that stores nothing.
+// DryRun reports whether the request had the dryRun parameter.
 func (e Event) DryRun() bool { return e.Query().Has("dryRun") }
 
-// Code returns the HTTP status code of the response, 0 for one that never came.
+// Code returns the HTTP status code of the response, or 0 if there was no response.
 func (e Event) Code() int {
 	if e.ResponseStatus == nil {
 		return 0
@@ -54,7 +55,7 @@ func (e Event) RequestBody() string {
 	return string(e.RequestObject.Raw)
 }
 
-// ResponseBody returns the object or Status that was sent back, as RequestBody.
+// ResponseBody returns the returned object or Status as JSON. It is empty if the policy records no response body.
 func (e Event) ResponseBody() string {
 	if e.ResponseObject == nil {
 		return ""
@@ -62,7 +63,7 @@ func (e Event) ResponseBody() string {
 	return string(e.ResponseObject.Raw)
 }
 
-// String is one line for failure messages: who asked for what, and what came.
+// String formats the event as one line for failure messages: time, request, user, status code and request body.
 func (e Event) String() string {
 	line := fmt.Sprintf("%s %s %s by %s (%s): %d", e.RequestReceivedTimestamp.Format("15:04:05.000"),
 		e.Verb, e.RequestURI, e.User.Username, e.UserAgent, e.Code())
@@ -72,7 +73,7 @@ func (e Event) String() string {
 	return line
 }
 
-// String lists the events, one a line.
+// String lists the events, one per line.
 func (es Events) String() string {
 	lines := make([]string, len(es))
 	for i, e := range es {

@@ -10,7 +10,7 @@ func TestForcedParsesTheForceParameter(t *testing.T) {
 		"/web?force=yes&fieldManager=x":   true,
 		"/web?force=":                     true,
 		"/web?force":                      true,
-		"/web?force=true&force=false":     true, // the first one counts
+		"/web?force=true&force=false":     true, // the first value wins
 		"/web?force=false":                false,
 		"/web?force=FALSE":                false,
 		"/web?force=0":                    false,

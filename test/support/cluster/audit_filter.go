@@ -16,7 +16,7 @@ func ByUser(name string) Filter {
 	return func(e Event) bool { return e.User.Username == name }
 }
 
-// ByUserAgent selects requests whose user agent starts so.
+// ByUserAgent selects requests whose user agent starts with the prefix.
 func ByUserAgent(prefix string) Filter {
 	return func(e Event) bool { return strings.HasPrefix(e.UserAgent, prefix) }
 }
@@ -31,7 +31,7 @@ func WithVerb(verbs ...string) Filter {
 	return func(e Event) bool { return slices.Contains(verbs, e.Verb) }
 }
 
-// Writes selects requests that can change something, which a dry run cannot.
+// Writes selects create, update, patch and delete requests, except dry runs.
 func Writes() Filter {
 	verbs := WithVerb("create", "update", "patch", "delete", "deletecollection")
 	return func(e Event) bool { return verbs(e) && !e.DryRun() }
@@ -42,9 +42,8 @@ func Forced() Filter {
 	return Event.Forced
 }
 
-// OnResource selects requests by their resource, in the plural. "pods" stands for
-// the Pods themselves, "pods/status" for that subresource, "pods/*" for both and
-// every other subresource.
+// OnResource selects requests by their plural resource name. "pods" matches the main resource, "pods/status" that
+// subresource, and "pods/*" the main resource and every subresource.
 func OnResource(resource string) Filter {
 	name, subresource, _ := strings.Cut(resource, "/")
 	return func(e Event) bool {
@@ -63,8 +62,7 @@ func InNamespace(name string) Filter {
 	return func(e Event) bool { return e.ObjectRef != nil && e.ObjectRef.Namespace == name }
 }
 
-// Named selects requests by the name of their object. A create has it only if the
-// client set it.
+// Named selects requests by the name of their object. A create request has a name only if the client set one.
 func Named(name string) Filter {
 	return func(e Event) bool { return e.ObjectRef != nil && e.ObjectRef.Name == name }
 }
@@ -74,8 +72,7 @@ func WithCode(codes ...int) Filter {
 	return func(e Event) bool { return slices.Contains(codes, e.Code()) }
 }
 
-// Complete selects the final event of each request, and so leaves out the one
-// that tells that a watch has started.
+// Complete selects the final event of each request, and so omits the event that is logged when a watch starts.
 func Complete() Filter {
 	return func(e Event) bool { return e.Stage == auditv1.StageResponseComplete }
 }

@@ -31,15 +31,14 @@ type Cluster struct {
 	guard *guard
 
 	mu         sync.Mutex
-	processes  []*Process          // everything started, in that order
-	components map[string]*Process // the control plane's own, by name
-	ports      []*reservedPort     // of ReserveAddress
+	processes  []*Process          // all processes, in the order they were started
+	components map[string]*Process // the control plane's processes, by name
+	ports      []*reservedPort     // reserved by ReserveAddress
 	stopped    bool
 }
 
-// Start starts a cluster and returns when it is ready for use. ctx bounds the
-// start, not the cluster's life. A failed start leaves nothing behind, and its
-// error holds the last lines of the log that tells why.
+// Start starts a cluster and returns when it is ready. ctx limits the start-up, not the cluster's lifetime. If the start
+// fails, Start cleans up, and the error includes the last lines of the relevant logs.
 func Start(ctx context.Context, options Options) (_ *Cluster, err error) {
 	c := &Cluster{options: options.withDefaults(), components: map[string]*Process{}}
 	defer func() {
@@ -64,7 +63,7 @@ func Start(ctx context.Context, options Options) (_ *Cluster, err error) {
 		return nil, err
 	}
 
-	// kube-apiserver waits for etcd by itself; starting both at once is faster.
+	// kube-apiserver waits for etcd, so both are started at once to save time.
 	if err := c.startEtcd(); err != nil {
 		return nil, err
 	}
@@ -87,7 +86,7 @@ func Start(ctx context.Context, options Options) (_ *Cluster, err error) {
 	return c, nil
 }
 
-// prepareFolder makes the cluster's folder and the guard that removes it.
+// prepareFolder creates the cluster's directory and starts the guard process that cleans up after the cluster.
 func (c *Cluster) prepareFolder() error {
 	var err error
 	if c.layout, err = newLayout(c.options.Dir); err != nil {
@@ -102,7 +101,7 @@ func (c *Cluster) prepareFolder() error {
 	return err
 }
 
-// prepare makes what the components need to start.
+// prepare creates the ports, certificates and configuration files that the components need.
 func (c *Cluster) prepare() error {
 	for _, port := range []**reservedPort{&c.apiPort, &c.etcdPort, &c.peerPort} {
 		var err error
@@ -121,8 +120,7 @@ func (c *Cluster) prepare() error {
 	return c.writeAPIServerFiles()
 }
 
-// Config returns the admin's client configuration. It doesn't limit the rate of
-// requests. The caller may change it.
+// Config returns a copy of the admin's client configuration, with client-side rate limiting disabled.
 func (c *Cluster) Config() *rest.Config {
 	return rest.CopyConfig(c.admin)
 }
@@ -137,8 +135,8 @@ func (c *Cluster) Dir() string {
 	return c.layout.root
 }
 
-// StartProcess runs a program beside the cluster, for instance an operator. It is
-// stopped with the cluster, or killed if this process is.
+// StartProcess runs a program, such as an operator, alongside the cluster. The program is killed when the cluster stops
+// or the calling process dies.
 func (c *Cluster) StartProcess(o ProcessOptions) (*Process, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -153,7 +151,7 @@ func (c *Cluster) StartProcess(o ProcessOptions) (*Process, error) {
 	return p, nil
 }
 
-// startComponent starts one of the control plane's own programs.
+// startComponent starts a control plane component, such as etcd.
 func (c *Cluster) startComponent(name string, env []string, args ...string) error {
 	path, err := binary(name)
 	if err != nil {
@@ -169,15 +167,15 @@ func (c *Cluster) startComponent(name string, env []string, args ...string) erro
 	return nil
 }
 
-// component returns the newest process of a component, nil if it never ran.
+// component returns the latest process of a control plane component, or nil if it was never started.
 func (c *Cluster) component(name string) *Process {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.components[name]
 }
 
-// ComponentPid returns the process id of one of the control plane's own programs,
-// such as "kube-apiserver", and 0 if it never ran.
+// ComponentPid returns the process ID of a control plane component, such as "kube-apiserver", or 0 if it was never
+// started.
 func (c *Cluster) ComponentPid(name string) int {
 	if p := c.component(name); p != nil {
 		return p.Pid()
@@ -185,7 +183,7 @@ func (c *Cluster) ComponentPid(name string) int {
 	return 0
 }
 
-// failure returns an error if a component has ended that should run.
+// failure returns an error if a control plane component has exited unexpectedly.
 func (c *Cluster) failure() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// controllers are the ones that suites depend on. The rest would only compete
-// for the processor, or need hardware or a cloud.
+// controllers lists the controllers that the suites depend on. The others would only consume CPU, or need real
+// hardware or a cloud provider.
 var controllers = []string{
-	"clusterrole-aggregation-controller", // fills the roles view, edit and admin
+	"clusterrole-aggregation-controller", // populates the view, edit and admin roles
 	"daemonset-controller",
 	"deployment-controller",
 	"disruption-controller",
@@ -17,7 +17,7 @@ var controllers = []string{
 	"garbage-collector-controller",
 	"job-controller",
 	"namespace-controller",
-	"node-lifecycle-controller", // takes the taint off new nodes
+	"node-lifecycle-controller", // removes the not-ready taint from new nodes
 	"pod-garbage-collector-controller",
 	"replicaset-controller",
 	"resourcequota-controller",
@@ -27,7 +27,7 @@ var controllers = []string{
 	"taint-eviction-controller",
 }
 
-// startControllers starts what makes workloads run and waits until it works.
+// startControllers starts kube-controller-manager, the scheduler and kwok, and waits until Pods can be scheduled.
 func (c *Cluster) startControllers(ctx context.Context) error {
 	for _, start := range []func() error{c.startControllerManager, c.startScheduler, c.startKwok} {
 		if err := start(); err != nil {
@@ -49,7 +49,7 @@ func (c *Cluster) startControllerManager() error {
 	return c.startComponent("kube-controller-manager", nil,
 		"--kubeconfig="+kubeconfig,
 		"--controllers="+strings.Join(controllers, ","),
-		// The audit log then tells the controllers apart.
+		// Each controller then appears in the audit log under its own service account.
 		"--use-service-account-credentials=true",
 		"--root-ca-file="+c.layout.pkiFile("ca.crt"),
 		"--leader-elect=false",

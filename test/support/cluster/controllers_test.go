@@ -56,7 +56,7 @@ func testBrokenImage(t *testing.T, client kubernetes.Interface) {
 		list, err := pods(t, client, "broken")
 		return waitingReasons(list), err
 	}).Should(Equal("ImagePullBackOff ImagePullBackOff"))
-	// The Deployment's own deadline passes: long after a working image is ready.
+	// A working image would be ready long before the Deployment's progress deadline expires.
 	g.Eventually(func() (string, error) {
 		d, err := client.AppsV1().Deployments("default").Get(t.Context(), "broken", metav1.GetOptions{})
 		if err != nil {
@@ -77,8 +77,7 @@ func testBrokenImage(t *testing.T, client kubernetes.Interface) {
 	}
 }
 
-// testCustomOwner shows that the garbage collector knows the custom resources
-// that Start installed from the beginning.
+// testCustomOwner checks that the garbage collector watches the custom resources from Options.CRDs from the start.
 func testCustomOwner(t *testing.T, c *Cluster, client kubernetes.Interface) {
 	g := NewWithT(t)
 	apply, err := c.KubectlCommand(t.Context(), "create", "--filename=-", "-o=jsonpath={.metadata.uid}")
@@ -95,7 +94,7 @@ func testCustomOwner(t *testing.T, c *Cluster, client kubernetes.Interface) {
 
 	_, err = c.Kubectl(t.Context(), "delete", "example", "owner", "--namespace=default")
 	g.Expect(err).NotTo(HaveOccurred())
-	// Much less than the half minute after which it looks for new resources.
+	// This takes far less than the 30 seconds between the garbage collector's discoveries of new resources.
 	g.Eventually(func() error {
 		_, err := client.CoreV1().ConfigMaps("default").Get(t.Context(), "owned", metav1.GetOptions{})
 		return err
@@ -147,7 +146,7 @@ func createDeployment(t *testing.T, client kubernetes.Interface, name, image str
 	}
 }
 
-// expectReady waits until the Deployment's only Pods are ready ones of the image.
+// expectReady waits until the Deployment has exactly two Pods, both ready and running the image.
 func expectReady(t *testing.T, client kubernetes.Interface, name, image string) {
 	t.Helper()
 	g := NewWithT(t)

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 )
 
-// checkCRDs tells of a path that leads nowhere before anything is started.
+// checkCRDs reports a CRD path that does not exist, so that Start can fail before it starts any process.
 func (o Options) checkCRDs() error {
 	for _, path := range o.CRDs {
 		if _, err := os.Stat(path); err != nil {
@@ -37,8 +37,8 @@ func (c *Cluster) InstallCRDs(paths ...string) error {
 	return nil
 }
 
-// InstallRouteCRD installs the CustomResourceDefinition of HTTPRoute from the version of the Gateway API that the operator is built with.
-// It must be called within a module that requires it.
+// InstallRouteCRD installs the HTTPRoute CRD from the Gateway API version that the operator is built with. The working
+// directory must be in a Go module that requires sigs.k8s.io/gateway-api.
 func (c *Cluster) InstallRouteCRD(ctx context.Context) error {
 	dir, err := exec.CommandContext(ctx, "go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/gateway-api").Output()
 	if err != nil {

@@ -1,11 +1,10 @@
-// Package cluster runs Kubernetes control planes for suites and for people: etcd
-// and kube-apiserver, and on request kube-controller-manager, kube-scheduler and
-// kwok with fake nodes, so that Deployments roll out and Pods become Ready.
+// Package cluster runs Kubernetes control planes for test suites and local development: etcd and kube-apiserver, and
+// optionally kube-controller-manager, kube-scheduler and kwok with fake nodes, so that Deployments roll out and Pods
+// become Ready.
 //
-// A cluster belongs to the process that started it and doesn't outlive it, not
-// even when that process is killed. Any number of clusters run side by side.
+// A cluster never outlives the process that started it, even if that process is killed. Any number of clusters can run
+// side by side.
 //
-// The binaries come from $KUBEBUILDER_ASSETS, else from bin/controlplane, which
-// `make controlplane` fills. With USE_EXISTING_CLUSTER=true nothing is started,
-// and the cluster of the current kubeconfig is used instead.
+// The binaries come from $KUBEBUILDER_ASSETS, or else from bin/controlplane, where `make controlplane` builds them.
+// With USE_EXISTING_CLUSTER=true, no process is started and the cluster of the current kubeconfig is used instead.
 package cluster

@@ -4,10 +4,10 @@ import "strconv"
 
 const etcdName = "etcd"
 
-// startEtcd starts etcd without waiting for it: kube-apiserver does that.
+// startEtcd starts etcd and returns immediately, because kube-apiserver waits until etcd is ready.
 func (c *Cluster) startEtcd() error {
 	client, peer := "http://"+c.etcdPort.address(), "http://"+c.peerPort.address()
-	// Most of its work is done in turn. With more than one thread, it would spend a fifth of its time on waking them.
+	// etcd's work is mostly sequential. With several threads, it spends a fifth of its CPU time waking them.
 	return c.startComponent(etcdName, []string{"GOMAXPROCS=1"},
 		"--data-dir="+c.layout.etcdData(),
 		"--listen-client-urls="+client,

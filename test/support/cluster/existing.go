@@ -7,8 +7,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 )
 
-// connect uses the cluster of a kubeconfig, as the user that it names. Such a
-// cluster brings its own controllers and nodes.
+// connect uses the existing cluster and the user of a kubeconfig. It starts no controllers and creates no nodes.
 func (c *Cluster) connect(ctx context.Context) error {
 	rules := clientcmd.NewDefaultClientConfigLoadingRules()
 	rules.ExplicitPath = c.options.Kubeconfig

@@ -11,11 +11,10 @@ import (
 	"syscall"
 )
 
-// guardScript outlives the process that owns the cluster by a moment. Its input
-// is a pipe that only the owner can write to: each line lists the process groups
-// that run now, and the end of input means that the owner has ended, in whatever
-// way. What then still runs is killed, and the folder in $1, if any, removed.
-// Signals are ignored because a terminal sends them to the owner's whole group.
+// guardScript cleans up after the owner, the process that started the cluster. Its input is a pipe that only the owner
+// can write to. Each line lists the currently running process groups, and EOF means that the owner has exited, for any
+// reason. The script then kills the remaining groups and removes the directory in $1, if one is given. It ignores
+// signals, because a terminal sends them to the owner's whole process group.
 const guardScript = `
 trap '' HUP INT TERM
 groups=
@@ -27,8 +26,8 @@ for attempt in 1 2 3 4 5; do
   sleep 1
 done`
 
-// guard cleans up for an owner that can't: one that is killed, panics, calls
-// os.Exit or is stopped by a signal that it doesn't handle.
+// guard is a shell process that cleans up the cluster if the process that started the cluster cannot: because it is
+// killed, panics, calls os.Exit or receives a signal that it doesn't handle.
 type guard struct {
 	cmd   *exec.Cmd
 	input io.WriteCloser
@@ -37,7 +36,7 @@ type guard struct {
 	groups []int
 }
 
-// startGuard starts a guard. It removes dir in the end, unless that is empty.
+// startGuard starts a guard process, which removes dir on exit unless dir is "".
 func startGuard(dir string) (*guard, error) {
 	g := &guard{cmd: exec.Command("/bin/sh", "-c", guardScript, "cluster-guard", dir)}
 	g.cmd.Dir = "/"
@@ -76,7 +75,7 @@ func (g *guard) tell() error {
 	return err
 }
 
-// finish lets the guard do its work now and waits for it.
+// finish makes the guard clean up now, and waits for it to exit.
 func (g *guard) finish() error {
 	g.mu.Lock()
 	err := g.input.Close()

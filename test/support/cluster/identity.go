@@ -11,13 +11,12 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// adminGroup may do everything, without any RBAC binding.
+// adminGroup has all permissions without any RBAC binding.
 const adminGroup = "system:masters"
 
-// ConfigFor returns a client configuration for a user and its groups, to which
-// RBAC applies: a client certificate, or impersonation on an existing cluster.
-// "system:serviceaccount:NAMESPACE:NAME" stands for a service account.
-// The configuration limits the rate of requests no more than Config does.
+// ConfigFor returns a client configuration for a user and its groups, subject to RBAC. It uses a client certificate, or
+// impersonation on an existing cluster. The user "system:serviceaccount:NAMESPACE:NAME" is a service account. As in
+// Config, client-side rate limiting is disabled.
 func (c *Cluster) ConfigFor(user string, groups ...string) *rest.Config {
 	if c.existing {
 		config := rest.CopyConfig(c.admin)
@@ -26,7 +25,7 @@ func (c *Cluster) ConfigFor(user string, groups ...string) *rest.Config {
 	}
 	pair, err := c.authority.issueClient(user, groups...)
 	if err != nil {
-		// Only a broken random source could cause it.
+		// Issuing a certificate fails only if the random source is broken.
 		panic(fmt.Sprintf("cluster: %v", err))
 	}
 	return &rest.Config{
@@ -43,13 +42,13 @@ func (c *Cluster) ConfigFor(user string, groups ...string) *rest.Config {
 // KubeconfigFor writes a kubeconfig for a user, as ConfigFor describes, and
 // returns its path.
 func (c *Cluster) KubeconfigFor(user string, groups ...string) (string, error) {
-	// Colons, as in the names of service accounts, separate the files in $KUBECONFIG.
+	// Service account names contain colons, which would be read as file separators in $KUBECONFIG.
 	name := strings.NewReplacer(":", "_", "/", "_").Replace(user)
 	return c.writeKubeconfig(name, c.ConfigFor(user, groups...))
 }
 
-// KubeconfigOf writes a kubeconfig for a server that stands before the cluster,
-// such as a proxy, and returns its path.
+// KubeconfigOf writes a kubeconfig for any client configuration, such as that of a proxy in front of the cluster, and
+// returns its path.
 func (c *Cluster) KubeconfigOf(name string, config *rest.Config) (string, error) {
 	return c.writeKubeconfig(name, config)
 }

@@ -9,9 +9,8 @@ import (
 	"strings"
 )
 
-// Kubectl runs kubectl as the admin and returns what it printed on standard
-// output. Flags among args win: --kubeconfig makes it someone else. An error
-// holds what kubectl printed on standard error.
+// Kubectl runs kubectl as the admin and returns its standard output. Pass --kubeconfig in args to run as another user.
+// A returned error includes kubectl's standard error.
 func (c *Cluster) Kubectl(ctx context.Context, args ...string) (string, error) {
 	cmd, err := c.KubectlCommand(ctx, args...)
 	if err != nil {
@@ -25,8 +24,8 @@ func (c *Cluster) Kubectl(ctx context.Context, args ...string) (string, error) {
 	return stdout.String(), nil
 }
 
-// KubectlCommand prepares a run of kubectl as the admin for a caller that wants
-// its input or output for itself.
+// KubectlCommand returns an unstarted kubectl command that runs as the admin, so that the caller can connect its input
+// and output.
 func (c *Cluster) KubectlCommand(ctx context.Context, args ...string) (*exec.Cmd, error) {
 	path, err := KubectlPath()
 	if err != nil {
@@ -37,7 +36,7 @@ func (c *Cluster) KubectlCommand(ctx context.Context, args ...string) (*exec.Cmd
 		"KUBECONFIG="+c.kubeconfig,
 		// The cache is keyed by address, and another cluster may have had this port.
 		"KUBECACHEDIR="+c.layout.kubectlCache(),
-		"KUBERC=off", // the user's own defaults and aliases
+		"KUBERC=off", // ignores the developer's kubectl defaults and aliases
 	)
 	return cmd, nil
 }

@@ -6,8 +6,8 @@ import (
 	"os/exec"
 )
 
-// startKwok starts the program that plays the nodes: it reports them ready, runs
-// their Pods without containers, and ends Pods that are deleted.
+// startKwok starts kwok, which simulates kubelets: it reports the nodes as ready, marks their Pods as running without
+// starting containers, and completes the deletion of Pods.
 func (c *Cluster) startKwok() error {
 	stages, err := c.writeStages()
 	if err != nil {
@@ -18,7 +18,7 @@ func (c *Cluster) startKwok() error {
 		return err
 	}
 	return c.startComponent("kwok",
-		[]string{"HOME=" + c.layout.root}, // else it also reads ~/.kwok
+		[]string{"HOME=" + c.layout.root}, // otherwise kwok also reads ~/.kwok
 		"--kubeconfig="+kubeconfig,
 		"--config="+stages,
 		"--manage-all-nodes=true",
@@ -27,8 +27,8 @@ func (c *Cluster) startKwok() error {
 	)
 }
 
-// writeStages writes kwok's configuration: its own fast stages, changed so that
-// Pods with a broken image stay pending, and a stage for those.
+// writeStages writes kwok's configuration: kwok's built-in fast stages, changed to skip Pods with a broken image, plus
+// a stage that keeps those Pods pending.
 func (c *Cluster) writeStages() (string, error) {
 	path, err := binary("kwok-stages")
 	if err != nil {

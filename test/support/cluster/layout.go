@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 )
 
-// layout is where a cluster keeps its files.
+// layout defines the paths of a cluster's files.
 type layout struct {
 	root      string
-	temporary bool // root is removed in the end
+	temporary bool // root is removed when the cluster stops
 }
 
 func (l layout) etcdData() string        { return filepath.Join(l.root, "etcd") }
@@ -22,7 +22,8 @@ func (l layout) config() string          { return filepath.Join(l.root, "config"
 func (l layout) auditLog() string        { return filepath.Join(l.logs(), "audit.log") }
 func (l layout) pkiFile(n string) string { return filepath.Join(l.pki(), n) }
 
-// newLayout makes the folders, empty ones: a cluster always starts from nothing.
+// newLayout creates the cluster's subdirectories in dir, or in a temporary directory if dir is "". It empties existing
+// ones, because a cluster always starts without data.
 func newLayout(dir string) (layout, error) {
 	l := layout{root: dir, temporary: dir == ""}
 	if l.temporary {
@@ -55,14 +56,14 @@ func (l layout) makeFolders() error {
 	return nil
 }
 
-// remove deletes a temporary folder. In any other it deletes what is of no use
-// any more, and large.
+// remove deletes the root directory if it is temporary. Otherwise it deletes only etcd's data, which is large and no
+// longer useful.
 func (l layout) remove() error {
 	if l.temporary {
 		return os.RemoveAll(l.root)
 	}
 	if l.root == "" {
-		return nil // never made
+		return nil // the directory was never created
 	}
 	return os.RemoveAll(l.etcdData())
 }

@@ -19,8 +19,9 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// TestClusters holds all that needs a whole control plane, in two clusters: one in a folder that another cluster has left, and one with
-// controllers in a temporary folder, whose etcd is killed in the end. Each start takes some seconds of processor time.
+// TestClusters groups all tests that need a full control plane, because each start takes seconds of CPU time. They share
+// two clusters. One reuses the directory of an earlier cluster. The other has controllers and a temporary directory,
+// and its etcd is killed at the end.
 func TestClusters(t *testing.T) {
 	kept, temporary := sideBySide(t)
 	t.Run("APIServer", func(t *testing.T) { testAPIServer(t, kept) })
@@ -46,7 +47,7 @@ func sideBySide(t *testing.T) (kept, temporary *Cluster) {
 				t.Error(err)
 				return
 			}
-			t.Cleanup(func() { _ = c.Stop() }) // testStop tells how it ends
+			t.Cleanup(func() { _ = c.Stop() }) // testStop checks the result of Stop
 			clusters[i] = c
 		})
 	}
@@ -208,7 +209,7 @@ func TestReservedAddressCanBeListenedOnRepeatedly(t *testing.T) {
 	c := &Cluster{}
 	address, err := c.ReserveAddress()
 	g.Expect(err).NotTo(HaveOccurred())
-	for range 2 { // a program may come back to it
+	for range 2 { // a restarted program listens on the same address
 		listener, err := net.Listen("tcp", address)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(listener.Close()).To(Succeed())

@@ -12,8 +12,8 @@ const (
 	tailBytes = 16 << 10
 )
 
-// LogTail returns the end of the process's log, indented, for an error message:
-// the log itself may be gone by the time that someone reads the message.
+// LogTail returns the end of the process's log, indented for use in an error message. The log file itself may be
+// deleted before the message is read.
 func (p *Process) LogTail() string {
 	tail, err := fileTail(p.log)
 	switch {

@@ -15,10 +15,10 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// envOwner makes the test binary an owner of a cluster for others to kill.
+// envOwner is the environment variable that makes the test binary start a cluster and wait to be killed by a test.
 const envOwner = "CLUSTER_TEST_OWNER"
 
-// patience suits two slow cores that other suites keep busy.
+// eventuallyTimeout is long enough for two slow cores that are shared with other suites.
 const patience = 3 * time.Minute
 
 func TestMain(m *testing.M) {
@@ -30,9 +30,9 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// runOwner starts a cluster, prints its folder and processes, and waits for death.
+// runOwner starts a cluster, prints its directory and process IDs, and blocks until it is killed.
 func runOwner() {
-	// One program stands for the control plane: the guard, which ends it, knows nothing but groups of processes.
+	// One process can replace the whole control plane here, because the guard only deals with process groups.
 	c, err := withoutControlPlane()
 	if err == nil {
 		_, err = c.StartProcess(ProcessOptions{Name: "component", Path: "/bin/sleep", Args: []string{"600"}})
@@ -48,7 +48,7 @@ func runOwner() {
 	select {}
 }
 
-// withoutControlPlane returns a cluster that runs nothing yet but its guard.
+// withoutControlPlane returns a cluster whose only running process is its guard.
 func withoutControlPlane() (*Cluster, error) {
 	c := &Cluster{}
 	return c, c.prepareFolder()
@@ -62,8 +62,7 @@ func pids(c *Cluster) []int {
 	return ids
 }
 
-// running reports whether a process exists that isn't just waiting for its parent
-// to notice its end.
+// running reports whether a process exists and is not a zombie.
 func running(pid int) bool {
 	if errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 		return false

@@ -9,8 +9,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 )
 
-// createNodes makes the fake nodes. kwok fills in their status, with more
-// capacity than any test uses.
+// createNodes creates the fake nodes. kwok fills in their status, with more capacity than any test uses.
 func (c *Cluster) createNodes(ctx context.Context) error {
 	client, err := kubernetes.NewForConfig(c.admin)
 	if err != nil {

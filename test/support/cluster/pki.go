@@ -17,8 +17,7 @@ import (
 // certificateLifetime is longer than anyone leaves a local cluster running.
 const certificateLifetime = 365 * 24 * time.Hour
 
-// authority is a cluster's certificate authority. It signs the API server's
-// certificate and those that clients identify themselves with.
+// authority is a cluster's certificate authority. It signs the serving certificate and the client certificates.
 type authority struct {
 	certificate *x509.Certificate
 	key         crypto.Signer
@@ -55,8 +54,7 @@ func (a *authority) pem() []byte {
 	return encodeCertificate(a.certificate.Raw)
 }
 
-// issueServing makes the API server's certificate: for clients on this machine
-// and for the names it has inside the cluster.
+// issueServing issues the API server's certificate, valid for the loopback address and the in-cluster names.
 func (a *authority) issueServing() (keyPair, error) {
 	template := certificateTemplate(pkix.Name{CommonName: "kube-apiserver"})
 	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}
@@ -105,7 +103,7 @@ func certificateTemplate(subject pkix.Name) *x509.Certificate {
 	}
 }
 
-// newTokenKey makes the key that signs service account tokens, and its public part.
+// newTokenKey generates the key pair that signs and verifies service account tokens.
 func newTokenKey() (private, public []byte, err error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -10,26 +10,23 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// reservedPort is a port of the loopback interface that no other process gets,
-// also while the component that serves on it is down. The socket is bound but
-// never listens; the component shares the port through the same socket option.
+// reservedPort is a loopback port that no unrelated process can bind, even while the component that uses it is down.
+// The reserving socket is bound but never listens. The component shares the port by setting the same socket option.
 type reservedPort struct {
 	number int
 	socket int
 }
 
-// ReserveAddress returns an address of the loopback interface for a program of
-// StartProcess to listen on. No other process gets the port before the cluster is
-// stopped.
+// ReserveAddress returns a loopback address for a program started by StartProcess to listen on. The port is not
+// assigned to any other process until the cluster stops.
 func (c *Cluster) ReserveAddress() (string, error) {
-	// Go's listeners set this option, and Linux lets them share the port with a
-	// socket that has it, too, and doesn't listen.
+	// Go's listeners set SO_REUSEADDR. Linux lets them share a port with a socket that also sets it and doesn't listen.
 	port, err := reservePort(unix.SO_REUSEADDR)
 	if err != nil {
 		return "", err
 	}
 	if runtime.GOOS != "linux" {
-		// Others don't share it. It is likely to stay free for a while.
+		// Other systems do not allow such sharing, so release the port. It is likely to stay free for a while.
 		return port.address(), port.release()
 	}
 	c.mu.Lock()

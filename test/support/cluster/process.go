@@ -12,10 +12,10 @@ import (
 	"time"
 )
 
-// stopTimeout is how long Process.Stop waits before it kills.
+// stopTimeout is how long Process.Stop waits after SIGTERM before it sends SIGKILL.
 const stopTimeout = 30 * time.Second
 
-// ProcessOptions say how to run a program beside a cluster.
+// ProcessOptions configures a program that runs alongside a cluster.
 type ProcessOptions struct {
 	// Name is used in messages and names the log file.
 	Name string
@@ -24,13 +24,13 @@ type ProcessOptions struct {
 	Args []string
 	// Env is added to this process's environment.
 	Env []string
-	// Input is what the program reads, nothing if nil.
+	// Input is the program's standard input. It may be nil.
 	Input io.Reader
-	// Output receives a copy of what the program prints, if not nil.
+	// Output, if not nil, receives a copy of the program's standard output and standard error.
 	Output io.Writer
 }
 
-// Process is a program that runs beside a cluster and ends with it at the latest.
+// Process is a program that runs alongside a cluster. It is killed when the cluster stops.
 type Process struct {
 	name string
 	cmd  *exec.Cmd
@@ -38,11 +38,11 @@ type Process struct {
 
 	done    chan struct{}
 	err     error       // valid once done is closed
-	stopped atomic.Bool // its end was asked for
+	stopped atomic.Bool // Stop or Kill was called
 }
 
-// startProcess starts a program in a process group of its own, so that Ctrl-C in
-// a terminal reaches only the owner, which then ends things in order.
+// startProcess starts a program in its own process group, so that Ctrl-C in a terminal reaches only the parent, which
+// then stops its processes in order.
 func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 	p := &Process{
 		name: o.Name,
@@ -50,7 +50,7 @@ func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 		log:  filepath.Join(logs, o.Name+".log"),
 		done: make(chan struct{}),
 	}
-	// Appending keeps what was logged before a restart.
+	// Append, to keep the log from before a restart.
 	log, err := os.OpenFile(p.log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o644)
 	if err != nil {
 		return nil, fmt.Errorf("open the log of %s: %w", o.Name, err)
@@ -64,7 +64,7 @@ func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 		p.cmd.Stdout = io.MultiWriter(log, o.Output)
 	}
 	p.cmd.Stderr = p.cmd.Stdout
-	// A grandchild that keeps the output open must not delay the end.
+	// A grandchild that keeps the output open must not block Wait.
 	p.cmd.WaitDelay = 5 * time.Second
 
 	if err := p.cmd.Start(); err != nil {
@@ -76,7 +76,7 @@ func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 	go func() {
 		p.err = p.cmd.Wait()
 		log.Close()
-		_ = g.remove(group) // fails only if the guard ended first
+		_ = g.remove(group) // fails only if the guard has already exited
 		close(p.done)
 	}()
 	if guardErr != nil {
@@ -88,20 +88,20 @@ func startProcess(g *guard, logs string, o ProcessOptions) (*Process, error) {
 // Pid returns the process's id.
 func (p *Process) Pid() int { return p.cmd.Process.Pid }
 
-// Log returns the file that holds everything the process printed.
+// Log returns the path of the file that receives the process's output.
 func (p *Process) Log() string { return p.log }
 
-// Done is closed when the process has ended.
+// Done returns a channel that is closed when the process has exited.
 func (p *Process) Done() <-chan struct{} { return p.done }
 
-// Err says how the process ended: nil for exit code 0. It waits for the end.
+// Err waits for the process to exit, and returns an error unless the exit code is 0.
 func (p *Process) Err() error {
 	<-p.done
 	return p.err
 }
 
-// Stop asks the process to end (SIGTERM) and waits for it; after half a minute it
-// kills it and returns an error. Like Err, it reports an exit code other than 0.
+// Stop sends SIGTERM and waits for the process to exit. After 30 seconds, it kills the process and returns an error.
+// Like Err, it also returns an error for a non-zero exit code.
 func (p *Process) Stop() error {
 	p.stopped.Store(true)
 	if err := p.signal(p.Pid(), syscall.SIGTERM); err != nil {
@@ -118,8 +118,7 @@ func (p *Process) Stop() error {
 	}
 }
 
-// Kill ends the process as a crash would (SIGKILL), along with its children, and
-// waits until it is gone.
+// Kill sends SIGKILL to the process and its children, as in a crash, and waits for the process to exit.
 func (p *Process) Kill() error {
 	p.stopped.Store(true)
 	if err := p.signal(-p.Pid(), syscall.SIGKILL); err != nil {
@@ -129,8 +128,7 @@ func (p *Process) Kill() error {
 	return nil
 }
 
-// pause stops the process (SIGSTOP) until it gets a SIGCONT. When pause returns, all
-// its threads stand still.
+// pause suspends the process with SIGSTOP until it receives SIGCONT. It returns once all threads have stopped.
 func (p *Process) pause() error {
 	err := p.signal(p.Pid(), syscall.SIGSTOP)
 	for stopped := false; err == nil && !stopped; {
@@ -147,7 +145,7 @@ func (p *Process) pause() error {
 }
 
 // signal sends a signal to the process, or to its group if target is negative.
-// That it has ended already is no error.
+// It is not an error if the process has already exited.
 func (p *Process) signal(target int, s syscall.Signal) error {
 	select {
 	case <-p.done:
@@ -160,7 +158,7 @@ func (p *Process) signal(target int, s syscall.Signal) error {
 	return nil
 }
 
-// failure returns an error if the process has ended without having been asked to.
+// failure returns an error if the process has exited without a call to Stop or Kill.
 func (p *Process) failure() error {
 	select {
 	case <-p.done:

@@ -12,14 +12,13 @@ import (
 )
 
 const (
-	// startTimeout bounds a start whose context has no deadline. A slow machine
-	// that runs several clusters at once needs a good part of it.
+	// startTimeout limits a start whose context has no deadline. It allows for a slow machine that starts several
+	// clusters at once.
 	startTimeout = 5 * time.Minute
 	pollInterval = 100 * time.Millisecond
 )
 
-// waitForAPI waits until kube-apiserver says that it is ready and has made the
-// namespace that every test uses.
+// waitForAPI waits until kube-apiserver reports ready and has created the default namespace.
 func (c *Cluster) waitForAPI(ctx context.Context) error {
 	return c.waitFor(ctx, "kube-apiserver to become ready", func(ctx context.Context, client kubernetes.Interface) error {
 		if err := client.CoreV1().RESTClient().Get().AbsPath("/readyz").Do(ctx).Error(); err != nil {
@@ -49,8 +48,8 @@ func (c *Cluster) waitForControllers(ctx context.Context) error {
 	})
 }
 
-// schedulable needs the taint gone too: a new node has it until its condition
-// has been seen by the node lifecycle controller.
+// schedulable reports whether a node is Ready and has no taints. A new node is tainted until the node lifecycle
+// controller has observed its Ready condition.
 func schedulable(node *corev1.Node) bool {
 	if len(node.Spec.Taints) > 0 {
 		return false
@@ -92,8 +91,7 @@ func (c *Cluster) waitFor(ctx context.Context, what string, check func(context.C
 	}
 }
 
-// checkOnce limits one try: a server that is just starting may accept a
-// connection and then not answer.
+// checkOnce runs one check with a timeout, because a starting server may accept a connection and never respond.
 func (c *Cluster) checkOnce(ctx context.Context, client kubernetes.Interface, check func(context.Context, kubernetes.Interface) error) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()

@@ -1,4 +1,4 @@
-# A scheduled Pod with an image that can't be pulled, as a kubelet reports it.
+# Sets the status that a kubelet reports for a scheduled Pod whose image can't be pulled.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:

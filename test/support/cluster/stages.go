@@ -10,16 +10,16 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// BrokenImage is a part of an image's name that keeps its Pods from becoming
-// Ready: they stay Pending with the reason ImagePullBackOff.
+// BrokenImage marks an image that cannot be pulled. A Pod whose image name contains this string stays Pending with the
+// reason ImagePullBackOff.
 const BrokenImage = "does-not-exist"
 
-// brokenImageStage is what happens to such Pods.
+// brokenImageStage is the kwok stage that reports ImagePullBackOff for Pods with a broken image.
 //
 //go:embed stage-image-pull-back-off.yaml
 var brokenImageStage string
 
-// stagesFrom adds our rule about broken images to kwok's own stages.
+// stagesFrom combines kwok's built-in stages with brokenImageStage.
 func stagesFrom(upstream []byte) ([]byte, error) {
 	documents := strings.Split(string(upstream), "\n---\n")
 	found := false
@@ -50,7 +50,7 @@ func stagesFrom(upstream []byte) ([]byte, error) {
 	return result.Bytes(), nil
 }
 
-// withoutBrokenImages narrows the stage's selector, whose keys are jq queries.
+// withoutBrokenImages changes a stage's selector to exclude Pods with a broken image. Selector keys are jq queries.
 func withoutBrokenImages(stage unstructured.Unstructured) ([]byte, error) {
 	fields := []string{"spec", "selector", "matchExpressions"}
 	expressions, _, err := unstructured.NestedSlice(stage.Object, fields...)

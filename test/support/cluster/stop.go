@@ -5,9 +5,8 @@ import (
 	"slices"
 )
 
-// Stop ends everything that Start and StartProcess started and removes the
-// cluster's temporary folder. An existing cluster goes on running. The error
-// tells about a component that had ended too early. Calling Stop again does
+// Stop kills all processes that Start and StartProcess started, and removes the cluster's temporary directory. An
+// existing cluster keeps running. Stop returns an error if a component had exited unexpectedly. A second call does
 // nothing.
 func (c *Cluster) Stop() error {
 	return errors.Join(c.failure(), c.cleanUp())
@@ -24,8 +23,8 @@ func (c *Cluster) cleanUp() error {
 	c.mu.Unlock()
 
 	var errs []error
-	// The newest first: they depend on the older ones. Nothing reads the data
-	// again, so an orderly end would save nothing and take longer.
+	// Kill the newest processes first, because they depend on the older ones. The data is discarded, so a graceful
+	// shutdown would only take longer.
 	for _, p := range slices.Backward(processes) {
 		errs = append(errs, p.Kill())
 	}

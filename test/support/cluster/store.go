@@ -14,13 +14,12 @@ import (
 
 var errStoreOutOfReach = errors.New("the etcd of an existing cluster is not accessible")
 
-// StoreCopy is a copy of all that a cluster had stored at some time.
+// StoreCopy is a snapshot of a cluster's etcd data.
 type StoreCopy struct {
 	dir string
 }
 
-// CopyStore copies all that the cluster has stored. etcd stands still meanwhile,
-// so that the copy is what a crash would leave.
+// CopyStore takes a snapshot of etcd's data. etcd is suspended during the copy, so the snapshot is crash-consistent.
 func (c *Cluster) CopyStore() (StoreCopy, error) {
 	if c.existing {
 		return StoreCopy{}, errStoreOutOfReach
@@ -41,10 +40,9 @@ func (c *Cluster) CopyStore() (StoreCopy, error) {
 	return StoreCopy{dir}, nil
 }
 
-// RestoreStore puts the cluster back to what it was when the copy was made, as
-// operators of clusters do after a disaster: objects, resourceVersions and
-// generations run again from there. The API server and etcd are down meanwhile,
-// and ready again when it returns. The copy can be used any number of times.
+// RestoreStore restores etcd from a snapshot, as in a disaster recovery: objects, resourceVersions and generations
+// revert to their earlier values. The API server and etcd are down during the restore, and ready again when it returns.
+// A snapshot can be restored any number of times.
 func (c *Cluster) RestoreStore(ctx context.Context, from StoreCopy) error {
 	err := c.withoutStore(ctx, func() error {
 		if err := os.RemoveAll(c.layout.etcdData()); err != nil {
@@ -58,15 +56,14 @@ func (c *Cluster) RestoreStore(ctx context.Context, from StoreCopy) error {
 	return nil
 }
 
-// CrashStore ends etcd and kube-apiserver as abruptly as a power cut does, and
-// starts them again.
+// CrashStore kills etcd and kube-apiserver, as in a power cut, and restarts them.
 func (c *Cluster) CrashStore(ctx context.Context) error {
 	return c.withoutStore(ctx, func() error { return nil })
 }
 
-// LimitStore restarts etcd and kube-apiserver, and leaves so many bytes for what
-// comes, or as many as etcd does by default if 0. Once a write found no space, etcd
-// refuses all but deletes until there is a new limit.
+// LimitStore restarts etcd and kube-apiserver with a storage quota of the current database size plus freeBytes, or with
+// etcd's default quota if freeBytes is 0. Once a write exceeds the quota, etcd rejects all writes except deletes until
+// LimitStore is called again.
 func (c *Cluster) LimitStore(ctx context.Context, room int64) error {
 	err := c.StopAPIServer()
 	if err == nil {
@@ -91,7 +88,7 @@ func (c *Cluster) LimitStore(ctx context.Context, room int64) error {
 	return nil
 }
 
-// disarm has etcd forget that a write found no space.
+// disarmAlarms clears etcd's alarms, such as the NOSPACE alarm that a write over the quota raises.
 func (c *Cluster) disarm(ctx context.Context) error {
 	var answer struct {
 		Alarms []struct{ MemberID, Alarm string }
@@ -107,7 +104,7 @@ func (c *Cluster) disarm(ctx context.Context) error {
 	return nil
 }
 
-// askAboutAlarms does so in JSON, which etcd speaks, too.
+// callAlarmAPI calls etcd's alarm endpoint through its JSON gateway.
 func (c *Cluster) askAboutAlarms(ctx context.Context, question, answer any) error {
 	body, err := json.Marshal(question)
 	if err != nil {
@@ -128,7 +125,7 @@ func (c *Cluster) askAboutAlarms(ctx context.Context, question, answer any) erro
 	return json.NewDecoder(response.Body).Decode(answer)
 }
 
-// withoutStore does something while neither etcd nor kube-apiserver runs.
+// withoutStore stops etcd and kube-apiserver, calls do, and restarts both.
 func (c *Cluster) withoutStore(ctx context.Context, do func() error) error {
 	if c.existing {
 		return errStoreOutOfReach
@@ -152,5 +149,5 @@ func copyFolder(to, from string) error {
 	if err := os.CopyFS(to, os.DirFS(from)); err != nil {
 		return err
 	}
-	return os.Chmod(to, 0o700) // as etcd wants its own
+	return os.Chmod(to, 0o700) // the mode that etcd expects of its data directory
 }

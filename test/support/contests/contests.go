@@ -1,4 +1,4 @@
-// Package contests plays everybody who keeps undoing what the operator writes, or keeps it writing.
+// Package contests simulates clients that keep undoing the operator's writes or keep provoking new ones.
 package contests
 
 import (
@@ -23,14 +23,14 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// Contest is one way to do so.
+// Contest is a scenario in which another client repeatedly changes the Deployment of an Application.
 type Contest struct {
 	Name string
-	// Spec is that of an Application that can be contested this way, in YAML's flow style.
+	// Spec is the spec of the Applications in this scenario, in YAML flow style.
 	Spec string
-	// Prefix begins the names of such Applications.
+	// Prefix is the name prefix of the Applications in this scenario.
 	Prefix string
-	// Told is the reason that the condition Synced has in the end.
+	// Told is the reason that the Synced condition eventually has.
 	Told string
 
 	strike func(ctx context.Context, a *Arena, name string) error
@@ -44,7 +44,7 @@ const (
 	flipped  = "flipped"
 )
 
-// All are the contests that there are.
+// All lists every scenario.
 var All = []Contest{
 	{"a second operator with the same field manager", internal, "operated", v1alpha1.ReasonThrottled, applyAsOperator},
 	{"a second operator, plus a conflict that only validation reveals", yielding, "yielding", v1alpha1.ReasonThrottled, applyBesideLimit},
@@ -54,14 +54,15 @@ var All = []Contest{
 	{"a webhook that sets a different image on every write", internal, flipped, v1alpha1.ReasonThrottled, touchDeployment},
 }
 
-// Arena is where contests take place.
+// Arena is the environment and the namespace in which the scenarios run.
 type Arena struct {
 	*harness.Environment
 
 	Namespace string
 }
 
-// ServeFlipper registers the webhook that changes its mind: it gives each write of such a Deployment another image.
+// ServeFlipper registers a mutating webhook that sets a different image on every write of a Deployment whose name
+// starts with "flipped".
 func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 	var n atomic.Int64
 	return a.ServeMutating(ctx, a.Namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
@@ -74,7 +75,7 @@ func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 	})
 }
 
-// Strike strikes again and again, with a pause in between, until ctx ends.
+// Strike repeats the scenario's change to the named Deployment at the given interval, until ctx ends.
 func (c Contest) Strike(ctx context.Context, a *Arena, name string, pause time.Duration) error {
 	ticker := time.NewTicker(pause)
 	defer ticker.Stop()
@@ -84,14 +85,14 @@ func (c Contest) Strike(ctx context.Context, a *Arena, name string, pause time.D
 			return nil
 		case <-ticker.C:
 		}
-		// Somebody else was faster, or the object is not there at the moment.
+		// Conflict and NotFound are expected: another writer was faster, or the object is briefly missing.
 		if err := c.strike(ctx, a, name); ctx.Err() == nil && client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			return errors.Join(fmt.Errorf("%s, on %s", c.Name, name), err)
 		}
 	}
 }
 
-// applyAsOperator applies the child as the operator does, with another image.
+// applyAsOperator applies the Deployment under the operator's field manager, but with a different image.
 func applyAsOperator(ctx context.Context, a *Arena, name string) error {
 	app := &v1alpha1.Application{}
 	if err := a.Client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, app); err != nil {
@@ -108,7 +109,8 @@ spec:
   template: {metadata: {labels: %[2]s}, spec: {containers: [{name: app, image: "registry.example/older:1"}]}}`, name, labels, owner))
 }
 
-// applyBesideLimit is applyAsOperator, while another manager owns a limit that is lower than what the spec requests.
+// applyBesideLimit calls applyAsOperator, and then has another manager apply a memory limit that is lower than the
+// request in the spec.
 func applyBesideLimit(ctx context.Context, a *Arena, name string) error {
 	if err := applyAsOperator(ctx, a, name); err != nil {
 		return err
@@ -116,7 +118,7 @@ func applyBesideLimit(ctx context.Context, a *Arena, name string) error {
 	err := a.ApplyYAML(ctx, "other", a.Namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: "+name+
 		"}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}}]}}}}")
 	if apierrors.IsInvalid(err) {
-		return nil // the operator was faster, and has requested more
+		return nil // the operator has already applied its request, which exceeds this limit
 	}
 	return err
 }

@@ -1,5 +1,5 @@
-// Package corpus gives a fuzz test the inputs that earlier runs of `make fuzz` found, so that each run of the tests repeats them, and
-// fuzzing goes on from there. Go itself would keep them in the build cache of one machine, or in thousands of files.
+// Package corpus seeds a fuzz test with the inputs that earlier runs of `make fuzz` found, so that every test run
+// replays them and fuzzing resumes from them. Go itself stores such inputs in one machine's build cache, one file each.
 package corpus
 
 import (
@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// Add adds the inputs in testdata/NAME.corpus to the seeds of a fuzz test. Each line is one input: its arguments as Go's fuzzer writes
-// them, separated by tabs. They must be strings or byte slices. To begin a corpus, create an empty file.
+// Add adds the inputs in testdata/NAME.corpus to the seeds of a fuzz test. Each line is one input: its arguments in the
+// format of Go's fuzzer, separated by tabs. They must be strings or byte slices. To start a corpus, create an empty file.
 func Add(f *testing.F) {
 	f.Helper()
 	file := filepath.Join("testdata", f.Name()+".corpus")

@@ -1,7 +1,6 @@
-// Package faultproxy stands between one client and kube-apiserver and makes the network and the API server fail as they
-// do in production, request by request and on demand: answers with an error, connections that break before or after a
-// write took effect, answers that end half way, answers that never come.
+// Package faultproxy is a proxy between one client and kube-apiserver that injects faults into selected requests: error
+// responses, connections that break before or after a write takes effect, truncated responses and hanging requests.
 //
-// The proxy speaks plain HTTP to its client and passes requests on under an identity of its own, so it must only be
-// given to the client whose identity that is. What no rule selects passes unchanged, watches included.
+// The proxy serves plain HTTP and forwards requests with its own credentials, so only the client that those credentials
+// belong to may use it. Requests that match no rule, including watches, are forwarded unchanged.
 package faultproxy

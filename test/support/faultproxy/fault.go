@@ -8,51 +8,53 @@ import (
 	"time"
 )
 
-// Fault is what happens to a request.
+// Fault defines how the proxy handles a request that matches a rule.
 type Fault struct {
 	name string
 	do   func(*exchange)
 }
 
-// String is short and fit for the name of an object: "409", "cut-after".
+// String returns a short name that is valid in an object name, such as "409" or "cut-after".
 func (f Fault) String() string { return f.name }
 
-// exchange is a request that met a rule.
+// exchange holds a request that matched a rule, and the writer for its response.
 type exchange struct {
 	proxy   *Proxy
 	writer  http.ResponseWriter
 	http    *http.Request
 	request Request
-	before  int // how many requests the rule had met before
+	before  int // the number of earlier requests that matched the rule
 	lifted  <-chan struct{}
 }
 
-// Pass lets requests pass. They are only counted.
+// Pass forwards requests unchanged. Use it to count requests.
 func Pass() Fault {
 	return Fault{"pass", func(e *exchange) { e.proxy.pass(e.writer, e.http) }}
 }
 
-// Status answers with a code and the Status that kube-apiserver would send with it. Nothing is forwarded.
+// Status responds with the code and the Status object that kube-apiserver would send. The request is not forwarded.
 func Status(code int) Fault {
 	return Fault{fmt.Sprint(code), func(e *exchange) { answerStatus(e.writer, code, e.request) }}
 }
 
-// NotServed answers as a load balancer does that knows no such path, or kube-apiserver before it serves a resource.
+// NotServed responds with a plain-text 404, like a load balancer for an unknown path, or like kube-apiserver before it
+// serves a resource.
 func NotServed() Fault {
 	return Fault{"not-served", func(e *exchange) { http.Error(e.writer, "404 page not found", http.StatusNotFound) }}
 }
 
-// CutBefore breaks the connection. Nothing is forwarded.
+// CutBefore breaks the connection without forwarding the request.
 func CutBefore() Fault {
 	return Fault{"cut-before", func(*exchange) { cut() }}
 }
 
-// CutAfter forwards the request, waits for the answer, and breaks the connection: a write has taken effect.
+// CutAfter forwards the request, waits for the response, and then breaks the connection, so a write takes effect
+// without the client knowing.
 func CutAfter() Fault {
 	return Fault{"cut-after", func(e *exchange) {
 		if response, err := e.proxy.forward(e.http); err == nil {
 			if e.request.Verb != "watch" {
-				_, _ = io.Copy(io.Discard, response.Body) // nobody will see it
+				_, _ = io.Copy(io.Discard, response.Body) // the response is discarded
 			}
 			response.Body.Close()
 		}
@@ -60,7 +62,8 @@ func CutAfter() Fault {
 	}}
 }
 
-// Late breaks the connection at once, and forwards the request when the rule ends, whoever wrote meanwhile.
+// Late breaks the connection immediately, but forwards the request when the rule is removed, so that the request can
+// arrive after later writes.
 func Late() Fault {
 	return Fault{"late", func(e *exchange) {
 		go func() {
@@ -73,8 +76,8 @@ func Late() Fault {
 	}}
 }
 
-// Truncated forwards the request and sends half of the answer, with the length of the whole, before it breaks the
-// connection. Of a watch it sends half of what comes first.
+// Truncated forwards the request, sends half of the response with the full Content-Length, and breaks the connection.
+// For a watch, it sends half of the first chunk.
 func Truncated() Fault {
 	return Fault{"truncated", func(e *exchange) {
 		response, err := e.proxy.forward(e.http)
@@ -86,7 +89,7 @@ func Truncated() Fault {
 		if e.request.Verb == "watch" {
 			defer e.whenLifted(func() { response.Body.Close() })()
 			body = make([]byte, 4096)
-			n, _ := response.Body.Read(body) // nothing to send is fine, too
+			n, _ := response.Body.Read(body) // an empty chunk is acceptable
 			body = body[:n]
 		} else if body, err = io.ReadAll(response.Body); err != nil {
 			cut()
@@ -97,14 +100,14 @@ func Truncated() Fault {
 			header.Set("Content-Length", fmt.Sprint(len(body)))
 		}
 		e.writer.WriteHeader(response.StatusCode)
-		_, _ = e.writer.Write(body[:len(body)/2])        // the client may have gone, and is cut off
-		_ = http.NewResponseController(e.writer).Flush() // anyway
+		_, _ = e.writer.Write(body[:len(body)/2])        // errors do not matter here,
+		_ = http.NewResponseController(e.writer).Flush() // because the connection is cut next
 		cut()
 	}}
 }
 
-// Hang answers nothing until the client gives up, the rule ends or the limit is reached. Then it breaks the connection.
-// Nothing is forwarded.
+// Hang blocks until the client cancels the request, the rule is removed or the limit expires, and then breaks the
+// connection. The request is not forwarded.
 func Hang(limit time.Duration) Fault {
 	return Fault{"time-out", func(e *exchange) {
 		e.wait(limit)
@@ -112,7 +115,7 @@ func Hang(limit time.Duration) Fault {
 	}}
 }
 
-// Slow lets requests pass, but only after a while, or when the rule ends.
+// Slow forwards each request after the delay, or earlier if the rule is removed.
 func Slow(delay time.Duration) Fault {
 	return Fault{"slow", func(e *exchange) {
 		e.wait(delay)
@@ -120,7 +123,7 @@ func Slow(delay time.Duration) Fault {
 	}}
 }
 
-// Old answers lists with what there was at a resource version, as an API server does that is behind.
+// Old serves list requests from the given resource version, like an API server that lags behind.
 func Old(resourceVersion string) Fault {
 	return Fault{"old", func(e *exchange) {
 		query := e.http.URL.Query()
@@ -131,7 +134,7 @@ func Old(resourceVersion string) Fault {
 	}}
 }
 
-// InTurn gives each request the next of the faults, and lets what comes after the last pass.
+// InTurn applies the faults in order, one per request, and forwards all later requests unchanged.
 func InTurn(faults ...Fault) Fault {
 	return Fault{"in-turn", func(e *exchange) {
 		if e.before < len(faults) {
@@ -142,7 +145,7 @@ func InTurn(faults ...Fault) Fault {
 	}}
 }
 
-// wait returns when the client gives up, the rule ends or the limit is reached.
+// wait returns when the client cancels the request, the rule is removed or the limit expires.
 func (e *exchange) wait(limit time.Duration) {
 	timer := time.NewTimer(limit)
 	defer timer.Stop()
@@ -153,7 +156,7 @@ func (e *exchange) wait(limit time.Duration) {
 	}
 }
 
-// whenLifted does something when the rule ends or the client goes, unless the returned function was called before.
+// whenLifted calls do when the rule is removed or the client disconnects, unless stop is called first.
 func (e *exchange) whenLifted(do func()) (stop func()) {
 	done := make(chan struct{})
 	go func() {
@@ -168,5 +171,5 @@ func (e *exchange) whenLifted(do func()) (stop func()) {
 	return func() { close(done) }
 }
 
-// cut ends a handler and its connection, without a word in the log.
+// cut aborts the handler and closes its connection. net/http does not log this panic.
 func cut() { panic(http.ErrAbortHandler) }

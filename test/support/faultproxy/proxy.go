@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Proxy passes requests on to an API server, or does what its rules say.
+// Proxy forwards requests to an API server, and injects faults into those that match a rule.
 type Proxy struct {
 	server    *http.Server
 	listener  net.Listener
@@ -30,16 +30,17 @@ type Proxy struct {
 	flights map[*flight]struct{}
 }
 
-// flight is a request that has not ended.
+// flight is a request that is still in progress.
 type flight struct {
 	request Request
 	cancel  context.CancelFunc
 }
 
-// Start serves on a port of the loopback interface that is free. Requests go to the API server of config, as its user.
+// Start starts a proxy on a free loopback port. It forwards requests to the API server in config, with the credentials
+// in config.
 func Start(config *rest.Config) (*Proxy, error) {
 	config = rest.CopyConfig(config)
-	// With HTTP/2 all requests would share a connection, and so its fate.
+	// With HTTP/2, all requests would share one connection, and breaking it would fail them all.
 	config.NextProtos = []string{"http/1.1"}
 	transport, err := rest.TransportFor(config)
 	if err != nil {
@@ -58,9 +59,9 @@ func Start(config *rest.Config) (*Proxy, error) {
 	p.reverse = &httputil.ReverseProxy{
 		Rewrite:       func(r *httputil.ProxyRequest) { r.SetURL(target) },
 		Transport:     transport,
-		FlushInterval: -1, // events of a watch
+		FlushInterval: -1, // streams watch events without buffering
 		ErrorLog:      silent,
-		// An API server that is down has no connection to offer.
+		// If the API server is down, the client must see a broken connection instead of a 502.
 		ErrorHandler: func(http.ResponseWriter, *http.Request, error) { cut() },
 	}
 	p.server = &http.Server{Handler: p, ErrorLog: silent, ReadHeaderTimeout: time.Minute}
@@ -68,10 +69,10 @@ func Start(config *rest.Config) (*Proxy, error) {
 	return p, nil
 }
 
-// URL is where the proxy serves.
+// URL returns the proxy's base URL.
 func (p *Proxy) URL() string { return "http://" + p.listener.Addr().String() }
 
-// Close ends the proxy and all its connections.
+// Close stops the proxy and closes all its connections.
 func (p *Proxy) Close() error {
 	p.Clear()
 	if err := p.server.Close(); err != nil && !errors.Is(err, net.ErrClosed) {
@@ -81,7 +82,7 @@ func (p *Proxy) Close() error {
 	return nil
 }
 
-// Add makes a rule for the requests that come from now on. Of several rules that select a request, the first one counts.
+// Add adds a rule for future requests. If several rules match a request, the one that was added first applies.
 func (p *Proxy) Add(match Match, fault Fault) *Rule {
 	rule := &Rule{match: match, fault: fault, lifted: make(chan struct{})}
 	p.mu.Lock()
@@ -90,7 +91,7 @@ func (p *Proxy) Add(match Match, fault Fault) *Rule {
 	return rule
 }
 
-// Remove ends rules. Requests that they hold back are cut off, or go on.
+// Remove removes rules. Requests that the rules are delaying are cut off or forwarded, depending on the fault.
 func (p *Proxy) Remove(rules ...*Rule) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -103,7 +104,7 @@ func (p *Proxy) Remove(rules ...*Rule) {
 	})
 }
 
-// Clear ends all rules.
+// Clear removes all rules.
 func (p *Proxy) Clear() {
 	p.mu.Lock()
 	rules := slices.Clone(p.rules)
@@ -111,7 +112,7 @@ func (p *Proxy) Clear() {
 	p.Remove(rules...)
 }
 
-// CutOff breaks the connections of the selected requests that have not ended, as of watches, and returns how many.
+// CutOff breaks the connections of the matching in-flight requests, such as watches, and returns their number.
 func (p *Proxy) CutOff(match Match) int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -129,7 +130,7 @@ func (p *Proxy) CutOff(match Match) int {
 func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	request, err := parse(r)
 	if err != nil {
-		cut() // the client broke off
+		cut() // the client disconnected
 	}
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
@@ -143,7 +144,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	rule.fault.do(&exchange{proxy: p, writer: w, http: r, request: request, before: before, lifted: rule.lifted})
 }
 
-// begin notes a request until its context ends, and returns the rule that selects it, if any.
+// begin tracks a request as in flight until its context ends, and returns the first matching rule, if any.
 func (p *Proxy) begin(ctx context.Context, f *flight) *Rule {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -161,10 +162,10 @@ func (p *Proxy) begin(ctx context.Context, f *flight) *Rule {
 	return nil
 }
 
-// pass passes a request on and its answer back.
+// pass forwards a request and relays the response to the client.
 func (p *Proxy) pass(w http.ResponseWriter, r *http.Request) { p.reverse.ServeHTTP(w, r) }
 
-// forward passes a request on and returns the answer. A write takes effect even if the client goes.
+// forward sends a request to the API server and returns the response. A write completes even if the client disconnects.
 func (p *Proxy) forward(r *http.Request) (*http.Response, error) {
 	ctx := r.Context()
 	if r.Method != http.MethodGet {

@@ -29,11 +29,11 @@ func TestMain(m *testing.M) {
 
 const configMap = `{"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"web","namespace":"shop"}}`
 
-// upstream is an API server that knows one ConfigMap, and notes what reaches it.
+// upstream is a fake API server that serves one ConfigMap and records the method of each request.
 type upstream struct {
 	mu     sync.Mutex
 	served []string
-	events chan string // of each watch
+	events chan string // events to send on a watch
 }
 
 func (u *upstream) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -80,12 +80,12 @@ func start(t *testing.T) (*Proxy, *upstream) {
 	return proxy, api
 }
 
-// patch sends a patch as an operator does, and returns what its client makes of the answer.
+// patch sends an apply through the proxy with client-go, and returns client-go's error.
 func patch(ctx context.Context, proxy *Proxy) error {
 	core := kubernetes.NewForConfigOrDie(&rest.Config{Host: proxy.URL(), QPS: -1}).CoreV1().RESTClient()
 	return core.Patch(types.ApplyYAMLPatchType).Namespace("shop").Resource("configmaps").Name("web").
 		VersionedParams(&metav1.PatchOptions{FieldManager: "operator"}, scheme.ParameterCodec).Body([]byte("{}")).
-		MaxRetries(0). // where it is told to come again later, once is enough
+		MaxRetries(0). // ignores Retry-After
 		Do(ctx).Error()
 }
 
@@ -268,7 +268,7 @@ func TestParseIdentifiesVerbAndResource(t *testing.T) {
 	}
 }
 
-// TestBinaryNames: typed clients send objects of built-in kinds in an encoding of their own.
+// Typed clients encode built-in kinds as protobuf instead of JSON.
 func TestNameIsReadFromAProtobufBody(t *testing.T) {
 	g := NewWithT(t)
 	proxy, _ := start(t)

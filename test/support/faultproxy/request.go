@@ -13,26 +13,26 @@ import (
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 )
 
-// Request is what rules know of a request.
+// Request holds the attributes of a request that rules can match.
 type Request struct {
-	// Verb is the API server's, such as "get", "list" or "watch", but for Server-Side Apply, which is "apply" here and
-	// not "patch". Outside of resources it is the method in lower case.
+	// Verb is the Kubernetes verb, such as "get", "list" or "watch", except that Server-Side Apply is "apply" instead
+	// of "patch". For a non-resource request, it is the HTTP method in lower case.
 	Verb string
-	// Group and Resource are empty outside of resources.
+	// Group and Resource are empty for a non-resource request.
 	Group    string
 	Resource string
 	// Subresource is empty for the object itself.
 	Subresource string
 	Namespace   string
-	// Name is also known of an object that is to be created.
+	// Name is the object's name. For a create request, it is read from the body.
 	Name         string
 	FieldManager string
-	// DryRun: nothing is stored.
+	// DryRun is set if the request has the dryRun parameter.
 	DryRun bool
 	Path   string
 }
 
-// String is one line for failure messages.
+// String formats the request as one line for failure messages.
 func (r Request) String() string {
 	line := r.Verb + " " + r.Path
 	if r.FieldManager != "" {
@@ -41,7 +41,7 @@ func (r Request) String() string {
 	return line
 }
 
-// resource is "deployments" or "applications/status".
+// resource returns the resource with its subresource, such as "deployments" or "applications/status".
 func (r Request) resource() string {
 	if r.Subresource == "" {
 		return r.Resource
@@ -49,8 +49,8 @@ func (r Request) resource() string {
 	return r.Resource + "/" + r.Subresource
 }
 
-// parse reads the whole body of a request, which stays readable, and what the request is about. Only once a body was
-// read does a server notice that its client has gone.
+// parse returns the attributes of a request. It reads the whole body and replaces it with a copy, because net/http
+// detects a client's disconnect only after the body has been read.
 func parse(r *http.Request) (Request, error) {
 	body, err := io.ReadAll(r.Body)
 	if err != nil {
@@ -78,9 +78,9 @@ func parse(r *http.Request) (Request, error) {
 	return request, nil
 }
 
-// locate reads the part of a path that follows the version.
+// locate sets the namespace, resource, name and subresource from the path segments after the API version.
 func (r *Request) locate(parts []string) {
-	// "namespaces/shop" is about the namespace itself.
+	// "namespaces/shop" and its subresources refer to the Namespace object itself.
 	if parts[0] == "namespaces" && len(parts) > 2 && !slices.Contains([]string{"status", "finalize"}, parts[2]) {
 		r.Namespace = parts[1]
 		parts = parts[2:]
@@ -123,7 +123,7 @@ func verb(r *http.Request, named bool) string {
 	}
 }
 
-// nameIn returns the name of an object in any encoding, or "".
+// nameIn returns the name of the object in a JSON or protobuf body, or "" if the body cannot be decoded.
 func nameIn(body []byte) string {
 	object, _, err := clientgoscheme.Codecs.UniversalDeserializer().Decode(body, nil, nil)
 	if err != nil {

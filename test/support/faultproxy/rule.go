@@ -5,21 +5,21 @@ import (
 	"sync"
 )
 
-// Match selects requests. An empty field selects all.
+// Match selects requests. An empty field matches every request.
 type Match struct {
-	// Verbs are as in Request.
+	// Verbs lists the matching values of Request.Verb.
 	Verbs []string
-	// Resource is in the plural, with the subresource: "deployments", "applications/status".
+	// Resource is the plural name with the subresource, if any: "deployments", "applications/status".
 	Resource     string
 	Namespace    string
 	FieldManager string
-	// Stored leaves out dry runs.
+	// Stored excludes dry runs.
 	Stored bool
-	// Name decides on the name of the object.
+	// Name reports whether an object's name matches.
 	Name func(name string) bool
 }
 
-// Selects reports whether a request is one of those.
+// Selects reports whether the request matches all non-empty fields.
 func (m Match) Selects(r Request) bool {
 	return (len(m.Verbs) == 0 || slices.Contains(m.Verbs, r.Verb)) &&
 		(m.Resource == "" || m.Resource == r.resource()) &&
@@ -29,34 +29,34 @@ func (m Match) Selects(r Request) bool {
 		(m.Name == nil || m.Name(r.Name))
 }
 
-// Rule gives a fault to the requests that it selects, and knows which it has met.
+// Rule applies a fault to the matching requests, and records them.
 type Rule struct {
 	match  Match
 	fault  Fault
-	lifted chan struct{} // closed when the rule ends: what it holds back goes on
+	lifted chan struct{} // closed when the rule is removed, which unblocks delayed requests
 
 	mu  sync.Mutex
 	met []Request
 }
 
-// Fault returns what happens to the requests.
+// Fault returns the fault that the rule injects.
 func (r *Rule) Fault() Fault { return r.fault }
 
-// Hits returns how many requests the rule has met. Those that a client's library sends again by itself count.
+// Hits returns the number of requests that have matched the rule, including automatic retries by client libraries.
 func (r *Rule) Hits() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.met)
 }
 
-// Met returns the requests that the rule has met, in the order in which they came.
+// Met returns the requests that have matched the rule, in order of arrival.
 func (r *Rule) Met() []Request {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.met)
 }
 
-// meet returns how many requests there were before.
+// recordHit records a matching request, and returns the number of earlier ones.
 func (r *Rule) meet(request Request) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()

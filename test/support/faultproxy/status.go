@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 )
 
-// answerStatus sends an error as kube-apiserver does.
+// writeStatus writes an error response in kube-apiserver's format.
 func answerStatus(w http.ResponseWriter, code int, request Request) {
 	status := statusFor(code, request)
 	status.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}
@@ -23,7 +23,7 @@ func answerStatus(w http.ResponseWriter, code int, request Request) {
 		w.Header().Set("Retry-After", strconv.Itoa(int(status.Details.RetryAfterSeconds)))
 	}
 	w.WriteHeader(code)
-	_ = json.NewEncoder(w).Encode(status) // the client may have gone
+	_ = json.NewEncoder(w).Encode(status) // the client may have disconnected
 }
 
 func statusFor(code int, r Request) metav1.Status {
@@ -61,7 +61,8 @@ func statusFor(code int, r Request) metav1.Status {
 	return err.Status()
 }
 
-// kindOf turns "deployments" into "Deployment", which is right for the kinds that operators write.
+// kindOf derives a kind from a resource name, such as "Deployment" from "deployments". It handles only one-word kinds
+// with a regular plural.
 func kindOf(resource string) string {
 	if resource == "" {
 		return ""

@@ -1,5 +1,5 @@
-// Package fieldserver keeps one object as an API server's own field manager does, in memory: who owns which field, and what
-// an apply makes of that. What it lacks is all the rest of an API server: defaults, admission, validation, subresources.
+// Package fieldserver stores one object in memory and updates it with the API server's own field management code, so
+// that unit tests get real managedFields and conflicts. It has no defaulting, admission, validation or subresources.
 package fieldserver
 
 import (
@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Server is one object.
+// Server stores one object and tracks the owners of its fields.
 type Server struct {
 	manager managedfieldstest.TestFieldManager
 	gvk     schema.GroupVersionKind
@@ -35,7 +35,7 @@ func (s *Server) Apply(manager, config string) error {
 	return s.manager.Apply(object, manager, false)
 }
 
-// ForceApply is a forced Apply, as other managers may send it.
+// ForceApply is like Apply, but forces conflicts. Tests use it to simulate other managers.
 func (s *Server) ForceApply(manager, config string) error {
 	object, err := s.parse(config)
 	if err != nil {
@@ -44,12 +44,12 @@ func (s *Server) ForceApply(manager, config string) error {
 	return s.manager.Apply(object, manager, true)
 }
 
-// ApplyObject is Apply for a configuration that was built.
+// ApplyObject is like Apply, but takes a complete object instead of YAML.
 func (s *Server) ApplyObject(manager string, object *unstructured.Unstructured) error {
 	return s.manager.Apply(object.DeepCopy(), manager, false)
 }
 
-// Update writes the object back after a change, as any write does that is no apply.
+// Update changes the object with a non-apply write, which managedFields records as an Update operation.
 func (s *Server) Update(manager string, change func(content map[string]any)) error {
 	live, err := s.Live()
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Server) Rewrite(entries []metav1.ManagedFieldsEntry) error {
 	return s.manager.Update(live, "rewriter")
 }
 
-// Live returns the object as a client reads it, with all times of managedFields at one moment.
+// Live returns the object as a client would read it, with every managedFields timestamp set to Moment.
 func (s *Server) Live() (*unstructured.Unstructured, error) {
 	encoded, err := json.Marshal(s.manager.Live())
 	if err != nil {
@@ -88,7 +88,7 @@ func (s *Server) Live() (*unstructured.Unstructured, error) {
 	return live, nil
 }
 
-// Moment is the time of all entries.
+// Moment is the fixed timestamp of all managedFields entries that Live returns.
 var Moment = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
 
 func (s *Server) parse(config string) (*unstructured.Unstructured, error) {

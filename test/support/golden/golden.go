@@ -1,4 +1,4 @@
-// Package golden compares what is printed with files of testdata, and writes them when the test is run with -update.
+// Package golden compares output with golden files in testdata. Run the test with -update to rewrite the files.
 package golden
 
 import (
@@ -12,7 +12,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the golden files")
 
-// Check compares with the named file of testdata.
+// Check fails the test if got differs from the content of testdata/name.
 func Check(t testing.TB, name, got string) {
 	t.Helper()
 	file := filepath.Join("testdata", name)

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// CreateNamespace creates a namespace with a name of its own.
+// CreateNamespace creates a namespace with a unique name.
 func (e *Environment) CreateNamespace(ctx context.Context) (string, error) {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "test-"}}
 	if err := e.Client.Create(ctx, namespace); err != nil {
@@ -39,7 +39,7 @@ func (e *Environment) CreateYAML(ctx context.Context, manager, namespace, manife
 	return e.Client.Create(ctx, object, client.FieldOwner(manager))
 }
 
-// MergeYAML changes an object by a merge patch: managedFields record an Update, as for kubectl edit.
+// MergeYAML sends a JSON merge patch, written in YAML. managedFields records it as an Update, like a kubectl edit.
 func (e *Environment) MergeYAML(ctx context.Context, manager string, object client.Object, patch string) error {
 	raw, err := yaml.YAMLToJSON([]byte(patch))
 	if err != nil {
@@ -48,7 +48,7 @@ func (e *Environment) MergeYAML(ctx context.Context, manager string, object clie
 	return e.Client.Patch(ctx, object, client.RawPatch(types.MergePatchType, raw), client.FieldOwner(manager))
 }
 
-// StrategicMergeYAML is MergeYAML with lists merged by their keys.
+// StrategicMergeYAML is like MergeYAML, but sends a strategic merge patch, which merges lists by their keys.
 func (e *Environment) StrategicMergeYAML(ctx context.Context, manager string, object client.Object, patch string) error {
 	raw, err := yaml.YAMLToJSON([]byte(patch))
 	if err != nil {

@@ -11,11 +11,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// envRun names a run of many suites, as make does. What was built in a run is not built again in it.
+// envRun is the environment variable in which make passes the ID of a test run. Each binary is built once per run.
 const envRun = "TEST_RUN"
 
-// buildOperator builds the operator's command: as it is shipped if that is asked for, and else with the race detector if there is
-// a C compiler.
+// buildOperator builds the operator binary. If shipped is set, it uses the release flags. Otherwise it enables the race
+// detector, provided that a C compiler is available.
 func buildOperator(ctx context.Context, root string, shipped bool) (string, error) {
 	const name = "application-operator"
 	switch {
@@ -28,10 +28,10 @@ func buildOperator(ctx context.Context, root string, shipped bool) (string, erro
 	}
 }
 
-// PluginVersion is what the plugin of the tests says of itself.
+// PluginVersion is the version that the plugin built by BuildPlugin reports.
 const PluginVersion = "v1.2.3-test"
 
-// BuildPlugin builds the kubectl plugin as it is shipped, and returns its path.
+// BuildPlugin builds the kubectl plugin with the release flags, and returns its path.
 func BuildPlugin(ctx context.Context) (string, error) {
 	root, err := repositoryRoot()
 	if err != nil {
@@ -41,8 +41,8 @@ func BuildPlugin(ctx context.Context) (string, error) {
 	return build(ctx, root, filepath.Join("plugin", name), name, []string{"CGO_ENABLED=0"}, "-trimpath", "-ldflags=-s -w -X main.version="+PluginVersion)
 }
 
-// build builds a command into bin/test. All suites, and all processes of a suite, build the same binaries: the first one does,
-// and the others find it up to date rather than half written.
+// build builds a command into bin/test. All suites and their parallel processes share these binaries, so a file lock
+// lets the first caller build while the others wait and then reuse the result.
 func build(ctx context.Context, root, name, command string, env []string, flags ...string) (string, error) {
 	binary := filepath.Join(root, "bin", "test", name)
 	unlock, err := lock(binary + ".lock")
@@ -62,7 +62,7 @@ func build(ctx context.Context, root, name, command string, env []string, flags 
 	return binary, os.WriteFile(builtIn, []byte(run), 0o644)
 }
 
-// lock waits until no other process holds the lock. It ends with its process at the latest.
+// lock blocks until it holds an exclusive file lock. The lock is also released when the process exits.
 func lock(path string) (unlock func(), err error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return nil, err

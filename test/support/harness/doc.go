@@ -1,3 +1,3 @@
-// Package harness runs the operator's real binary, under exactly the rights that deploy/rbac grants, against a real
-// control plane, and gives suites the means to play its users, its neighbours and its auditors.
+// Package harness runs the real operator binary against a real control plane, with exactly the permissions that
+// deploy/rbac grants. It also has helpers to act as a user or another field manager, and to audit the operator's requests.
 package harness

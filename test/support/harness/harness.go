@@ -29,46 +29,47 @@ const operatorNamespace = "application-operator-system"
 // OperatorUser is the identity that the operator runs under.
 const OperatorUser = "system:serviceaccount:" + operatorNamespace + ":application-operator"
 
-// Options say what to run.
+// Options configures an Environment.
 type Options struct {
-	// Controllers also runs kube-controller-manager, kube-scheduler and kwok: Deployments roll out, owners take their
-	// children with them.
+	// Controllers also runs kube-controller-manager, kube-scheduler and kwok, so that Deployments roll out and
+	// dependents are garbage-collected.
 	Controllers bool
 	// Manifests is a file to install from, instead of the CRD and the roles in deploy.
 	Manifests string
-	// APIServerArgs are more flags for kube-apiserver.
+	// APIServerArgs are additional flags for kube-apiserver.
 	APIServerArgs []string
 	// AuditPolicy is a policy for the audit log instead of the cluster package's default.
 	AuditPolicy string
 	// Output receives a copy of the operator's log, if not nil.
 	Output io.Writer
-	// Shipped builds the operator as it is shipped, without the race detector: to measure it, or where it only has to be there.
+	// Shipped builds the operator with the release flags and without the race detector. Use it for measurements, and
+	// for suites that do not test the operator itself.
 	Shipped bool
-	// Binary is an operator to run instead of the one that is built from the working tree.
+	// Binary is the path of an operator binary to run instead of building one from the working tree.
 	Binary string
 	// OperatorEnv is added to the operator's environment.
 	OperatorEnv []string
 }
 
-// Environment is a cluster with the operator's CRD and roles, and the operator itself once StartOperator was called.
+// Environment is a cluster with the operator's CRD and roles installed. StartOperator runs the operator in it.
 type Environment struct {
 	*cluster.Cluster
-	// Client is the administrator's. It reads and writes without any cache.
+	// Client is an uncached client with admin permissions.
 	Client client.Client
 
-	binary     string          // the operator's
-	binaries   map[bool]string // by whether it is as shipped
+	binary     string          // the operator binary to start
+	binaries   map[bool]string // paths of built binaries, keyed by Options.Shipped
 	env        []string
 	kubeconfig string
 	output     io.Writer
 	operator   *cluster.Process
-	metrics    string // where it serves its metrics
+	metrics    string // address of the operator's metrics server
 	starts     int
 }
 
-// Start starts a cluster, installs the CRD and the roles, and builds the operator. Stop ends everything.
+// Start starts a cluster, installs the CRD and the roles, and builds the operator. Call Stop to stop all processes.
 func Start(ctx context.Context, o Options) (*Environment, error) {
-	log.SetLogger(logr.Discard()) // else the library complains amid the reports
+	log.SetLogger(logr.Discard()) // otherwise controller-runtime prints a warning into the test output
 	root, err := repositoryRoot()
 	if err != nil {
 		return nil, err
@@ -101,7 +102,7 @@ func (e *Environment) prepare(ctx context.Context, root, manifests string) (err 
 	return err
 }
 
-// authorize gives the operator the rights that it has in production.
+// authorize grants the operator the permissions that it has in production.
 func (e *Environment) authorize(ctx context.Context, root, manifests string) error {
 	if manifests != "" {
 		if _, err := e.Kubectl(ctx, "apply", "--server-side", "--filename", manifests); err != nil {
@@ -119,7 +120,8 @@ func (e *Environment) authorize(ctx context.Context, root, manifests string) err
 	return nil
 }
 
-// applyFolder applies the resources of a kustomization as kubectl would, but for the labels that it adds, and in a tenth of the time.
+// applyFolder applies the resources of a kustomization, without the labels that kustomize would add. It is ten times
+// faster than running kubectl.
 func (e *Environment) applyFolder(ctx context.Context, folder string) error {
 	content, err := os.ReadFile(filepath.Join(folder, "kustomization.yaml"))
 	if err != nil {

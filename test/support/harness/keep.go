@@ -15,7 +15,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// KeepApplications makes a policy refuse to delete the Applications of a namespace, until release is called. There has to be one.
+// KeepApplications installs an admission policy that denies the deletion of the Applications in a namespace, until
+// release is called. The namespace must contain an Application, which is used to detect that the policy is in effect.
 func (e *Environment) KeepApplications(ctx context.Context, namespace string) (release func(ctx context.Context) error, err error) {
 	for _, manifest := range []string{`
 apiVersion: admissionregistration.k8s.io/v1

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Metric sums up all series of the named metrics of the running operator.
+// Metric returns the sum of all series of the named metrics of the running operator.
 func (e *Environment) Metric(ctx context.Context, names ...string) (float64, error) {
 	if e.operator == nil {
 		return 0, errors.New("the operator is not running")
@@ -59,13 +59,12 @@ func (e *Environment) Reconciles(ctx context.Context) (float64, error) {
 	return e.Metric(ctx, "controller_runtime_reconcile_total")
 }
 
-// Queued returns how many Applications the running operator is busy with or has still to look at.
+// Queued returns the number of Applications that the running operator is reconciling or has in its work queue.
 func (e *Environment) Queued(ctx context.Context) (float64, error) {
 	return e.Metric(ctx, "workqueue_depth", "controller_runtime_active_workers")
 }
 
-// Retries returns how often the running operator has planned to reconcile an Application again without an event: after a
-// failure, or to write later what it held back.
+// Retries returns how often the running operator has requeued an Application: after an error, or to send a delayed write.
 func (e *Environment) Retries(ctx context.Context) (float64, error) {
 	const results = `controller_runtime_reconcile_total{controller="application-operator",result=`
 	return e.Metric(ctx, results+`"error"`, results+`"requeue_after"`)
@@ -77,7 +76,7 @@ func (e *Environment) AwaitEverythingSeen(ctx context.Context) error {
 	if err := e.Client.List(ctx, applications); err != nil {
 		return err
 	}
-	var last error // there are no such metrics before the first reconcile
+	var last error // the metrics do not exist before the first reconcile
 	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, Patience, true, func(ctx context.Context) (seen bool, _ error) {
 		seen, last = e.everythingSeen(ctx, len(applications.Items))
 		return seen, nil

@@ -20,7 +20,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Ship decides whether operators are from now on as shipped, or have the race detector. The former start in a third of the time.
+// Ship selects the binary for later operator starts: the release build if shipped is set, and otherwise the build with
+// the race detector. The release build starts three times faster.
 func (e *Environment) Ship(ctx context.Context, shipped bool) error {
 	if e.binaries[shipped] == "" {
 		root, err := repositoryRoot()
@@ -35,15 +36,16 @@ func (e *Environment) Ship(ctx context.Context, shipped bool) error {
 	return nil
 }
 
-// UseBinary makes another build the operator that is started from now on, until the next call of Ship.
+// UseBinary selects the binary at path for later operator starts, until the next call of Ship.
 func (e *Environment) UseBinary(path string) { e.binary = path }
 
-// StartOperator starts the operator's binary with more flags and waits until it is ready.
+// StartOperator starts the operator with additional flags, and waits until it is ready.
 func (e *Environment) StartOperator(ctx context.Context, flags ...string) error {
 	return e.start(ctx, e.kubeconfig, flags...)
 }
 
-// StartOperatorThrough is StartOperator by way of a proxy, whose URL is given. The proxy has to act as OperatorUser.
+// StartOperatorThrough is like StartOperator, but connects the operator to the proxy at the given URL. The proxy must
+// authenticate as OperatorUser.
 func (e *Environment) StartOperatorThrough(ctx context.Context, proxy string, flags ...string) error {
 	kubeconfig, err := e.KubeconfigOf("proxy", &rest.Config{Host: proxy})
 	if err != nil {
@@ -70,10 +72,10 @@ func (e *Environment) start(ctx context.Context, kubeconfig string, flags ...str
 	if err != nil {
 		return err
 	}
-	return waitServing(ctx, process, "http://"+e.metrics+"/metrics") // being ready does not mean that
+	return waitServing(ctx, process, "http://"+e.metrics+"/metrics") // the metrics server may start after /readyz succeeds
 }
 
-// launch starts one process of the operator and waits until it is ready. The process is not nil once it was started.
+// launch starts an operator process and waits until it is ready. If the process started, it is returned even with an error.
 func (e *Environment) launch(ctx context.Context, user, kubeconfig string, flags ...string) (*cluster.Process, error) {
 	if err := e.awaitInstalled(ctx, user, flags); err != nil {
 		return nil, err
@@ -95,7 +97,7 @@ func (e *Environment) launch(ctx context.Context, user, kubeconfig string, flags
 			"--zap-time-encoding=rfc3339nano",
 		}, flags...),
 		Output: e.output,
-		// The race detector ends the operator at the first race. It would also have each operator sleep a second before it ends.
+		// Exit at the first data race, and skip the one-second sleep that binaries built with -race add at exit.
 		Env: append([]string{"GORACE=halt_on_error=1 atexit_sleep_ms=0"}, e.env...),
 	})
 	if err != nil {
@@ -104,9 +106,10 @@ func (e *Environment) launch(ctx context.Context, user, kubeconfig string, flags
 	return process, waitServing(ctx, process, "http://"+address+"/readyz")
 }
 
-// awaitInstalled waits until the API server serves Applications and has heard of the user's rights. Until then, an operator exits.
+// awaitInstalled waits until the API server serves Applications and allows the user to list them. An operator that
+// starts earlier exits.
 func (e *Environment) awaitInstalled(ctx context.Context, user string, flags []string) error {
-	namespaces := []string{""} // all
+	namespaces := []string{""} // all namespaces
 	for _, flag := range flags {
 		if names, found := strings.CutPrefix(flag, "--watch-namespaces="); found {
 			namespaces = strings.Split(names, ",")
@@ -131,7 +134,7 @@ func (e *Environment) awaitInstalled(ctx context.Context, user string, flags []s
 	return nil
 }
 
-// waitServing waits until the operator answers 200.
+// waitServing waits until a GET of the URL returns 200. It fails early if the operator exits.
 func waitServing(ctx context.Context, operator *cluster.Process, url string) error {
 	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
 		select {
@@ -157,7 +160,7 @@ func waitServing(ctx context.Context, operator *cluster.Process, url string) err
 	return nil
 }
 
-// StopOperator stops the operator gracefully. It is an error if it does not end with code 0.
+// StopOperator stops the operator gracefully. It returns an error unless the operator exits with code 0.
 func (e *Environment) StopOperator() error {
 	process := e.operator
 	if process == nil {
@@ -167,10 +170,10 @@ func (e *Environment) StopOperator() error {
 	return process.Stop()
 }
 
-// KillOperator ends the operator at once, in whatever it is doing.
+// KillOperator kills the operator with SIGKILL, as in a crash.
 func (e *Environment) KillOperator() {
 	if e.operator != nil {
-		_ = e.operator.Kill() // the process's end is all that counts
+		_ = e.operator.Kill() // the next line waits for the exit
 		<-e.operator.Done()
 		e.operator = nil
 	}
@@ -184,7 +187,7 @@ func (e *Environment) RestartOperator(ctx context.Context, flags ...string) erro
 	return e.StartOperator(ctx, flags...)
 }
 
-// OperatorLog returns what the running operator has logged.
+// OperatorLog returns the running operator's log so far.
 func (e *Environment) OperatorLog() (string, error) {
 	if e.operator == nil {
 		return "", errors.New("the operator is not running")
@@ -206,7 +209,7 @@ func (e *Environment) OperatorCommand(ctx context.Context, args ...string) *exec
 	return exec.CommandContext(ctx, e.binary, args...)
 }
 
-// repositoryRoot returns the folder of go.mod, found upwards from the working directory.
+// repositoryRoot searches upwards from the working directory for the root of the repository.
 func repositoryRoot() (string, error) {
 	dir, err := os.Getwd()
 	for ; err == nil && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {

@@ -2,6 +2,6 @@ package harness
 
 import "time"
 
-// Patience is how long a suite waits for what has to happen. It suits two slow cores that others keep busy; what goes well
-// needs little of it.
+// Patience is the default timeout for waiting on a condition. It allows for two slow, shared cores; a passing test waits
+// far less.
 const Patience = 3 * time.Minute

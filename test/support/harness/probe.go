@@ -16,17 +16,17 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Probe is an Application that shows how far the operator is: silence alone may mean that it has not got round to its work.
-// Nothing else may use its namespace.
+// Probe is an extra Application that tests use to check that the operator has processed all earlier events. Without it,
+// an absence of writes could just mean that the operator is behind. The probe's namespace must not be used for anything else.
 type Probe struct {
 	env         *Environment
 	application *v1alpha1.Application
 
-	mu    sync.Mutex // held by CatchUp: a label that was gone already would show nothing
+	mu    sync.Mutex // serializes CatchUp, because removing an already removed label causes no event
 	edits int
 }
 
-// NewProbe creates a probe. An operator has to run.
+// NewProbe creates a probe and waits for its first reconcile. The operator must be running.
 func (e *Environment) NewProbe(ctx context.Context) (*Probe, error) {
 	namespace, err := e.CreateNamespace(ctx)
 	if err != nil {
@@ -42,12 +42,12 @@ func (e *Environment) NewProbe(ctx context.Context) (*Probe, error) {
 	return p, p.await(ctx, 1)
 }
 
-// Namespace is where the probe is.
+// Namespace returns the probe's namespace.
 func (p *Probe) Namespace() string { return p.application.Namespace }
 
-// CatchUp waits until the operator has heard of all that happened before to Applications, Deployments and Services of its own.
-// Each kind has a watch, which tells things in their order. So it removes a label from each child of the probe, edits the
-// Application, and waits until the labels are back and the edit is reported.
+// CatchUp waits until the operator has received all earlier events for Applications and their Deployments and Services.
+// Each kind has one watch, which delivers events in order. CatchUp therefore removes a label from each child of the probe,
+// edits the probe's spec, and waits until the labels are restored and the status reports the new generation.
 func (p *Probe) CatchUp(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -65,13 +65,13 @@ func (p *Probe) edit(ctx context.Context) (generation int64, err error) {
 		}
 	}
 	p.edits++
-	policy := []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield}[p.edits%2] // which changes no child
+	policy := []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield}[p.edits%2] // changes the generation but no child
 	edited := p.application.DeepCopy()
 	err = p.env.MergeYAML(ctx, "probe", edited, fmt.Sprintf("{spec: {conflictPolicy: %s}}", policy))
 	return edited.Generation, err
 }
 
-// await waits until the operator has reported that generation, and both children are as it wants them.
+// await waits until the status reports the generation and both children have their app label.
 func (p *Probe) await(ctx context.Context, generation int64) error {
 	var missing string
 	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {

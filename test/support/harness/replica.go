@@ -10,11 +10,11 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// StartReplica starts one more process of the operator, beside the one of StartOperator, and waits until it is ready.
-// It acts as the same user, but its requests also carry a group, by which the audit log tells replicas apart. The
-// caller stops it; the end of the cluster does so at the latest.
+// StartReplica starts an operator process in addition to the one from StartOperator, and waits until it is ready. The
+// replica runs as the same user with an additional group, which identifies its requests in the audit log. It runs until
+// the caller stops it or the cluster stops.
 func (e *Environment) StartReplica(ctx context.Context, group string, flags ...string) (*cluster.Process, error) {
-	// Both calls write the same file: it is named after the user.
+	// Both KubeconfigFor calls write the same file, which is named after the user, so the first result is renamed.
 	written, err := e.KubeconfigFor(OperatorUser, group)
 	if err != nil {
 		return nil, err
@@ -29,7 +29,8 @@ func (e *Environment) StartReplica(ctx context.Context, group string, flags ...s
 	return e.launch(ctx, OperatorUser, kubeconfig, flags...)
 }
 
-// StartReplicaThrough is StartReplica by way of a proxy, whose URL is given. The proxy has to act as the user, with the group.
+// StartReplicaThrough is like StartReplica, but connects the replica to the proxy at the given URL. The proxy must
+// authenticate as OperatorUser with the group.
 func (e *Environment) StartReplicaThrough(ctx context.Context, group, proxy string, flags ...string) (*cluster.Process, error) {
 	kubeconfig, err := e.KubeconfigOf("proxy."+group, &rest.Config{Host: proxy})
 	if err != nil {
@@ -38,7 +39,7 @@ func (e *Environment) StartReplicaThrough(ctx context.Context, group, proxy stri
 	return e.launch(ctx, OperatorUser, kubeconfig, flags...)
 }
 
-// OperatorFailure returns an error if the operator of StartOperator has ended without having been asked to.
+// OperatorFailure returns an error if the process from StartOperator has exited unexpectedly.
 func (e *Environment) OperatorFailure() error {
 	if e.operator == nil {
 		return nil
@@ -51,11 +52,11 @@ func (e *Environment) OperatorFailure() error {
 	}
 }
 
-// OperatorNamespace is where the operator's service account lives.
+// OperatorNamespace is the namespace of the operator's service account.
 const OperatorNamespace = operatorNamespace
 
-// StartOperatorAs starts one more process of the operator under another identity, and waits until it is ready. The caller
-// stops it; the end of the cluster does so at the latest.
+// StartOperatorAs starts an additional operator process as another user, and waits until it is ready. It runs until the
+// caller stops it or the cluster stops.
 func (e *Environment) StartOperatorAs(ctx context.Context, user string, flags ...string) (*cluster.Process, error) {
 	kubeconfig, err := e.KubeconfigFor(user)
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Right is one thing that a role permits, or that a request needed.
+// Right is an RBAC permission: one verb on one resource.
 type Right struct {
 	Verb string
-	// Resource is in the plural, with the API group and the subresource: "deployments.apps", "applications.example/status",
-	// "services". For what is no resource it is the path.
+	// Resource is the plural name with the API group and the subresource: "deployments.apps",
+	// "applications.example/status", "services". For a non-resource URL, it is the path.
 	Resource string
 }
 
-// String reads as "patch deployments.apps".
+// String formats the permission like "patch deployments.apps".
 func (r Right) String() string { return r.Verb + " " + r.Resource }
 
 func newRight(verb, group, resource string) Right {
@@ -43,8 +43,8 @@ func (e *Environment) Denied(user string, mark cluster.Mark) (cluster.Events, er
 	})
 }
 
-// UnusedRights returns the rights that are granted to a service account by name, as "system:serviceaccount:…", and that
-// none of its requests since mark needed. What everybody may do who is authenticated is not counted as granted.
+// UnusedRights returns the permissions that are bound directly to a service account ("system:serviceaccount:…") but
+// that none of its requests since mark needed. Permissions of groups, such as system:authenticated, are ignored.
 func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluster.Mark) ([]Right, error) {
 	granted, err := e.granted(ctx, user)
 	if err != nil {
@@ -59,14 +59,14 @@ func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluste
 		right := needed(event)
 		used[right] = true
 		if event.Verb == "patch" && event.Code() == http.StatusCreated {
-			// The API server then asked for this, too.
+			// An apply that creates its object also requires the create permission.
 			used[Right{Verb: "create", Resource: right.Resource}] = true
 		}
 	}
 	return slices.DeleteFunc(granted, func(right Right) bool { return used[right] }), nil
 }
 
-// needed returns the right that a request needed.
+// requiredRight returns the permission that a request needed.
 func needed(event cluster.Event) Right {
 	if event.ObjectRef == nil || event.ObjectRef.Resource == "" {
 		path := event.RequestURI
@@ -82,7 +82,7 @@ func needed(event cluster.Event) Right {
 	return newRight(event.Verb, event.ObjectRef.APIGroup, resource)
 }
 
-// granted returns every right that a binding gives to the service account, each once.
+// granted returns the permissions that role bindings grant to the service account, without duplicates.
 func (e *Environment) granted(ctx context.Context, user string) ([]Right, error) {
 	clusterBindings, bindings := &rbacv1.ClusterRoleBindingList{}, &rbacv1.RoleBindingList{}
 	if err := e.Client.List(ctx, clusterBindings); err != nil {

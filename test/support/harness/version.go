@@ -7,8 +7,8 @@ import (
 	"k8s.io/client-go/discovery"
 )
 
-// SkipBefore skips a test, by the skip of its framework, where the API server is older than the minor of Kubernetes since which
-// what the test relies on holds.
+// SkipBefore calls skip, such as Ginkgo's Skip, if the API server is older than the given Kubernetes minor version.
+// feature describes the behaviour that the test relies on, for the skip message.
 func (e *Environment) SkipBefore(minor, what string, skip func(message string, callerSkip ...int)) error {
 	client, err := discovery.NewDiscoveryClientForConfig(e.Config())
 	if err != nil {

@@ -17,17 +17,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Review answers what the API server asks about a write. The answer needs no UID.
+// Review handles an admission request. It does not need to set the response's UID.
 type Review func(*admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse
 
-// Webhook is a webhook that reviews the writes of the Deployments of a namespace.
+// Webhook is an admission webhook for the Deployments in one namespace, served by the test process.
 type Webhook struct {
 	client        client.Client
 	server        *httptest.Server
 	configuration client.Object
 }
 
-// ServeMutating registers a mutating webhook for the Deployments of a namespace. The API server takes it up a little later.
+// ServeMutating registers a mutating webhook for the Deployments in a namespace. It takes effect after a short delay.
 func (e *Environment) ServeMutating(ctx context.Context, namespace string, review Review) (*Webhook, error) {
 	return e.serve(ctx, namespace, review, func(config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector) client.Object {
 		return &admissionregistrationv1.MutatingWebhookConfiguration{Webhooks: []admissionregistrationv1.MutatingWebhook{{
@@ -37,8 +37,8 @@ func (e *Environment) ServeMutating(ctx context.Context, namespace string, revie
 	})
 }
 
-// ServeValidating registers a validating webhook for the Deployments of a namespace. The API server takes it up a little later, and
-// waits for its answers as long as it can, which is 30 s.
+// ServeValidating registers a validating webhook for the Deployments in a namespace. It takes effect after a short delay,
+// and has the maximum timeout of 30 seconds.
 func (e *Environment) ServeValidating(ctx context.Context, namespace string, review Review) (*Webhook, error) {
 	return e.serve(ctx, namespace, review, func(config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector) client.Object {
 		return &admissionregistrationv1.ValidatingWebhookConfiguration{Webhooks: []admissionregistrationv1.ValidatingWebhook{{
@@ -81,15 +81,15 @@ func (r Review) ServeHTTP(w http.ResponseWriter, request *http.Request) {
 	review.Response = r(review.Request)
 	review.Response.UID = review.Request.UID
 	w.Header().Set("Content-Type", "application/json")
-	_ = json.NewEncoder(w).Encode(review) // the API server reports what it can't read
+	_ = json.NewEncoder(w).Encode(review) // the API server reports an unreadable response
 }
 
-// Unregister takes the webhook from the API server, which may still ask it for a little while.
+// Unregister deletes the webhook's configuration. The API server may keep calling the webhook for a short time.
 func (w *Webhook) Unregister(ctx context.Context) error {
 	return client.IgnoreNotFound(w.client.Delete(ctx, w.configuration))
 }
 
-// Close ends the webhook.
+// Close unregisters the webhook and stops its server.
 func (w *Webhook) Close(ctx context.Context) error {
 	err := w.Unregister(ctx)
 	w.server.Close()

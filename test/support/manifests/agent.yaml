@@ -1,4 +1,4 @@
-# An agent on the host's network, with folders of the host.
+# An agent with host networking and hostPath volumes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

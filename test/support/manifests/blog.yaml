@@ -1,4 +1,4 @@
-# A blog on a node port. Its Service is called otherwise than the Deployment.
+# A blog on a node port. The Service and the Deployment have different names.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

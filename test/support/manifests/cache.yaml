@@ -1,4 +1,4 @@
-# A cache: probes that run commands, a command in a shell, one unnamed port.
+# A cache with exec probes, a shell command and one unnamed port.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A controller without a Service, as Helm has installed it.
+# A controller without a Service, installed by Helm.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

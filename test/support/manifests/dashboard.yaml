@@ -1,4 +1,4 @@
-# A dashboard: settings from ConfigMaps and a Secret, data on a claim, probes by the port's name.
+# A dashboard with settings from ConfigMaps and a Secret, a PersistentVolumeClaim, and probes that use a named port.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A database with an exporter beside it, reached without a virtual address.
+# A database with an exporter sidecar and a headless Service.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A name server: TCP and UDP on one number, a capability, a fixed address.
+# A DNS server with TCP and UDP on the same port, an added capability and a fixed cluster IP.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

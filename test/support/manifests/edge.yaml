@@ -1,4 +1,4 @@
-# Ports of the host, one number for TCP and UDP, and clients that stay with a pod. Argo CD keeps track of it.
+# Host ports, TCP and UDP on the same port, and session affinity. Tracked by Argo CD.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: edge, labels: {app: edge}, annotations: {argocd.argoproj.io/tracking-id: "apps:apps/Deployment:default/edge"}}

@@ -1,4 +1,4 @@
-# A gateway on two address families, with a probe through another port and waits for its clients to leave.
+# A dual-stack gateway with a probe on a separate port, and a shutdown delay to drain clients.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A server that Argo CD keeps track of: two ports of the Service lead to one of the container.
+# A server tracked by Argo CD. Two Service ports target the same container port.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

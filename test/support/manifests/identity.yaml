@@ -1,4 +1,4 @@
-# A server for logins: sixty seconds to start, many variables, an order of them that matters.
+# A login server with a slow start and many environment variables whose order matters.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# What lets traffic in: a load balancer that keeps the client's address, fixed node ports, host ports.
+# An ingress controller: a load balancer that preserves client addresses, fixed node ports and host ports.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A relay for mail: all ports of the Service lead to numbers that the container does not list.
+# A mail relay. All Service ports target port numbers that the container does not declare.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

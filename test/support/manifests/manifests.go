@@ -1,4 +1,4 @@
-// Package manifests has Deployments and Services in the manner of well-known programs, as people write them.
+// Package manifests provides realistic Deployment and Service manifests, modelled on those of well-known programs.
 package manifests
 
 import (
@@ -12,7 +12,7 @@ import (
 //go:embed *.yaml
 var files embed.FS
 
-// All returns the manifests by the names of their files, without the ending.
+// All returns the manifests by file name, without the extension.
 func All() map[string]string {
 	all := map[string]string{}
 	entries, err := files.ReadDir(".")

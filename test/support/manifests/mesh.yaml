@@ -1,4 +1,4 @@
-# A program in a mesh: a native sidecar, which a template engine has written with null and empty fields.
+# A program in a service mesh: a native sidecar, rendered by a template engine with null and empty fields.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# An extension of the API server: high priority, a secure port, a file system that cannot be written to.
+# An extension API server with a high priority, an HTTPS port and a read-only file system.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# A database of metrics: its settings are reloaded by a container beside it.
+# A metrics database with a sidecar that reloads its configuration.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

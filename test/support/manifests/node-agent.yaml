@@ -1,4 +1,4 @@
-# In the network of the node, with probes by gRPC and TCP.
+# A node agent with host networking, and gRPC and TCP probes.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: node-agent, labels: {k8s-app: node-agent}}

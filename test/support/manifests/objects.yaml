@@ -1,4 +1,4 @@
-# A store of objects: two named ports with a Service that swaps their numbers.
+# An object store with two named ports, and a Service that swaps their numbers.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

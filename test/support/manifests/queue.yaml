@@ -1,4 +1,4 @@
-# A worker that takes jobs from a queue: no port at all, resources claimed from a driver, expressions in its selector.
+# A queue worker with no ports, resource claims, and matchExpressions in its selector.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

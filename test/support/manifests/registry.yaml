@@ -1,4 +1,4 @@
-# Several programs in one pod, none of them named like the Deployment: the Service tells which one is meant.
+# Several containers, none named like the Deployment. The Service's target identifies the main container.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# As a Helm chart renders it: a checksum in the annotations, and empty objects where nothing is configured.
+# Output of a Helm chart: a checksum annotation, and empty objects for unconfigured values.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

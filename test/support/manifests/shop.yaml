@@ -1,4 +1,4 @@
-# A small program with nothing but what it takes, under the names that an Application gives by default.
+# A minimal program that uses an Application's default names.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

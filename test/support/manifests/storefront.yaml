@@ -1,4 +1,4 @@
-# As kustomize writes it: long port names, and a selector of several labels.
+# Output of kustomize: long port names, and a selector with several labels.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: prod-storefront-v2, labels: {app: web, env: prod}, annotations: {kubectl.kubernetes.io/default-container: web, note: "it's: #1 \"quoted\" → ü"}}

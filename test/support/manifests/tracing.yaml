@@ -1,4 +1,4 @@
-# A collector: ports of several protocols, a probe by gRPC, settings from projected volumes.
+# A trace collector with ports for several protocols, a gRPC probe and projected volumes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

@@ -1,4 +1,4 @@
-# The second container is the one that the Service leads to, under an address from outside.
+# The Service targets the second container, and has an external address.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: two-ports}

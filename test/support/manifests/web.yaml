@@ -1,4 +1,4 @@
-# A web server behind a Service on port 80, as most tutorials have it.
+# A web server behind a Service on port 80, as in most tutorials.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

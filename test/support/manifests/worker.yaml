@@ -1,4 +1,4 @@
-# Values that YAML might take for others, empty variables, a script, and whatever else may be empty or zero.
+# Strings that YAML could parse as other types, empty variables, a script, and other empty or zero values.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: worker}

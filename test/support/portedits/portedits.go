@@ -1,5 +1,5 @@
-// Package portedits generates seeded histories of edits that can cut a Service off from its pods. The property test of package reach runs
-// many of them against a model, and the e2e suite a sample against real EndpointSlices.
+// Package portedits generates seeded sequences of edits that can disconnect a Service from its pods. The property test of
+// package reach runs many of them against a model, and the e2e suite runs a sample against real EndpointSlices.
 package portedits
 
 import (
@@ -18,13 +18,14 @@ type State struct {
 	Version  string
 	Replicas int
 	Image    string
-	// Paused is set while another manager pauses the rollout, and Contested while it has changed the type of the Service.
+	// Paused is set while another manager pauses the rollout. Contested is set while another manager has changed the
+	// Service's type, which causes a conflict.
 	Paused, Contested bool
 	// ForeignTarget is the target of the port Foreign, or empty if there is none.
 	ForeignTarget string
 }
 
-// The images. Pods of Broken never become ready.
+// The values of State.Image. Pods with the image Broken never become ready.
 const (
 	Good   = "registry.example/web:1"
 	Broken = "registry.example/does-not-exist:2"
@@ -41,7 +42,7 @@ func (s State) Spec() string {
 		"deployment: {spec: {minReadySeconds: 1, template: {metadata: {labels: %s}}}}%s", s.Image, s.Replicas, s.Port, s.PortName, labels, service)
 }
 
-// History returns a first state, a number of edits, and a last state in which nothing holds the rollout back.
+// History returns an initial state, one state per edit, and a final state in which nothing blocks the rollout.
 func History(seed uint64, edits, minReplicas int) []State {
 	random := rand.New(rand.NewPCG(seed, 0))
 	sometimes := func(n int) bool { return random.IntN(n) == 0 }

@@ -1,5 +1,5 @@
-// Package terraform tells whether Terraform's kubernetes_manifest can plan a custom resource. The provider makes a closed type of
-// the schema in the CustomResourceDefinition, and has the manifest fit into it; the rules of that are told here again.
+// Package terraform checks whether Terraform's kubernetes_manifest resource can plan a custom resource. The provider
+// derives a closed type from the CRD's schema, and requires the manifest to fit it. This package reimplements those rules.
 package terraform
 
 import (
@@ -10,7 +10,7 @@ import (
 	"slices"
 )
 
-// Plan returns what in a value does not fit into the type that the provider makes of a schema.
+// Plan returns an error for each part of value that does not fit the type that the provider derives from schema.
 func Plan(schema map[string]any, value any) error {
 	return plan("", schema, value)
 }
@@ -25,7 +25,7 @@ func plan(path string, schema map[string]any, value any) error {
 	case map[string]any:
 		switch {
 		case schema["type"] == nil && schema["x-kubernetes-int-or-string"] == nil:
-			return nil // the type is taken from the value, with all that is in it
+			return nil // without a type in the schema, the provider infers one from the value
 		case schema["type"] != "object":
 			return fmt.Errorf("%s is not an object", path)
 		case closed:
@@ -53,7 +53,7 @@ func plan(path string, schema map[string]any, value any) error {
 	return nil
 }
 
-// planFields: an object has just the properties that its schema names, whatever the API server keeps besides.
+// planFields checks that an object has only the properties in its schema, even if the API server preserves unknown ones.
 func planFields(path string, properties, value map[string]any) error {
 	var failed []error
 	for _, name := range slices.Sorted(maps.Keys(value)) {
@@ -67,7 +67,7 @@ func planFields(path string, properties, value map[string]any) error {
 	return errors.Join(failed...)
 }
 
-// planMap: the values of a map are of one type. Where the schema does not tell it, they must have it by themselves.
+// planMap checks the values of a map. If the schema specifies no type, all values must still have the same one.
 func planMap(path string, schema, value map[string]any) error {
 	var failed []error
 	var first reflect.Type
@@ -84,8 +84,8 @@ func planMap(path string, schema, value map[string]any) error {
 	return errors.Join(failed...)
 }
 
-// Applied returns what differs from a plan once it is applied, for which Terraform blames the provider. Of what has no type in the
-// schema, nothing may be added either: the type has been taken from the manifest.
+// Applied returns an error for each difference between the planned and the applied value, which Terraform reports as a
+// provider bug. An untyped field must not gain any content either, because its type was inferred from the manifest.
 func Applied(schema map[string]any, planned, actual any) error {
 	return applied("", schema, planned, actual)
 }
