@@ -15,7 +15,7 @@ var (
 	goFlag = regexp.MustCompile(`(?m)^  -(\S+)(?: (\S+))?(?:\n    )?\t(.*(?:\n    \t.*)*)`)
 	// cobraFlag matches a flag in the help of package pflag: its shorthand, name, type, value if given without one, and usage text.
 	cobraFlag = regexp.MustCompile(`(?m)^  (?:-(\w), |    )--([\w-]+)(?: ([^\s\[]+))?(?:\[=(\S+)\])?  +(.*)`)
-	// flagDefault matches the end of a usage text in both.
+	// flagDefault matches the default value at the end of a usage text, in the help of either package.
 	flagDefault = regexp.MustCompile(`\(default (\S+|".*")\)$`)
 	// commandList matches the list of commands in the plugin's help.
 	commandList = regexp.MustCompile(`(?m)^Commands:\n(?:  .*\n)+`)
@@ -94,7 +94,8 @@ func (s surface) addGoFlags(prefix, help string) {
 	}
 }
 
-// addCobraFlags makes separate entries of a shorthand and of each choice in a type such as "a|b", so that a flag can gain them.
+// addCobraFlags adds the flags in a help text. A shorthand and each choice in a type such as "a|b" get separate entries,
+// so that adding one to a flag is not a change.
 func (s surface) addCobraFlags(prefix, help string) {
 	for _, match := range cobraFlag.FindAllStringSubmatch(help, -1) {
 		shorthand, name, valueType, implied := match[1], "--"+match[2], match[3], match[4]

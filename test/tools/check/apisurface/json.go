@@ -28,7 +28,7 @@ type goPackage struct {
 	DepOnly                 bool
 }
 
-// pluginJSON adds the keys of the marked types, wherever in the plugin they are.
+// pluginJSON adds the JSON keys of every type in the plugin that is marked with jsonDirective.
 func (t tree) pluginJSON(s surface) error {
 	listed, err := t.goCommand("list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles,DepOnly", "./cmd/kubectl-application/...")
 	if err != nil {
@@ -90,7 +90,8 @@ func (s surface) addMarkedTypes(fset *token.FileSet, files []*ast.File, imports 
 	return nil
 }
 
-// addKeys adds the keys below path of a value of type t, and returns its JSON type. outer are the enclosing types, which end a recursion.
+// addKeys adds the JSON keys that a value of type t has below path, and returns its JSON type. outer lists the enclosing
+// types, to detect recursive types.
 func (s surface) addKeys(path string, t types.Type, outer []types.Type) string {
 	if named, is := types.Unalias(t).(*types.Named); is {
 		if types.NewMethodSet(types.NewPointer(named)).Lookup(nil, "MarshalJSON") != nil {

@@ -60,7 +60,7 @@ func check(out io.Writer, list string, recorded, current surface, record bool) e
 // tree is a source tree and the binaries that were built from it.
 type tree struct{ root, bin string }
 
-// surface derives the entries of the tree. The recorded ones tell which hidden plugin commands to look for.
+// surface derives the entries of the tree. It uses the recorded entries to find plugin commands that the help hides.
 func (t tree) surface(recorded surface) (surface, error) {
 	s := surface{}
 	return s, errors.Join(

@@ -17,7 +17,8 @@ import (
 
 var (
 	alertName = regexp.MustCompile(`(?m)^ *- alert: (\w+)$`)
-	// makeRule matches the rule of one named target, but no assignment of a variable: it has "=" only in $(…) or a comment.
+	// makeRule matches the rule of one named target. To exclude variable assignments, it allows "=" only inside $(…) or a
+	// comment.
 	makeRule = regexp.MustCompile(`(?m)^([a-z][a-z0-9-]*):(?:[^=#\n]|\$\(.*?\))*(?:#.*)?$`)
 	// makeInclude matches an include directive and captures its file names.
 	makeInclude = regexp.MustCompile(`(?m)^include +([^#\n]+)`)
@@ -35,7 +36,7 @@ func readYAML[T any](t tree, name string) (T, error) {
 	return decoded, nil
 }
 
-// columns adds the printer columns. Scripts select a column by its position, so that is a property.
+// columns adds the printer columns. It records each column's position, because scripts select columns by position.
 func (t tree) columns(s surface) error {
 	crd, err := readYAML[apiextensionsv1.CustomResourceDefinition](t, "deploy/crd/application.mycompany.io_applications.yaml")
 	for _, version := range crd.Spec.Versions {
@@ -107,7 +108,8 @@ func (t tree) chartValues(s surface) error {
 	return s.addValues("chart-value ", schema, defaults)
 }
 
-// addValues adds the properties of an object in the chart's values. Each member of an enumeration is an entry, so that it can grow.
+// addValues adds the properties of an object in the chart's values. Each enum value gets a separate entry, so that adding
+// one is not a change.
 func (s surface) addValues(prefix string, schema valueSchema, object json.RawMessage) error {
 	var defaults map[string]json.RawMessage
 	if object != nil {

@@ -47,8 +47,8 @@ func (s surface) addMetrics(table string) {
 	}
 }
 
-// reasons adds the reasons of conditions and Events, the condition types and the phases: the values of constants that have such a name and
-// that the product uses, and the literals that it assigns to a struct field named reason.
+// reasons adds the reasons of conditions and Events, the condition types and the phases. It collects the values of the
+// constants that match statusName and are used by the product, and the literals assigned to struct fields named reason.
 func (t tree) reasons(s surface) error {
 	constants, uses := map[string][]ast.Expr{}, map[string]int{}
 	visit := func(node ast.Node) bool {

@@ -13,7 +13,7 @@ const header = `# The released surface, one entry a line: KIND NAME[: PROPERTIES
 # See deploy/docs/stability.md.
 `
 
-// separator stands between the name of an entry and its properties.
+// separator separates the name of an entry from its properties.
 const separator = ": "
 
 // surface maps the kind and name of each entry, such as "operator-flag --v", to its properties, which may be empty.

@@ -1,5 +1,5 @@
-// Command crdcompat compares a CustomResourceDefinition with that of each release, and fails if something that users
-// may rely on has changed.
+// Command crdcompat compares a CustomResourceDefinition with the one of each release, and fails on any change that can
+// break stored objects or clients.
 package main
 
 import (
@@ -64,7 +64,7 @@ func run(out io.Writer, releases, current, accepted string) error {
 	return nil
 }
 
-// compare returns what breaks between the CRDs of two releases, in a stable order.
+// compare returns the breaking changes between two versions of a CRD, in a stable order.
 func compare(was, is *apiextensionsv1.CustomResourceDefinition) []string {
 	s := &schemas{}
 	for _, name := range []struct{ what, was, is string }{
@@ -112,7 +112,7 @@ func compareVersion(s *schemas, was, is *apiextensionsv1.CustomResourceDefinitio
 	s.compare(was.Name, was.Schema.OpenAPIV3Schema, is.Schema.OpenAPIV3Schema)
 }
 
-// subresources describes those of a version, by name.
+// subresources returns a description of each subresource of a CRD version, by name.
 func subresources(v *apiextensionsv1.CustomResourceDefinitionVersion) map[string]string {
 	found := map[string]string{}
 	if v.Subresources == nil {
@@ -127,7 +127,7 @@ func subresources(v *apiextensionsv1.CustomResourceDefinitionVersion) map[string
 	return found
 }
 
-// readCRD returns the one CustomResourceDefinition among the objects of a file.
+// readCRD returns the CustomResourceDefinition in a manifest file, which must contain exactly one.
 func readCRD(path string) (*apiextensionsv1.CustomResourceDefinition, error) {
 	content, err := os.ReadFile(path)
 	if err != nil {

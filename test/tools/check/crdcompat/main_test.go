@@ -11,7 +11,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-// widget has one of everything that can break.
+// widget is a CRD that uses each schema feature whose change can be breaking.
 const widget = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

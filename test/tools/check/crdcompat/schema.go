@@ -12,7 +12,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-// schemas compares the schemas of two releases: whatever an object, or who reads and writes it, could rely on.
+// schemaDiff collects the differences between two schemas that can break stored objects or clients.
 type schemas struct {
 	broken []string
 }
@@ -21,11 +21,11 @@ func (s *schemas) add(path, format string, args ...any) {
 	s.broken = append(s.broken, path+": "+fmt.Sprintf(format, args...))
 }
 
-// compare notes what breaks between two schemas of the field at path.
+// compare records the breaking changes between the old and the new schema of the field at path.
 func (s *schemas) compare(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	if was.Type != is.Type || was.XIntOrString != is.XIntOrString {
 		s.add(path, "the type was %s and is %s", typeOf(was), typeOf(is))
-		return // all else would only follow from it
+		return // any other difference is a consequence of the type change
 	}
 	s.compareValues(path, was, is)
 	s.compareLimits(path, was, is)
@@ -112,7 +112,7 @@ func (s *schemas) compareLimits(path string, was, is *apiextensionsv1.JSONSchema
 		{"minProperties", was.MinProperties, is.MinProperties, false},
 	} {
 		if limit.is != nil && *limit.is == 0 && !limit.upper {
-			continue // nothing is shorter
+			continue // a lower limit of 0 excludes no value
 		}
 		if narrower(limit.was, limit.is, limit.upper) {
 			s.add(path, "%s was %s and is %s", limit.name, number(limit.was), number(limit.is))
@@ -142,8 +142,8 @@ func (s *schemas) compareLimits(path string, was, is *apiextensionsv1.JSONSchema
 	}
 }
 
-// limitsOf returns the least and the greatest number that a field can hold, or nil. The format counts: nobody relies on a number
-// that no typed client can read.
+// limitsOf returns the minimum and maximum of a numeric field, or nil if there is none. The format int32 implies limits,
+// because typed clients cannot read larger numbers.
 func limitsOf(p *apiextensionsv1.JSONSchemaProps) (minimum, maximum *float64) {
 	if p.Format != "int32" {
 		return p.Minimum, p.Maximum
@@ -151,7 +151,7 @@ func limitsOf(p *apiextensionsv1.JSONSchemaProps) (minimum, maximum *float64) {
 	return cmp.Or(p.Minimum, new(float64(math.MinInt32))), cmp.Or(p.Maximum, new(float64(math.MaxInt32)))
 }
 
-// compareMerging compares what Server-Side Apply goes by. To change it moves ownership.
+// compareMerging compares the markers that control how Server-Side Apply merges a field. Changing them changes ownership.
 func (s *schemas) compareMerging(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for _, word := range []struct {
 		name    string
@@ -167,7 +167,7 @@ func (s *schemas) compareMerging(path string, was, is *apiextensionsv1.JSONSchem
 	}
 }
 
-// compareRules notes rules that are new. Rules that go away only allow more.
+// compareRules records new CEL validation rules. Removing a rule is compatible, because it only allows more values.
 func (s *schemas) compareRules(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for i := range is.XValidations {
 		rule := is.XValidations[i].Rule
@@ -177,12 +177,12 @@ func (s *schemas) compareRules(path string, was, is *apiextensionsv1.JSONSchemaP
 	}
 }
 
-// allowsAny reports whether objects of the schema keep fields that it does not name.
+// allowsAny reports whether the schema preserves unknown fields.
 func allowsAny(p *apiextensionsv1.JSONSchemaProps) bool {
 	return p.XPreserveUnknownFields != nil && *p.XPreserveUnknownFields
 }
 
-// valuesOf returns the schema of the values of a map, or nil for anything else.
+// valuesOf returns the schema of a map's values, or nil if p is not a map.
 func valuesOf(p *apiextensionsv1.JSONSchemaProps) *apiextensionsv1.JSONSchemaProps {
 	if p.AdditionalProperties == nil {
 		return nil
@@ -190,7 +190,7 @@ func valuesOf(p *apiextensionsv1.JSONSchemaProps) *apiextensionsv1.JSONSchemaPro
 	return p.AdditionalProperties.Schema
 }
 
-// narrower reports whether a limit allows less than before.
+// narrower reports whether the new limit allows fewer values than the old one. nil means no limit.
 func narrower[T int64 | float64](was, is *T, upper bool) bool {
 	switch {
 	case is == nil:

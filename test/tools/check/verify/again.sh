@@ -1,6 +1,6 @@
 #!/bin/sh
 # Usage: again.sh RUNS
-# Runs all tests so many times in a row, beside two busy loops, and ends at the first failure.
+# Runs all tests RUNS times in a row, with two busy loops competing for the CPU, and stops at the first failure.
 set -eu
 
 loops=

@@ -10,7 +10,7 @@ cd "$(dirname "$0")/../../../.."
 check=
 [ "$1" != --check ] || { check=yes && shift; }
 
-# Lines of "dependency version module". For sort, a tilde puts a pre-release before its release.
+# The intermediate lines are "dependency version module". A tilde makes sort order a pre-release before its release.
 behind=$(for module; do
 	awk -v module="$module" '{ sub(/^require /, "") } $2 ~ /^v[0-9]/ && !/=>/ { sub(/-/, "~", $2); print $1, $2, module }' "$module/go.mod"
 done | LC_ALL=C sort -k1,1 -k2,2Vr | tr '~' - | awk '$1 != name { name = $1; highest = $2 } $2 != highest { print $3, $1, $2, highest }')

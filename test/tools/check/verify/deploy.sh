@@ -1,10 +1,10 @@
 #!/bin/sh
-# Checks that kustomize builds every folder of deploy without a warning; components, which only add to others, on top of
-# the default. Flux, if it substitutes variables, must find none but its own.
+# Checks that kustomize builds every folder of deploy without a warning. Components are built on top of deploy/default.
+# Also checks that each object containing "${" opts out of Flux's variable substitution.
 set -eu
 cd "$(dirname "$0")/../../../.."
 
-# Inside of the repository: kustomize takes relative paths only.
+# The temporary folder is inside the repository, because kustomize accepts only relative paths.
 mkdir -p bin
 output=$(mktemp -d bin/deploy.XXXXXX)
 trap 'rm -rf "$output"' EXIT
@@ -46,7 +46,7 @@ for folder in $(find deploy -name kustomization.yaml -exec dirname {} \; | sort)
 	build "$output"
 done
 
-# What somebody else builds from Applications with the configuration for kustomize.
+# Builds sample Applications with the kustomize configuration that users copy, and compares with the expected output.
 echo "deploy: deploy/samples/gitops/kustomize.yaml"
 cp deploy/samples/gitops/kustomize.yaml test/tools/check/verify/testdata/kustomize/*.yaml "$output"
 build "$output"

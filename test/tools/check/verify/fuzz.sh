@@ -1,6 +1,6 @@
 #!/bin/sh
 # Usage: fuzz.sh TIME PATTERN
-# Runs each fuzz test whose "folder/name" matches the pattern, for a time such as 1m or a count such as 1000x, and fails if one of them does.
+# Runs each fuzz test whose "folder/name" matches the pattern, for a time such as 1m or a count such as 1000x. Fails if any test fails.
 # Go stores a failing input in testdata/fuzz. Inputs of up to 1 KiB that reach new code are added to the test's corpus, if it has one.
 set -eu
 duration=$1 pattern=$2
@@ -15,10 +15,11 @@ targets=$(grep -r --include='*_test.go' '^func Fuzz' apis applyconfigs cmd contr
 failed=
 for target in $targets; do
 	folder=${target%/*} name=${target##*/}
-	# With -fuzz, Go would count the branches of all libraries as well. To read those counters takes longer than most executions.
+	# go test -fuzz would also instrument all libraries, and reading their counters takes longer than most executions.
 	"${GO:-go}" test -c -vet=off -ldflags='-s -w' -gcflags='./...=-d=libfuzzer' -o "$work/test" "./$folder"
 	rm -rf "$work/found"
-	# By default, up to a minute is spent on shortening each new input. Go sometimes reports the end of the time as a failure.
+	# By default, Go spends up to a minute minimizing each new input. It also sometimes reports the expiry of -fuzztime as
+	# a failure: https://go.dev/issue/75804
 	if (cd "$folder" && "$work/test" -test.run='^$' -test.fuzz="^$name\$" -test.fuzztime="$duration" -test.fuzzminimizetime=100x \
 		-test.fuzzcachedir="$work/found") >"$work/log" 2>&1 || grep -qx '    context deadline exceeded' "$work/log"; then
 		echo "$target: $(sed -n 's/^fuzz: \(.*execs: [0-9]*\) ([0-9]*.sec)/\1/p' "$work/log" | tail -n 1)"

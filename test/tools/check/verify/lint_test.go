@@ -1,4 +1,4 @@
-// Package verify checks the rules of this project that a compiler does not know.
+// Package verify checks project rules that the compiler cannot enforce.
 package verify
 
 import (
@@ -24,8 +24,8 @@ import (
 
 const root = "../../../.."
 
-// TestLintRules runs the linter over testdata/lint, a small repository full of what the rules forbid, and expects
-// exactly the findings that its comments announce: // want "part of the message".
+// TestLintRules runs the linter on testdata/lint, a small repository that violates each custom rule. It expects exactly
+// the findings that are marked there with comments of the form: // want "part of the message".
 func TestLintRules(t *testing.T) {
 	linter := os.Getenv("GOLANGCI_LINT")
 	if linter == "" {
@@ -52,7 +52,7 @@ func TestLintRules(t *testing.T) {
 	var stderr bytes.Buffer
 	run.Stderr = &stderr
 	out, err := run.Output()
-	// 1 stands for findings, more for a failure.
+	// Exit code 1 means that there are findings. Higher codes mean that the linter failed.
 	if exit, ok := errors.AsType[*exec.ExitError](err); err != nil && (!ok || exit.ExitCode() > 1) {
 		t.Fatalf("golangci-lint: %v\n%s%s", err, out, &stderr)
 	}
@@ -79,7 +79,7 @@ func TestLintRules(t *testing.T) {
 
 var want = regexp.MustCompile(`// want "(.*)"$`)
 
-// wantedFindings returns the announced parts of messages by "file:line".
+// wantedFindings returns the expected message fragments from the want comments, keyed by "file:line".
 func wantedFindings(t *testing.T, repository string) map[string]string {
 	t.Helper()
 	wanted := map[string]string{}
@@ -110,12 +110,11 @@ func cutFinding(line string) (place, message string, ok bool) {
 	return parts[0] + ":" + parts[1], parts[3], true
 }
 
-// forcedText is how a request says "force" without the client's typed options: as a query, in which any value but
-// false and 0 means true, even none, as JSON or YAML, as a flag, or as the key alone, which someone else then joins with
-// its value.
+// forcedText matches strings that force an apply without the client's typed options: a query parameter (where any value
+// except false and 0 means true, even an empty one), JSON or YAML, a command-line flag, or the bare key "force".
 var forcedText = regexp.MustCompile(`(?i)^force$|(^|[?&])force(=|&|$)|\bforce\W+true\b|--force\b|\bforce-conflicts\b`)
 
-// TestNoForceInText finds what a linter of identifiers can't: requests that are made forced by their text.
+// The linter only checks identifiers, so this test checks the string literals of the production code.
 func TestNoStringLiteralForcesAnApply(t *testing.T) {
 	files := token.NewFileSet()
 	for _, path := range goFiles(t, root) {
@@ -174,7 +173,7 @@ func forcedLiterals(file *ast.File) (found []*ast.BasicLit) {
 	return found
 }
 
-// goFiles returns the Go files below a folder with slashes in their paths, sorted.
+// goFiles returns the sorted, slash-separated paths of the Go files below a folder.
 func goFiles(t *testing.T, folder string) []string {
 	t.Helper()
 	var paths []string

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Changes random files of the operator, one expression at a time, and lists the changes that the unit tests of the package do not
-# notice: mutation.sh SEED FILES. Fails if they notice less than 90 %. Changes by which tests never end do not count, nor do those that
-# survivors.txt explains.
+# Usage: mutation.sh SEED FILES
+# Mutates FILES randomly chosen files of the operator, one expression at a time, and lists the mutants that survive the
+# package's unit tests. Fails if less than 90% are killed. Mutants that time out or are listed in survivors.txt do not count.
 set -eu
 seed=$1 files=$2
 copy=$(mktemp -d)
@@ -10,7 +10,7 @@ trap 'exit 1' INT TERM
 # Gremlins copies the whole module for each of its processes.
 tar -c --exclude='./.*' --exclude=./bin . | tar -x -C "$copy"
 cd "$copy"
-# A result from Go's cache would tell Gremlins that the tests take no time, and it would give up on them.
+# With a cached test result, Gremlins would measure a near-zero duration and then time out every real run.
 export GOFLAGS="${GOFLAGS:-} -short -vet=off -count=1 -ldflags=-s"
 
 echo "mutation: seed $seed"
@@ -22,7 +22,7 @@ done | sort -n | head -n "$files" | while read -r _ file; do
 	for other in "$folder"/*.go; do
 		[ "$other" = "$file" ] || set -- "$@" --exclude-files="^${other##*/}\$"
 	done
-	# Arithmetic is left out: text that is subtracted does not compile, which Gremlins takes for noticed.
+	# Arithmetic mutations are disabled: subtracting strings does not compile, and Gremlins would count that as a kill.
 	"$GREMLINS" unleash "$@" --arithmetic-base=false --invert-logical --timeout-coefficient=10 "./$folder" >log 2>&1 || {
 		cat log >&2
 		exit 1
@@ -30,7 +30,7 @@ done | sort -n | head -n "$files" | while read -r _ file; do
 	sed -n "s|^ *\([A-Z ]*\) \([A-Z_]*\) at \(.*\)|\1 $folder/\3: \2|p" log
 done >result
 awk '
-	function key(line) { sub(/:[0-9]+:/, ":", line); return line } # lines move
+	function key(line) { sub(/:[0-9]+:/, ":", line); return line } # ignores the line number, which changes with edits
 	FNR == NR { explained[key($0)]; next }
 	/^LIVED/ {
 		split($2, at, ":")

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// TestSamplesInReadmes: where a page links a sample and shows it, it shows what is in the file.
+// A YAML block that follows a link to a sample must equal the sample file.
 func TestDocsQuoteSamplesVerbatim(t *testing.T) {
 	shown := regexp.MustCompile("\\]\\((\\S*/samples/\\S+\\.yaml)\\)[^\n]*\n\n```yaml\n((?s:.*?))```")
 	count := 0
@@ -34,8 +34,8 @@ func TestDocsQuoteSamplesVerbatim(t *testing.T) {
 	}
 }
 
-// TestU4: a kubelet makes the samples Ready where pods may not run as root. Their image listens on 8080 as another user; the same
-// program's usual image wants root, and port 80.
+// The samples must become Ready on clusters that forbid running as root. nginx-unprivileged listens on port 8080 as a
+// non-root user, whereas the standard nginx image needs root and port 80.
 func TestSamplesUseANonRootImage(t *testing.T) {
 	ours := "apiVersion: " + v1alpha1.SchemeGroupVersion.String() + "\nkind: " + v1alpha1.Kind + "\n" // Argo CD has Applications too
 	count := 0

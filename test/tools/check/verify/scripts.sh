@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks the syntax of the shell scripts, and that they can be started.
+# Checks that the shell scripts have valid syntax and are executable.
 set -eu
 cd "$(dirname "$0")/../../../.."
 
