@@ -211,7 +211,7 @@ require (
 	sigs.k8s.io/yaml v1.6.0 // indirect
 )
 
-// k8s.io/kubernetes replaces its staging modules by folders that its published module does not hold.
+// k8s.io/kubernetes replaces its staging modules with folders that its published module does not contain.
 replace (
 	k8s.io/api => k8s.io/api v0.37.4
 	k8s.io/apiextensions-apiserver => k8s.io/apiextensions-apiserver v0.37.4

@@ -11,12 +11,11 @@ import (
 	"sigs.k8s.io/kwok/pkg/utils/signals"
 )
 
-// runKwok runs kwok, which reads its configuration from os.Args before its
-// command is built: the command's defaults come from that configuration.
+// runKwok runs kwok. It loads the configuration named in os.Args before it builds the command, because the command's
+// defaults come from that configuration.
 func runKwok() {
-	// Kubernetes' servers register flags globally, cobra offers those in every
-	// command, and their --version isn't the bool that kwok expects. kwok itself
-	// registers none.
+	// Discard the global flags of the Kubernetes servers. cobra adds them to every command, and their --version is not
+	// the bool flag that kwok expects. kwok registers no global flags itself.
 	pflag.CommandLine = pflag.NewFlagSet("kwok", pflag.ExitOnError)
 
 	early := pflag.NewFlagSet("kwok", pflag.ContinueOnError)

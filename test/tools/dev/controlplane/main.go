@@ -1,9 +1,7 @@
-// Command controlplane is a whole Kubernetes control plane in one binary: it
-// becomes the component whose name it is called by. Symbolic links named after
-// the components, and kubectl beside them, make its folder a valid KUBEBUILDER_ASSETS.
+// Command controlplane is a whole Kubernetes control plane in one binary, which runs the component that it is invoked as.
+// With a symbolic link for each component, plus kubectl, its folder is a valid KUBEBUILDER_ASSETS.
 //
-// The components are the unchanged upstream ones; they are linked together only
-// because one link is several times faster than one for each of them.
+// The components are unmodified upstream code. They share a binary only because linking once is several times faster.
 package main
 
 import (
@@ -15,8 +13,7 @@ import (
 	"strings"
 )
 
-// components maps the name of a link to what runs under it. None of the
-// functions returns before its component has ended.
+// components maps the name of each symbolic link to a function that runs the component until it exits.
 var components = map[string]func(){
 	"etcd":                    runEtcd,
 	"kube-apiserver":          runAPIServer,

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Builds the control plane of another minor of Kubernetes, in its newest patch, and prints its folder: minor.sh 1.36
-# Kubernetes' own components are of that minor; etcd and kwok are those of the current build.
+# Builds the control plane for the latest patch of another Kubernetes minor version, and prints its folder: minor.sh 1.36
+# Only the Kubernetes components are rebuilt. etcd and kwok come from the default build.
 set -eu
 cd "$(dirname "$0")"
 minor=$1
@@ -27,7 +27,7 @@ cd "$module"
 {
 	sed -n '/^module/p; /^go /p; /^godebug/p' "$OLDPWD/go.mod"
 	echo "require k8s.io/kubernetes $version"
-	# Its libraries are modules of their own, whose versions only its own build leaves open.
+	# Kubernetes' go.mod replaces its staging modules with local folders, so pin each one to its published version.
 	sed -n "s|^[[:space:]]*\(k8s.io/[a-z-]*\) => .*|replace \1 => \1 v0${version#v1}|p" "$($go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/.*"GoMod": "\(.*\)".*/\1/p')"
 } >go.mod
 GOFLAGS="${GOFLAGS:-} -mod=mod" $go list -deps . ./kubectl >/dev/null

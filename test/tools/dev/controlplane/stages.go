@@ -8,9 +8,8 @@ import (
 	podfast "sigs.k8s.io/kwok/kustomize/stage/pod/fast"
 )
 
-// printStages prints kwok's fast stages as a stream of YAML documents. kwok has
-// no stages unless its --config names a file that holds some, and the ones that
-// come with it are part of its module, not of its binary.
+// printStages prints kwok's fast stages as a stream of YAML documents. kwok runs only the stages in its --config file, and
+// ships its default stages in its Go module instead of its binary.
 func printStages() {
 	stages := []string{
 		nodefast.DefaultNodeInit,

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// demoTimeout is for all of it, on a slow and busy machine.
+// demoTimeout limits the whole demo, and allows for a slow, busy machine.
 const demoTimeout = 15 * time.Minute
 
 func demoCommand() *cobra.Command {
@@ -29,7 +29,7 @@ func demoCommand() *cobra.Command {
 	return cmd
 }
 
-// demo returns an error unless everything that it shows is as it should be.
+// demo runs the demonstration in a temporary cluster, and returns an error if any of its checks fails.
 func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, demoTimeout)
 	defer cancel()
@@ -47,7 +47,7 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	if err := i.authorize(ctx, t); err != nil {
 		return interrupted(ctx, err)
 	}
-	// Its log would only hide the commands; it is shown if something fails.
+	// The operator's log would drown out the commands, so it is shown only after a failure.
 	operator, err := i.start(c, nil)
 	if err != nil {
 		return err
@@ -62,8 +62,7 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	return nil
 }
 
-// whileRunning gives up as soon as the operator has ended: there is nothing left
-// to wait for.
+// whileRunning calls do with a context that is canceled as soon as the operator exits.
 func whileRunning(ctx context.Context, operator *cluster.Process, do func(context.Context) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -80,7 +79,7 @@ func whileRunning(ctx context.Context, operator *cluster.Process, do func(contex
 	return nil
 }
 
-// story is what the demo shows, step by step.
+// runSteps runs the steps of the demo in order.
 func story(ctx context.Context, t *terminal, i *installation) error {
 	for _, step := range []func(context.Context, *terminal, *installation) error{
 		showDeployment, showOwnership, showConflict, showResolution, showRelease,

@@ -23,15 +23,14 @@ func downCommand(s *state) *cobra.Command {
 	}
 }
 
-// down ends the owner of the cluster and waits until it is gone. The logs stay
-// until the next start.
+// down terminates the process that owns the cluster, and waits for it to exit. The logs are kept until the next start.
 func down(ctx context.Context, out io.Writer, s *state) error {
 	running, err := s.owner()
 	if err != nil {
 		return err
 	}
 	if running == nil {
-		// A killed owner can't have removed it.
+		// An owner that was killed leaves its kubeconfig behind.
 		if err := os.Remove(s.kubeconfig()); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}

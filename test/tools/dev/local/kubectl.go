@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// terminal shows commands and their output as a person would see them.
+// terminal runs kubectl commands, and prints them with their output like an interactive shell session.
 type terminal struct {
 	cluster *cluster.Cluster
 	out     io.Writer
@@ -23,7 +23,7 @@ func (t *terminal) say(format string, args ...any) {
 	fmt.Fprintf(t.out, "\n"+format+"\n", args...)
 }
 
-// kubectl shows a kubectl command, then its output, and returns the latter.
+// kubectl prints and runs a kubectl command. It prints the output and also returns it.
 func (t *terminal) kubectl(ctx context.Context, args ...string) (string, error) {
 	fmt.Fprintf(t.out, "$ kubectl %s\n", shellJoin(args))
 	cmd, err := t.cluster.KubectlCommand(ctx, args...)
@@ -41,12 +41,12 @@ func (t *terminal) kubectl(ctx context.Context, args ...string) (string, error) 
 	}
 	output := stdout.String()
 	if output != "" && !strings.HasSuffix(output, "\n") {
-		fmt.Fprintln(t.out) // jsonpath output has no end of line
+		fmt.Fprintln(t.out) // jsonpath output has no trailing newline
 	}
 	return strings.TrimSpace(output), nil
 }
 
-// all shows kubectl commands whose output needs no check.
+// runAll prints and runs several kubectl commands whose output is not checked.
 func (t *terminal) all(ctx context.Context, commands ...[]string) error {
 	for _, args := range commands {
 		if _, err := t.kubectl(ctx, args...); err != nil {
@@ -80,7 +80,7 @@ func shellQuote(s string) string {
 // plugin is where `make build` puts the kubectl plugin.
 var plugin = filepath.Join("bin", "kubectl-application")
 
-// exports returns the lines that make another terminal use the cluster and, if it was built, the plugin.
+// exports returns the shell commands that set up another terminal for the cluster and, if it is built, the plugin.
 func exports(kubeconfig string) string {
 	lines := "export KUBECONFIG=" + shellQuote(kubeconfig)
 	if _, err := exec.LookPath("kubectl"); err != nil {

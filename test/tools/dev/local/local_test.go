@@ -20,13 +20,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// patience suits two slow cores that other suites keep busy.
+// eventuallyTimeout is long enough for two slow cores that are shared with other suites.
 const patience = 3 * time.Minute
 
 func TestMain(m *testing.M) {
 	controllers = false
 	if len(os.Args) > 1 && os.Args[1] == "serve" {
-		main() // `up` starts its own binary, which is this one
+		main() // `up` re-executes the current binary, which here is the test binary
 		return
 	}
 	SetDefaultEventuallyTimeout(patience)
@@ -38,7 +38,7 @@ func newState(t *testing.T) *state {
 	t.Helper()
 	s := &state{dir: filepath.Join(t.TempDir(), "state")}
 	t.Cleanup(func() {
-		// t.Context has ended by now.
+		// t.Context is already canceled when cleanup functions run.
 		if err := down(context.Background(), t.Output(), s); err != nil {
 			t.Error(err)
 		}
@@ -54,7 +54,7 @@ func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
 	g.Expect(down(t.Context(), &out, s)).To(Succeed())
 	g.Expect(out.String()).To(ContainSubstring("No cluster is running"))
 
-	// Two at once start one cluster.
+	// Two concurrent calls start only one cluster.
 	var outs [2]bytes.Buffer
 	var errs [2]error
 	var wg sync.WaitGroup
@@ -88,12 +88,12 @@ func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
 	g.Expect(s.kubeconfig()).NotTo(BeAnExistingFile())
 }
 
-// testRunInBackground: a cluster that runs is used.
+// testRunInBackground checks that run uses the cluster in the background instead of starting one.
 func testRunInBackground(t *testing.T, s *state) {
 	g := NewWithT(t)
 	for n := range 2 {
 		if n == 1 {
-			// As the tour does. It must not keep a second run from starting.
+			// Edit the sample as the printed instructions suggest. The resulting conflict must not block a second run.
 			kubectl(t, s, "patch", "application/web", "--namespace=shop", "--type=merge", `--patch={"spec":{"image":"nginx:1.30"}}`)
 		}
 		out := &output{}
@@ -170,7 +170,7 @@ func TestShellJoin(t *testing.T) {
 	g.Expect(shellJoin([]string{"get", "a/b", "--output=jsonpath={.x}", "it's", ""})).To(Equal(`get a/b --output='jsonpath={.x}' 'it'\''s' ''`))
 }
 
-// answeringServer returns the address in the kubeconfig, once it has answered.
+// respondingServer checks that the API server in the published kubeconfig responds, and returns its address.
 func answeringServer(t *testing.T, s *state) string {
 	t.Helper()
 	g := NewWithT(t)
@@ -192,14 +192,14 @@ func kubectl(t *testing.T, s *state, args ...string) {
 	}
 }
 
-// fakeOperator is an installation whose operator is a shell script.
+// fakeOperator returns an installation whose operator is a shell script.
 func fakeOperator(t *testing.T, script string) *installation {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "operator")
 	if err := os.WriteFile(path, []byte("#!/bin/sh\n"+script+"\n"), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	// Go keeps the result as long as nothing changes that the test itself has looked at. kubectl reads all of this.
+	// Go's test cache only tracks files that the test process accesses. kubectl reads the manifests, so walk them here.
 	deploy := filepath.Join("..", "..", "..", "..", "deploy")
 	if err := filepath.WalkDir(deploy, func(_ string, _ fs.DirEntry, err error) error { return err }); err != nil {
 		t.Fatal(err)
@@ -207,7 +207,7 @@ func fakeOperator(t *testing.T, script string) *installation {
 	return &installation{binary: path, deploy: deploy, metrics: "0"}
 }
 
-// output collects what is written, and reacts to one part of it.
+// output is a concurrency-safe buffer that calls then once, when the written text contains after.
 type output struct {
 	mu    sync.Mutex
 	text  strings.Builder

@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// shortLog makes a short line of each outcome in the operator's log, and leaves out what it says of its own start: people look at
-// what becomes of their Applications. What is no line of the log stays as it is.
+// shortLog is a writer that condenses the operator's JSON log into one short line per outcome. It drops informational
+// lines that are not about an Application, such as start-up messages, and passes non-JSON lines through.
 type shortLog struct {
 	out  io.Writer
-	rest []byte // of a line that is not complete yet
+	rest []byte // the incomplete last line
 }
 
 func (l *shortLog) Write(b []byte) (int, error) {
@@ -33,7 +33,7 @@ func (l *shortLog) Write(b []byte) (int, error) {
 	}
 }
 
-// logLine is what matters of a line.
+// logLine holds the fields of a JSON log line that shortLog prints.
 type logLine struct {
 	Level, Msg, Error                string
 	TS                               time.Time

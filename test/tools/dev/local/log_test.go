@@ -7,7 +7,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// TestU2: one short line for each outcome, and none for what only a developer of the operator wants to know.
+// Start-up messages are dropped, and non-JSON output such as a panic is passed through.
 func TestShortLogPrintsOneLinePerOutcome(t *testing.T) {
 	g := NewWithT(t)
 	var out strings.Builder
@@ -20,7 +20,7 @@ func TestShortLogPrintsOneLinePerOutcome(t *testing.T) {
 		`{"level":"error","ts":"2026-01-02T03:04:05Z","msg":"Failed to watch","error":"no such host"}`,
 		`panic: odd`,
 	} {
-		for _, part := range strings.SplitAfter(line+"\n", ",") { // as a pipe may cut it
+		for _, part := range strings.SplitAfter(line+"\n", ",") { // a pipe may split a line anywhere
 			_, err := log.Write([]byte(part))
 			g.Expect(err).NotTo(HaveOccurred())
 		}

@@ -1,5 +1,5 @@
-// Command local runs control planes for people: in the background, with the
-// operator in the foreground, or as a demonstration that checks itself.
+// Command local runs a control plane for local development: in the background, with the operator in the foreground, or
+// as a self-checking demo.
 package main
 
 import (
@@ -12,12 +12,12 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// controllers is false only in tests, in which nothing has to roll out.
+// controllers enables the controllers and fake nodes. Tests disable it, because they need no rollouts.
 var controllers = true
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// A second signal must end the program at once, even if an orderly end hangs.
+	// Restore the default signal handling, so that a second signal exits immediately if the shutdown hangs.
 	context.AfterFunc(ctx, stop)
 
 	if err := command().ExecuteContext(ctx); err != nil {

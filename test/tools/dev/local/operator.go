@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	// The names that deploy/rbac gives rights to.
+	// The namespace and the service account that deploy/rbac grants permissions to.
 	operatorNamespace = "application-operator-system"
 	operatorAccount   = "system:serviceaccount:" + operatorNamespace + ":application-operator"
 	// The names in deploy/samples.
@@ -27,7 +27,7 @@ const (
 	sampleName      = "web"
 )
 
-// installation says where the operator and its manifests are.
+// installation holds the paths of the operator binary and its manifests.
 type installation struct {
 	binary string
 	deploy string
@@ -45,7 +45,7 @@ func (i *installation) crds() string    { return filepath.Join(i.deploy, "crd") 
 func (i *installation) rbac() string    { return filepath.Join(i.deploy, "rbac") }
 func (i *installation) samples() string { return filepath.Join(i.deploy, "samples") }
 
-// check tells what is missing before anything is started.
+// check returns an error if the binary or a manifest folder is missing. It runs before any process is started.
 func (i *installation) check() error {
 	for path, advice := range map[string]string{
 		i.binary:    "build it with `make build`",
@@ -63,7 +63,7 @@ func (i *installation) check() error {
 	return nil
 }
 
-// authorize gives the operator's identity the rights that it has in production.
+// authorize grants the operator's service account the permissions that it has in production.
 func (i *installation) authorize(ctx context.Context, t *terminal) error {
 	if err := createOperatorNamespace(ctx, t.cluster); err != nil {
 		return fmt.Errorf("create namespace %s: %w", operatorNamespace, err)
@@ -71,7 +71,7 @@ func (i *installation) authorize(ctx context.Context, t *terminal) error {
 	return t.all(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
 }
 
-// applySamples creates what the samples describe.
+// applySamples applies deploy/samples. If the apply fails but all samples exist, it assumes that the user edited them.
 func (i *installation) applySamples(ctx context.Context, t *terminal) error {
 	_, err := t.kubectl(ctx, "apply", "--server-side", "--kustomize", i.samples())
 	if err == nil {
@@ -84,8 +84,8 @@ func (i *installation) applySamples(ctx context.Context, t *terminal) error {
 	return nil
 }
 
-// createOperatorNamespace makes the namespace that deploy/rbac refers to. It is
-// part of deploy/manager, along with the manager that isn't wanted here.
+// createOperatorNamespace creates the namespace that deploy/rbac refers to. Applying deploy/manager, which defines it,
+// would also create the operator's Deployment.
 func createOperatorNamespace(ctx context.Context, c *cluster.Cluster) error {
 	client, err := kubernetes.NewForConfig(c.Config())
 	if err != nil {
@@ -114,7 +114,7 @@ func (i *installation) start(c *cluster.Cluster, output io.Writer) (*cluster.Pro
 		Path: path,
 		Args: []string{
 			"--kubeconfig=" + kubeconfig,
-			// The usual ports may be taken.
+			// The default ports may be in use.
 			"--metrics-bind-address=" + i.metrics,
 			"--health-probe-bind-address=0",
 		},

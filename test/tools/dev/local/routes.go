@@ -8,11 +8,12 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// routeRole grants what the component routes does. As a role of its own, it lets a second run apply deploy/rbac without a conflict.
+// routeRole names a role with the permissions of deploy/components/routes. It is a separate role, so that a second run
+// can apply deploy/rbac without a conflict.
 const routeRole = "application-operator-routes"
 
-// applyStorefront installs the CustomResourceDefinition of HTTPRoute, and applies the sample that has all optional children. A user's own
-// cluster gets neither.
+// applyStorefront installs the HTTPRoute CRD, and applies the sample that has all optional children. It does nothing on a
+// user's existing cluster.
 func (i *installation) applyStorefront(ctx context.Context, t *terminal) error {
 	if cluster.UsesExisting() {
 		return nil

@@ -26,7 +26,7 @@ func runCommand(s *state) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			err := run(cmd.Context(), cmd.OutOrStdout(), s, i)
 			if cmd.Context().Err() != nil && errors.Is(err, context.Canceled) {
-				return nil // a signal during the start is as good an end as any
+				return nil // Ctrl-C during start-up is not an error
 			}
 			return err
 		},
@@ -75,7 +75,8 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 	}
 }
 
-// interrupted returns the reason why ctx has ended rather than what that broke.
+// interrupted returns the cause of ctx's cancellation if ctx is canceled, because err is then only a consequence.
+// Otherwise it returns err.
 func interrupted(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
@@ -83,8 +84,8 @@ func interrupted(ctx context.Context, err error) error {
 	return err
 }
 
-// openCluster returns the cluster in the background or a new one, with the CRD
-// installed, and what undoes that.
+// openCluster returns the user's existing cluster, the cluster in the background or a new one, with the CRD installed. It
+// also returns a cleanup function.
 func openCluster(ctx context.Context, out io.Writer, s *state, i *installation) (*cluster.Cluster, func() error, error) {
 	if cluster.UsesExisting() {
 		return openExisting(ctx, out, i)
@@ -129,7 +130,7 @@ func openCluster(ctx context.Context, out io.Writer, s *state, i *installation) 
 	}, nil
 }
 
-// openExisting returns the cluster that the user named by KUBECONFIG, with the CRD installed.
+// openExisting returns the cluster of the user's kubeconfig, with the CRD installed.
 func openExisting(ctx context.Context, out io.Writer, i *installation) (*cluster.Cluster, func() error, error) {
 	for _, path := range filepath.SplitList(os.Getenv(clientcmd.RecommendedConfigPathEnvVar)) {
 		if _, err := os.Stat(path); err != nil {
@@ -144,7 +145,7 @@ func openExisting(ctx context.Context, out io.Writer, i *installation) (*cluster
 	return c, c.Stop, nil
 }
 
-// startCluster starts a cluster and tells about it.
+// startCluster starts a cluster and prints progress messages.
 func startCluster(ctx context.Context, out io.Writer, options cluster.Options) (*cluster.Cluster, error) {
 	fmt.Fprintln(out, "Starting a control plane: etcd, kube-apiserver, controllers, scheduler and fake nodes …")
 	started := time.Now()
@@ -156,7 +157,7 @@ func startCluster(ctx context.Context, out io.Writer, options cluster.Options) (
 	return c, nil
 }
 
-// explain says what to do now, before the operator's log begins.
+// printNextSteps prints commands for the user to try, before the operator's log begins.
 func explain(out io.Writer, s *state, c *cluster.Cluster) error {
 	kubeconfig := c.Kubeconfig()
 	if running, err := s.owner(); err != nil {

@@ -16,15 +16,15 @@ const (
 	ownerUp  = "cluster-up"
 	ownerRun = "run"
 
-	// reportFile is the file descriptor on which `up` waits for a report.
+	// reportFile is the file descriptor on which `serve` reports the result of its start to `up`.
 	reportFile = 3
-	// reportReady is the report of success, reportOwned says that another process
-	// was faster; anything else is an error.
+	// reportReady means that the cluster is ready, and reportOwned that another process started one first. Any other
+	// report is an error message.
 	reportReady = "ready"
 	reportOwned = "owned"
 )
 
-// serveCommand is the process in the background that `up` starts.
+// serveCommand returns the hidden command that `up` runs in the background.
 func serveCommand(s *state) *cobra.Command {
 	return &cobra.Command{
 		Use:    "serve",
@@ -35,10 +35,10 @@ func serveCommand(s *state) *cobra.Command {
 			if info, err := report.Stat(); err != nil || info.Mode()&os.ModeNamedPipe == 0 {
 				return errors.New("this command is internal to `local up`")
 			}
-			// The cluster's processes must not keep it open.
+			// The cluster's processes must not inherit the pipe, because `up` reads it until EOF.
 			syscall.CloseOnExec(reportFile)
 			err := serve(cmd.Context(), s, report)
-			// Nobody reads it any more if the cluster was ready before.
+			// Write errors are ignored: the pipe is already closed if the cluster became ready.
 			switch {
 			case errors.Is(err, errOwned):
 				_, _ = fmt.Fprint(report, reportOwned)
@@ -50,7 +50,7 @@ func serveCommand(s *state) *cobra.Command {
 	}
 }
 
-// serve owns a cluster until a signal ends it.
+// serve starts a cluster, reports that it is ready, and keeps it running until ctx is canceled.
 func serve(ctx context.Context, s *state, report *os.File) (err error) {
 	release, err := s.own(ownerUp)
 	if err != nil {

@@ -13,9 +13,8 @@ import (
 	"time"
 )
 
-// state is the folder that tells whether a cluster runs here. Its owner, the
-// process that the cluster belongs to, holds a lock as long as it lives, so what
-// a killed owner left is never taken for a running cluster.
+// state is the folder that records whether a local cluster is running. The process that owns the cluster holds a file lock
+// for as long as it lives, so the files of a killed owner are never mistaken for a running cluster.
 type state struct {
 	dir string
 }
@@ -25,16 +24,16 @@ func (s *state) clusterDir() string { return filepath.Join(s.dir, "cluster") }
 func (s *state) log() string        { return filepath.Join(s.dir, "cluster.log") }
 func (s *state) ownerFile() string  { return filepath.Join(s.dir, "owner") }
 
-// owner is the process that a cluster belongs to.
+// owner identifies the process that started the local cluster.
 type owner struct {
 	pid     int
-	command string // "up" or "run"
+	command string // ownerUp or ownerRun
 }
 
-// errOwned is returned by own if a cluster runs already.
+// errOwned is returned by own if a cluster is already running.
 var errOwned = errors.New("a cluster is already running here")
 
-// own makes this process the owner until the returned function is called.
+// own makes this process the owner of the local cluster until release is called.
 func (s *state) own(command string) (release func(), err error) {
 	if err := os.MkdirAll(s.dir, 0o700); err != nil {
 		return nil, err
@@ -50,7 +49,7 @@ func (s *state) own(command string) (release func(), err error) {
 		}
 		return nil, fmt.Errorf("lock %s: %w", f.Name(), err)
 	}
-	// What is there now was left by an owner that is gone.
+	// Any existing kubeconfig was left by a previous owner.
 	err = os.Remove(s.kubeconfig())
 	if err == nil || errors.Is(err, fs.ErrNotExist) {
 		err = rewrite(f, fmt.Sprintf("%d %s\n", os.Getpid(), command))
@@ -61,11 +60,11 @@ func (s *state) own(command string) (release func(), err error) {
 	}
 	return func() {
 		_ = os.Remove(s.kubeconfig())
-		f.Close() // the content means nothing without the lock, and others may be reading it
+		f.Close() // keeps the content, which others may be reading and which is ignored once unlocked
 	}, nil
 }
 
-// rewrite replaces the content of a file that others may be reading: the first line is never missing.
+// rewrite replaces a file's content with one line. It writes before it truncates, so concurrent readers always find a line.
 func rewrite(f *os.File, line string) error {
 	if _, err := f.WriteAt([]byte(line), 0); err != nil {
 		return err
@@ -73,7 +72,7 @@ func rewrite(f *os.File, line string) error {
 	return f.Truncate(int64(len(line)))
 }
 
-// owner returns the owner, nil if there is none.
+// owner returns the process that owns the local cluster, or nil if no cluster is running.
 func (s *state) owner() (*owner, error) {
 	f, err := os.OpenFile(s.ownerFile(), os.O_RDWR, 0)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -85,7 +84,7 @@ func (s *state) owner() (*owner, error) {
 	defer f.Close()
 	err = syscall.Flock(int(f.Fd()), syscall.LOCK_SH|syscall.LOCK_NB)
 	if err == nil {
-		return nil, nil // nobody holds it
+		return nil, nil // no process holds the lock
 	}
 	if !errors.Is(err, syscall.EWOULDBLOCK) {
 		return nil, fmt.Errorf("check the lock %s: %w", f.Name(), err)
@@ -95,7 +94,7 @@ func (s *state) owner() (*owner, error) {
 		return nil, err
 	}
 	for tries := 0; len(content) == 0 && tries < 100; tries++ {
-		time.Sleep(10 * time.Millisecond) // its owner has just come, and is about to write
+		time.Sleep(10 * time.Millisecond) // the owner has taken the lock but not yet written its ID
 		if content, err = os.ReadFile(f.Name()); err != nil {
 			return nil, err
 		}
@@ -109,7 +108,7 @@ func (s *state) owner() (*owner, error) {
 	return &owner{pid: pid, command: command}, nil
 }
 
-// publish makes the kubeconfig known. It is there in whole or not at all.
+// publish atomically copies the cluster's kubeconfig into the state folder, which signals that the cluster is ready.
 func (s *state) publish(kubeconfig string) error {
 	content, err := os.ReadFile(kubeconfig)
 	if err != nil {

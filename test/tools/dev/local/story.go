@@ -94,7 +94,7 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 	return expectEqual("replicas of the Deployment", live, "5")
 }
 
-// showRelease leaves nothing behind (U5): the next edit of the spec would be contested by whoever still shares the field.
+// showRelease removes kubectl's claim on the shared field. Otherwise the next edit of spec.replicas would conflict again.
 func showRelease(ctx context.Context, t *terminal, _ *installation) error {
 	t.say("5. kubectl still shares the field. Removing its claim lets the next edit of the spec apply without a conflict.")
 	if err := t.all(ctx,

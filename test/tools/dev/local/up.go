@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// upTimeout is for another process to finish its start or its end.
+// upTimeout is how long to wait for another process to start or stop its cluster.
 const upTimeout = 5 * time.Minute
 
 func upCommand(s *state) *cobra.Command {
@@ -28,8 +28,7 @@ func upCommand(s *state) *cobra.Command {
 	}
 }
 
-// up starts a process that owns a cluster, unless one runs already, and returns
-// once the cluster is ready.
+// up starts a cluster in a background process, unless one is already running, and returns once the cluster is ready.
 func up(ctx context.Context, out io.Writer, s *state) error {
 	running, err := s.owner()
 	if err != nil {
@@ -81,7 +80,7 @@ func startServing(ctx context.Context, s *state) error {
 	}
 	defer report.Close()
 
-	// Not bound to ctx: it is to go on when this process ends.
+	// The command is not bound to ctx, because it must outlive this process.
 	serve := exec.Command(self, "serve", "--state-dir", s.dir)
 	serve.Stdout, serve.Stderr = log, log
 	serve.ExtraFiles = []*os.File{reportEnd}
@@ -94,7 +93,7 @@ func startServing(ctx context.Context, s *state) error {
 
 	stop := context.AfterFunc(ctx, func() { _ = serve.Process.Signal(syscall.SIGTERM) })
 	defer stop()
-	// The report ends when the process does, at the latest.
+	// ReadAll returns when serve closes the pipe or exits.
 	said, err := io.ReadAll(report)
 	switch {
 	case err != nil:
@@ -114,7 +113,7 @@ func startServing(ctx context.Context, s *state) error {
 	return fmt.Errorf("the background process exited without reporting a result; see %s", s.log())
 }
 
-// waitUntilPublished waits until the owner, whoever it is, has a ready cluster.
+// waitUntilPublished waits until the process that owns the cluster has published its kubeconfig.
 func waitUntilPublished(ctx context.Context, s *state) error {
 	ctx, cancel := context.WithTimeout(ctx, upTimeout)
 	defer cancel()

@@ -13,11 +13,11 @@ import (
 
 const kubernetesModule = "k8s.io/kubernetes"
 
-// packages are what is built, each a binary of its folder's name.
+// packages lists the main packages to build. Each binary is named after its folder.
 var packages = []string{".", "./" + kubectlName}
 
-// compile builds the binaries beside their final paths and moves them there.
-// Components that still run an old binary keep it.
+// compile builds the binaries in a temporary subfolder and then renames them into place, so that running components are
+// not affected.
 func compile(ctx context.Context, module, folder string) error {
 	release, err := kubernetesRelease(ctx, module)
 	if err != nil {
@@ -38,7 +38,7 @@ func compile(ctx context.Context, module, folder string) error {
 	build.Stdout = os.Stdout
 	progress := newProgress(os.Stderr, packageCount(ctx, module))
 	build.Stderr = progress
-	// Interrupt rather than kill: go then ends the compilers it started.
+	// Send an interrupt instead of a kill, so that go stops the compilers that it started.
 	build.Cancel = func() error { return build.Process.Signal(os.Interrupt) }
 	build.WaitDelay = 10 * time.Second
 
@@ -59,8 +59,7 @@ func compile(ctx context.Context, module, folder string) error {
 	return nil
 }
 
-// packageCount returns how many packages the binaries are made of, for the progress
-// display only; 0 means unknown.
+// packageCount returns the number of packages in the binaries, for the progress display. 0 means unknown.
 func packageCount(ctx context.Context, module string) int {
 	list := exec.CommandContext(ctx, "go", append([]string{"list", "-deps"}, packages...)...)
 	list.Dir = module
@@ -71,8 +70,7 @@ func packageCount(ctx context.Context, module string) int {
 	return strings.Count(string(out), "\n")
 }
 
-// release is the Kubernetes release that go.mod pins, the only place that names
-// its version.
+// release is the Kubernetes release that go.mod pins. The version is not specified anywhere else.
 type release struct {
 	version   string // v1.37.2
 	buildDate string // RFC 3339; fixed, so that equal sources give equal binaries
@@ -93,8 +91,8 @@ func kubernetesRelease(ctx context.Context, module string) (release, error) {
 	return release{version: fields[0], buildDate: fields[1]}, nil
 }
 
-// linkerFlags stamps the release as upstream's own build does. The commit isn't
-// known from a module; left empty, user agents say "unknown" for it.
+// linkerFlags sets the version variables as Kubernetes' own build does. A module does not record its commit, so that is
+// left empty and user agents show it as "unknown".
 func (r release) linkerFlags() string {
 	major, rest, _ := strings.Cut(strings.TrimPrefix(r.version, "v"), ".")
 	minor, _, _ := strings.Cut(rest, ".")
@@ -107,7 +105,7 @@ func (r release) linkerFlags() string {
 		{"buildDate", r.buildDate},
 	}
 
-	// Debug information would double the time of the link.
+	// Debug information would double the link time.
 	flags := []string{"-s", "-w"}
 	for _, pkg := range []string{"k8s.io/component-base/version", "k8s.io/client-go/pkg/version"} {
 		for _, v := range values {

@@ -9,8 +9,7 @@ import (
 	"strings"
 )
 
-// link makes a symbolic link for each component. The binary itself knows their
-// names, so that there is one list of them.
+// link creates a symbolic link for each component. It gets the names from the binary, to avoid a second list of them.
 func link(ctx context.Context, folder string) ([]string, error) {
 	out, err := exec.CommandContext(ctx, filepath.Join(folder, binaryName), "--names").Output()
 	if err != nil {
@@ -22,7 +21,7 @@ func link(ctx context.Context, folder string) ([]string, error) {
 		if target, err := os.Readlink(path); err == nil && target == binaryName {
 			continue
 		}
-		// A link can't be made over an existing file, but it can be moved over one.
+		// Symlink fails if the path exists, so create the link under another name and rename it.
 		unfinished := path + ".new"
 		if err := os.RemoveAll(unfinished); err != nil {
 			return nil, err

@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// lock waits until no other build works in the folder. The kernel releases the
-// lock with the process, so a killed build leaves nothing to clean up.
+// lock blocks until no other build holds the lock file. The kernel releases the lock when the process exits, so a killed
+// build needs no cleanup.
 func lock(path string) (unlock func(), err error) {
 	f, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o644)
 	if err != nil {

@@ -1,6 +1,5 @@
-// Command build builds the control plane binary with its links, and kubectl. It
-// does nothing when they are up to date, and may be interrupted or started twice
-// at once: the folder holds either an old binary or the new one, never half of one.
+// Command build builds the control plane binary, its links and kubectl, unless they are up to date. It is safe to
+// interrupt or to run concurrently, because binaries are replaced atomically.
 package main
 
 import (
@@ -64,7 +63,7 @@ func run(ctx context.Context, output string) error {
 		return nil
 	}
 
-	// Without the stamp an interrupted build counts as none.
+	// Remove the stamp first, so that an interrupted build is not considered up to date.
 	if err := os.RemoveAll(filepath.Join(output, stampName)); err != nil {
 		return err
 	}
@@ -78,8 +77,8 @@ func run(ctx context.Context, output string) error {
 	return writeStamp(output, want, append(names, kubectlName))
 }
 
-// moduleRoot returns the folder of this module's go.mod: `go run` starts the
-// program in whatever folder the caller was in.
+// moduleRoot returns the folder of this module's go.mod. `go run` starts the program in the caller's working directory,
+// which may be a subfolder.
 func moduleRoot() (string, error) {
 	out, err := exec.Command("go", "env", "GOMOD").Output()
 	if err != nil {

@@ -9,12 +9,11 @@ import (
 	"time"
 )
 
-// reportInterval keeps the display alive without filling a log.
+// reportInterval is short enough to show that the build is progressing, and long enough not to flood a log.
 const reportInterval = 15 * time.Second
 
-// progress turns the output of `go build -v`, one line for each compiled
-// package, into a line every reportInterval. Anything else, such as a compile
-// error or a download, passes through.
+// progress condenses the output of `go build -v`, one line per compiled package, into one line every reportInterval.
+// Other output, such as compile errors and downloads, is passed through.
 type progress struct {
 	mu       sync.Mutex
 	out      io.Writer
@@ -73,7 +72,7 @@ func (p *progress) report() {
 	}
 }
 
-// Close stops the display and passes on an unfinished line.
+// Close stops the progress display and flushes an incomplete last line.
 func (p *progress) Close() {
 	close(p.stop)
 	<-p.done

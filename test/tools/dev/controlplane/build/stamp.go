@@ -12,8 +12,7 @@ import (
 	"strings"
 )
 
-// fingerprint tells builds with different results apart: it covers the
-// toolchain, the pinned modules and every source file of this module but tests.
+// fingerprint returns a hash of the build's inputs: the toolchain, the pinned modules and this module's non-test sources.
 func fingerprint(module string) (string, error) {
 	files, err := filepath.Glob(filepath.Join(module, "*.go"))
 	if err != nil {
@@ -47,8 +46,8 @@ func fingerprint(module string) (string, error) {
 	return hex.EncodeToString(sum.Sum(nil)), nil
 }
 
-// upToDate reports whether the folder holds a finished build of this
-// fingerprint. The stamp lists the links after the fingerprint.
+// upToDate reports whether the folder holds a finished build with this fingerprint. The stamp file contains the
+// fingerprint, followed by the names of the links.
 func upToDate(folder, want string) bool {
 	stamp, err := os.ReadFile(filepath.Join(folder, stampName))
 	if err != nil {
@@ -74,7 +73,7 @@ func writeStamp(folder, fingerprint string, names []string) error {
 	})
 }
 
-// replaceFile writes a file so that readers see the old or the new content.
+// replaceFile writes a file atomically, so that readers see either the old or the new content.
 func replaceFile(path string, write func(io.Writer) error) error {
 	f, err := os.Create(path + ".new")
 	if err != nil {

@@ -1,5 +1,5 @@
-// Command kubectl is the unchanged upstream one. It is a binary of its own because tests call it hundreds of times: the
-// control plane's binary takes a tenth of a second to initialise what kubectl does not need.
+// Command kubectl is the unmodified upstream kubectl. It is a separate binary because tests run it hundreds of times, and
+// the control plane binary spends a tenth of a second initializing packages that kubectl does not need.
 package main
 
 import (
@@ -13,8 +13,8 @@ import (
 )
 
 func main() {
-	// Building the command already logs (plugins, kuberc), so the verbosity has
-	// to be known before cobra parses the flags. A bad value is reported there.
+	// Constructing the command already writes logs (plugins, kuberc), so the verbosity must be set before cobra parses
+	// the flags. cobra reports an invalid value later.
 	_, _ = logs.GlogSetter(cmd.GetLogVerbosity(os.Args))
 	if err := cli.RunNoErrOutput(cmd.NewDefaultKubectlCommand()); err != nil {
 		util.CheckErr(err)
