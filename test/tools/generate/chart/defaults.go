@@ -16,7 +16,8 @@ import (
 // defaultsName names the template that sets absent values. Every other template includes it first.
 const defaultsName = "application-operator.defaults"
 
-// valueSchema is the part of values.schema.json that tells named values from the keys of a free-form map, such as nodeSelector.
+// valueSchema is the part of values.schema.json that distinguishes named values from the keys of a free-form map, such as
+// nodeSelector.
 type valueSchema struct {
 	Properties map[string]valueSchema `json:"properties"`
 }
@@ -24,10 +25,10 @@ type valueSchema struct {
 // values is one level of a chart's values.
 type values map[string]json.RawMessage
 
-// defaultsTemplate returns the template that gives each value that was added after the first released chart its default, if it is absent.
+// defaultsTemplate returns a template that defaults the absent values that were added after the first released chart.
 //
-// "helm upgrade --reuse-values" replaces values.yaml with the values of the installed release, and a template cannot read the file. The
-// values of the first chart are left alone: one of them is absent only if the user has set it to null.
+// "helm upgrade --reuse-values" replaces values.yaml with the values of the installed release, and a template cannot read
+// the file. Values of the first chart are not defaulted, because they are absent only if the user has set them to null.
 func defaultsTemplate(chart, firstValues string) (string, error) {
 	schema, err := readYAML[valueSchema](filepath.Join(chart, "values.schema.json"))
 	if err != nil {

@@ -10,19 +10,19 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// expression is a value that a template computes, in one line.
+// expression is a one-line Helm template expression, which is emitted verbatim.
 type expression string
 
-// block is a map or a list of the chart's values, and left out if that is empty.
+// block names a map or list in the chart's values that becomes a field's value. The field is omitted if it is empty.
 type block string
 
-// more is a map or a list of the chart's values, whose entries join those that are there.
+// extraEntries names a map or list in the chart's values whose entries are added to the surrounding map or list.
 type more string
 
-// escape keeps Helm from reading as its own what other templates have, such as those of alerts.
+// escape stops Helm from interpreting template syntax that is meant for another tool, such as in Prometheus alerts.
 var escape = strings.NewReplacer("{{", `{{ "{{" }}`)
 
-// emit writes a map as YAML, its keys in the order of the alphabet, with directives of a template around what is optional.
+// emit writes a map as YAML with sorted keys, and wraps optional fields in template directives.
 func emit(out *bytes.Buffer, fields map[string]any, indent int) error {
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		if err := entry(out, indent, key+":", fields[key]); err != nil {
@@ -57,7 +57,7 @@ func entry(out *bytes.Buffer, indent int, lead string, value any) error {
 			fmt.Fprintf(out, "%s%s\n", pad, lead)
 			return emit(out, value, indent+2)
 		}
-		// The first key stands beside the dash, unless a directive comes first.
+		// The first key goes on the same line as the dash, which is impossible if a directive precedes it.
 		var inner bytes.Buffer
 		if err := emit(&inner, value, indent+2); err != nil {
 			return err
@@ -83,7 +83,7 @@ func entry(out *bytes.Buffer, indent int, lead string, value any) error {
 		if err != nil {
 			return err
 		}
-		// Lines of a text follow their key, one step in.
+		// Indent the lines of a multi-line string below their key.
 		text := strings.ReplaceAll(strings.TrimSuffix(string(encoded), "\n"), "\n", "\n"+pad)
 		fmt.Fprintf(out, "%s%s %s\n", pad, lead, escape.Replace(text))
 	}

@@ -7,20 +7,20 @@ import (
 	"slices"
 )
 
-// part is a component of the manifests, and when the chart has it.
+// part is a kustomize component, with the template condition that enables it in the chart.
 type part struct {
 	component, condition string
-	// on are the components that it builds on.
+	// on lists the components that this one requires.
 	on []string
 }
 
-// optional stands in an object for what is there under a condition only.
+// optional wraps a field or list item that is rendered only if the condition is true.
 type optional struct {
 	condition string
 	value     any
 }
 
-// collect returns the objects of the default and of all parts.
+// collect returns a template for each object of deploy/default and of the components in parts.
 func collect(render func(components []string) ([]object, error)) ([]*template, error) {
 	base, err := render(nil)
 	if err != nil {
@@ -28,7 +28,7 @@ func collect(render func(components []string) ([]object, error)) ([]*template, e
 	}
 	var templates []*template
 	for _, o := range base {
-		if o.id != "Namespace/"+namespace { // which is the release's, and not in it
+		if o.id != "Namespace/"+namespace { // Helm installs into the release's namespace, which is not part of the chart
 			templates = append(templates, &template{id: o.id, file: fileOf(o.id), fields: o.fields})
 		}
 	}
@@ -68,8 +68,8 @@ func find(templates []*template, id string) *template {
 	return nil
 }
 
-// merge returns what a part leaves of a value: what it adds is there under its condition. A part that changes or removes
-// something takes a setting.
+// merge combines a value with its counterpart from a component, and marks the component's additions as optional. It fails
+// if the component changes or removes anything; that requires an entry in settings.
 func merge(value, with any, condition string) (any, error) {
 	if reflect.DeepEqual(value, with) {
 		return value, nil
@@ -104,7 +104,7 @@ func mergeMap(value, with map[string]any, condition string) (any, error) {
 	return merged, nil
 }
 
-// mergeList takes entries of one name for the same, and others if they are equal.
+// mergeList merges two lists. It matches entries by their name field if they have one, and otherwise by equality.
 func mergeList(value, with []any, condition string) (any, error) {
 	merged := make([]any, 0, len(with))
 	found := 0

@@ -10,10 +10,10 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 )
 
-// namespace is the one that the manifests name, in whichever field. A chart goes into that of its release.
+// namespace is the namespace in the kustomize manifests. The chart replaces every occurrence with the release's namespace.
 const namespace = "application-operator-system"
 
-// runbooks is where the runbook is, as the component for monitoring has it.
+// runbooks is the runbook URL in the monitoring component. The chart replaces it with a value.
 const runbooks = "https://mycompany.io/application-operator/deploy/components/monitoring/README.md"
 
 // object is one object that kustomize renders.
@@ -22,14 +22,14 @@ type object struct {
 	fields map[string]any
 }
 
-// render returns the objects of the default installation with components, in kustomize's order.
+// render returns the objects of deploy/default plus the given components, in kustomize's order.
 func render(deploy string, components []string) ([]object, error) {
 	folder, err := os.MkdirTemp("", "application-operator-chart-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(folder)
-	// kustomize takes relative paths only, and compares them with where links lead.
+	// kustomize accepts only relative paths, and resolves symbolic links before it checks them.
 	if folder, err = filepath.EvalSymlinks(folder); err != nil {
 		return nil, err
 	}

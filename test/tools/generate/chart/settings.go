@@ -8,7 +8,8 @@ import (
 	"strings"
 )
 
-// parts are the components that the chart has. Those for one namespace and for a shard are made of values.
+// parts lists the kustomize components that the chart includes. The single-namespace and shard components are not
+// included, because the values watchNamespaces and applicationSelector replace them.
 var parts = []part{
 	{component: "webhook", condition: ".Values.webhook.enabled"},
 	{component: "webhook-cert-manager", condition: "and .Values.webhook.enabled (not .Values.webhook.caBundle)", on: []string{"webhook"}},
@@ -18,7 +19,7 @@ var parts = []part{
 	{component: "network-policy", condition: ".Values.networkPolicy.enabled"},
 }
 
-// conditions are those of objects of the default.
+// conditions maps objects of deploy/default to the template conditions under which they are rendered.
 var conditions = map[string]string{
 	"CustomResourceDefinition/applications.application.mycompany.io": ".Values.crds.enabled",
 	"ClusterRole/application-operator-cluster":                       ".Values.metrics.enabled",
@@ -28,7 +29,8 @@ var conditions = map[string]string{
 	"ClusterRoleBinding/application-operator":                        "not .Values.watchNamespaces",
 }
 
-// setting says which value of the chart a field has. A path that ends with "+" adds to a list or, as a key of its own, to a map.
+// setting binds a field of an object to a chart value. A path that ends with "+" appends to a list, and a last path
+// element of just "+" adds entries to a map.
 type setting struct {
 	id, path string
 	value    any
@@ -40,7 +42,7 @@ const (
 	manager    = pod + "containers.0."
 )
 
-// watched selects the namespaces of the operator, which has no say about the Applications of others.
+// watched is a namespace selector that limits the webhook and the admission policies to the watched namespaces.
 var watched = map[string]any{
 	"matchExpressions": []any{map[string]any{"key": "kubernetes.io/metadata.name", "operator": "In", "values": block(".Values.watchNamespaces")}},
 }
@@ -72,7 +74,7 @@ var settings = []setting{
 	{"ValidatingAdmissionPolicyBinding/application-operator-guard-services", "spec.validationActions.0", expression("{{ .Values.guard }}")},
 }
 
-// configure lets the chart's values decide about what they are for.
+// configure applies conditions and settings to the templates, so that the chart's values control them.
 func configure(templates []*template) ([]*template, error) {
 	for id, condition := range conditions {
 		t := find(templates, id)
@@ -93,7 +95,8 @@ func configure(templates []*template) ([]*template, error) {
 	return grantByNamespace(templates)
 }
 
-// grantByNamespace also binds the operator's role in each namespace that it watches, for where it is not bound everywhere.
+// grantByNamespace adds a RoleBinding for each watched namespace. These replace the ClusterRoleBinding if watchNamespaces
+// is set.
 func grantByNamespace(templates []*template) ([]*template, error) {
 	everywhere := find(templates, "ClusterRoleBinding/application-operator")
 	there := &template{id: "RoleBinding/application-operator", file: everywhere.file, each: ".Values.watchNamespaces", fields: maps.Clone(everywhere.fields)}
@@ -107,7 +110,7 @@ func grantByNamespace(templates []*template) ([]*template, error) {
 	return slices.Insert(templates, slices.Index(templates, everywhere)+1, there), nil
 }
 
-// set sets a field and returns the changed value. "~" stands for a dot in a key.
+// set sets the field at path and returns the changed value. In a path element, "~" represents a dot.
 func set(value any, path []string, to any) (any, error) {
 	if len(path) == 0 {
 		return to, nil
@@ -143,7 +146,7 @@ func set(value any, path []string, to any) (any, error) {
 	}
 }
 
-// fileOf returns the template's file of an object of the default.
+// fileOf returns the name of the template file for an object of deploy/default.
 func fileOf(id string) string {
 	kind, _, _ := strings.Cut(id, "/")
 	switch {

@@ -8,9 +8,9 @@ import (
 	"strings"
 )
 
-// lenient makes the schema of an object accept what the API server accepts in its own kinds: null for any field that need not
-// be there, as templates render it from nothing, and numbers for quantities. What no Go type can hold it refuses: a client that
-// cannot read one object of a list reads none.
+// lenient makes a schema accept the same input as built-in kinds do: null for any optional field, which templates render
+// for unset values, and numbers for quantities. It also rejects values that the Go types cannot hold, because one
+// undecodable object makes a client's whole list request fail.
 func lenient(path string, schema map[string]any) {
 	properties := at(schema, "properties")
 	required, _ := schema["required"].([]any)
@@ -18,7 +18,7 @@ func lenient(path string, schema map[string]any) {
 		property := at(properties, name)
 		acceptNumbers(property)
 		boundNumbers(property)
-		_, defaulted := property["default"] // which null is replaced by
+		_, defaulted := property["default"] // the API server replaces null with the default
 		if !defaulted && !slices.Contains(required, any(name)) {
 			acceptNull(path+"."+name, property)
 		}
@@ -36,7 +36,7 @@ func lenient(path string, schema map[string]any) {
 	}
 }
 
-// acceptNull makes a field nullable. Null is in no enumeration, so that becomes a rule: rules are not asked about null.
+// acceptNull makes a field nullable. An enum would reject null, so it becomes a CEL rule, which is not evaluated for null.
 func acceptNull(path string, schema map[string]any) {
 	schema["nullable"] = true
 	values, isEnumeration := schema["enum"].([]any)
@@ -46,7 +46,7 @@ func acceptNull(path string, schema map[string]any) {
 	delete(schema, "enum")
 	quoted := make([]string, 0, len(values))
 	for _, value := range values {
-		encoded, _ := json.Marshal(value) // it comes from YAML
+		encoded, _ := json.Marshal(value) // cannot fail for a value decoded from YAML
 		quoted = append(quoted, string(encoded))
 	}
 	supported := strings.Join(quoted, ", ")
@@ -57,7 +57,7 @@ func acceptNull(path string, schema map[string]any) {
 	})
 }
 
-// boundNumbers gives a number of 32 bits its limits. API servers before Kubernetes 1.36 do not take them from the format.
+// boundNumbers adds explicit limits to an int32 field. API servers before Kubernetes 1.36 do not derive them from the format.
 func boundNumbers(schema map[string]any) {
 	if schema["format"] != "int32" {
 		return
@@ -69,16 +69,16 @@ func boundNumbers(schema map[string]any) {
 	}
 }
 
-// Quantities as resource.Quantity reads them, but for exponents and lengths that take it seconds and gigabytes. Any number of
-// JSON fits, written out or not. applyconfigs/ownership has the same limits.
+// The syntax of resource.Quantity, without the huge exponents and lengths that take seconds and gigabytes to parse. Any
+// JSON number fits, with or without an exponent. applyconfigs/ownership has the same limits.
 const (
 	quantityPattern   = `^[+-]?([0-9]+(\.[0-9]*)?|\.[0-9]+)([numkMGTPE]|[KMGTPE]i|[eE][+-]?[0-9]{1,3})?$`
 	quantityMaxLength = 400
 )
 
-// acceptNumbers makes a quantity accept 0.5 beside "0.5" and 1, and tells whether it is one. What may be an integer or a string
-// may be no other number, so it must do without a type. Without one, lists, objects and truth values have to be ruled out by
-// what they never are.
+// acceptNumbers makes a quantity accept 0.5 as well as "0.5" and 1, and reports whether the schema is a quantity.
+// x-kubernetes-int-or-string rejects fractions, so the field must be untyped. Lists and objects are then excluded by
+// unsatisfiable size limits, and Booleans by a negated enum.
 func acceptNumbers(schema map[string]any) bool {
 	if schema["x-kubernetes-int-or-string"] != true || schema["pattern"] == nil {
 		return false
@@ -93,8 +93,8 @@ func acceptNumbers(schema map[string]any) bool {
 	return true
 }
 
-// mixValues takes the type from a map of quantities. Terraform's provider wants all values of a map to be of one type, but where
-// there is none. What is no object is ruled out as above.
+// mixValues removes the type from a map of quantities, because Terraform's provider requires all values of a typed map to
+// have the same type. Values other than objects are excluded by unsatisfiable limits, as in acceptNumbers.
 func mixValues(schema map[string]any) {
 	delete(schema, "type")
 	schema["x-kubernetes-preserve-unknown-fields"] = true

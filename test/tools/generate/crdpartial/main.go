@@ -1,15 +1,15 @@
-// Command crdpartial adds schemas of partial objects to a CustomResourceDefinition, in place. The fields of the spec that
-// hold such objects have a Go type without any structure, of which controller-gen knows nothing but that it is an object.
-// What is added tells the API server which lists in it have keys, so that it merges them entry by entry. It can also bound
-// what a borrowed Go type leaves unbounded.
+// Command crdpartial adds the schemas of partial objects to a CustomResourceDefinition, in place. The spec fields that hold
+// partial objects have an unstructured Go type, for which controller-gen only emits "type: object". The added schemas
+// declare the list keys, so that the API server merges those lists item by item. They can also add limits that an
+// imported Go type lacks.
 //
-// It also makes the definition as lenient as the API server is with its own kinds, which the Go types do not tell: see
-// lenient.go. What is copied from the status of a child it accepts as it is: see reported.go. And it requires the keys of all lists that have some, as the API server does of a CustomResourceDefinition: the
-// Go types of Kubernetes call some of them optional.
+// The command also makes the spec as lenient as built-in kinds are (lenient.go), and removes validation from the statuses
+// that are copied from children (reported.go). Finally, it makes all list keys required, as the API server demands of a
+// CRD, although Kubernetes' Go types mark some of them optional.
 //
 // Usage: crdpartial CRD.yaml SCHEMAS.yaml
 //
-// SCHEMAS.yaml maps the name of a field of the spec to what is merged into its schema.
+// SCHEMAS.yaml maps the name of a spec field to the additions to its schema.
 package main
 
 import (
@@ -59,8 +59,8 @@ func run(crdFile, schemasFile string) error {
 	for _, version := range versionsOf(crd) {
 		spec := at(version, "schema", "openAPIV3Schema", "properties", "spec")
 		lenient("spec", spec)
-		// For the sake of the scale subresource the API server refuses a null that stays here. From a field that is not
-		// nullable it takes the null away, but for server-side apply.
+		// Because of the scale subresource, the API server rejects a stored null in the replicas field. If the field is
+		// not nullable, the server prunes the null instead, except in Server-Side Apply.
 		path, _ := at(version, "subresources", "scale")["specReplicasPath"].(string)
 		delete(at(spec, "properties", strings.TrimPrefix(path, ".spec.")), "nullable")
 	}
@@ -68,11 +68,11 @@ func run(crdFile, schemasFile string) error {
 	if err != nil {
 		return err
 	}
-	// As controller-gen writes it.
+	// Start with a document separator, as controller-gen does.
 	return os.WriteFile(crdFile, bytes.Join([][]byte{[]byte("---\n"), encoded}, nil), 0o600)
 }
 
-// add puts the schema into each version of the definition.
+// add merges the schema into that of a spec field, in each version of the CRD.
 func add(crd map[string]any, field string, schema any) error {
 	addition, ok := schema.(map[string]any)
 	if !ok {
@@ -92,7 +92,7 @@ func add(crd map[string]any, field string, schema any) error {
 	return nil
 }
 
-// merge puts all of the addition into a schema.
+// merge recursively merges addition into schema. Values in addition win.
 func merge(schema, addition map[string]any) {
 	for name, added := range addition {
 		existing, isMap := schema[name].(map[string]any)
@@ -118,7 +118,7 @@ func at(node any, path ...string) map[string]any {
 	return object
 }
 
-// requireKeys makes the keys of each list that has some required in its items, unless they have a default.
+// requireKeys marks the keys of each keyed list as required in its items, unless they have a default.
 func requireKeys(node any) {
 	switch node := node.(type) {
 	case []any:

@@ -1,14 +1,14 @@
 package main
 
-// reported makes the schema of a status that is copied from a child accept whatever the child may report. The API server has
-// accepted it there, by fewer rules than the Go types tell: they require, for instance, the error of a load balancer's port
-// that has none. To refuse it here would keep the rest of the status from arriving.
+// acceptChildStatus removes validation from the schema of a status that is copied from a child. The markers on the Go types
+// are stricter than the API server's validation of the child: for example, they require the error field of a load
+// balancer's port. Rejecting such a value would block the whole status update.
 func reported(schema map[string]any) {
 	for _, rule := range []string{"required", "pattern", "enum", "minLength", "maxLength", "minimum", "maximum"} {
 		delete(schema, rule)
 	}
 	if schema["format"] == "date-time" {
-		schema["nullable"] = true // a time that is not set
+		schema["nullable"] = true // a zero time is encoded as null
 	}
 	for name := range at(schema, "properties") {
 		reported(at(schema, "properties", name))

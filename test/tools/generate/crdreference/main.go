@@ -64,7 +64,7 @@ func fields(out *strings.Builder, schema *apiextensionsv1.JSONSchemaProps) {
 	}
 }
 
-// typeOf names the type of a field, and the limits that it has.
+// typeOf describes the type of a field and its limits.
 func typeOf(field *apiextensionsv1.JSONSchemaProps) string {
 	name := field.Type
 	if field.Items != nil && field.Items.Schema != nil {
@@ -88,7 +88,8 @@ func typeOf(field *apiextensionsv1.JSONSchemaProps) string {
 	return name
 }
 
-// rules lists the messages of the rules between fields. The rules of a single field are those of Kubernetes' own types.
+// rules lists the messages of the validation rules that involve several fields. Rules on a single field are omitted,
+// because they match those of Kubernetes' own types.
 func rules(out *strings.Builder, schema *apiextensionsv1.JSONSchemaProps) {
 	lead := "\nRules between fields:\n\n"
 	for _, rule := range schema.XValidations {
@@ -99,7 +100,7 @@ func rules(out *strings.Builder, schema *apiextensionsv1.JSONSchemaProps) {
 	}
 }
 
-// cell is a text in one cell of a table. An example in it, which is indented, is left out with the words that announce it.
+// cell formats a description for a table cell. It drops indented examples and the sentences that introduce them.
 func cell(text string) string {
 	kept := ""
 	for line := range strings.Lines(text) {

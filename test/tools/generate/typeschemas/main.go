@@ -61,7 +61,7 @@ func run() error {
 	return err
 }
 
-// types are the types that some kinds consist of, by name.
+// types holds the schema definitions that the added kinds need, by name.
 type types map[string]smdschema.TypeDef
 
 func (t types) addKind(from apimanagedfields.TypeConverter, gvk schema.GroupVersionKind) error {
@@ -74,7 +74,7 @@ func (t types) addKind(from apimanagedfields.TypeConverter, gvk schema.GroupVers
 	return t.add(empty.Schema(), empty.TypeRef())
 }
 
-// add adds the type that is referred to, and all that it refers to.
+// add adds the referenced type and, recursively, the types that it references.
 func (t types) add(from *smdschema.Schema, ref smdschema.TypeRef) error {
 	atom := ref.Inlined
 	if ref.NamedType != nil {

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// write returns the source of a Go file with the types. All of it is constant: the compiler lays the values out, and nothing
-// is left to do when the program starts.
+// write returns the source of a Go file that declares the types. All values are static data, so they cost no
+// initialization time at program start.
 func write(needed types) ([]byte, error) {
 	w := writer{texts: map[string]string{}}
 	for _, name := range slices.Sorted(maps.Keys(needed)) {
@@ -31,11 +31,11 @@ func write(needed types) ([]byte, error) {
 
 type writer struct {
 	body bytes.Buffer
-	// texts are the variables that pointers to text point to, by name.
+	// texts holds the string variables that the generated *string fields point to, by variable name.
 	texts map[string]string
 }
 
-// value writes a value as Go source. The type is left out where it goes without saying, in a list.
+// value writes a value as Go source without its type, as for an element of a slice literal.
 func (w *writer) value(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Struct:
@@ -88,7 +88,8 @@ func nameOf(text reflect.Value) string {
 	return strings.ToLower(text.Type().Name()) + "_" + strings.NewReplacer(".", "_", "-", "_").Replace(text.String())
 }
 
-// isNothing reports whether a field can be left out. Of the defaults of fields only those of keys count, which are no objects.
+// canOmit reports whether a field can be omitted from the output. Besides zero values, it omits defaults that are
+// objects: only the defaults of list keys matter, and those are scalars.
 func isNothing(v reflect.Value) bool {
 	if v.Kind() != reflect.Interface || v.IsNil() {
 		return v.IsZero()
