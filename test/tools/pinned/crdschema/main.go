@@ -40,8 +40,8 @@ func run(file, goPackage string) error {
 		return fmt.Errorf("%s is not a CustomResourceDefinition: %w", file, err)
 	}
 	version := goPackage[strings.LastIndex(goPackage, "/")+1:]
-	// Not as published in OpenAPI v2, where for kubectl's sake nothing is told below x-kubernetes-preserve-unknown-fields,
-	// but as the API server merges: list keys count there, too.
+	// The published OpenAPI v2 schema omits everything below x-kubernetes-preserve-unknown-fields, for kubectl's sake.
+	// Keep those parts, because the API server uses their list keys when it merges.
 	swagger, err := builder.BuildOpenAPIV2(crd, version, builder.Options{StripValueValidation: true, StripNullable: true})
 	if err != nil {
 		return fmt.Errorf("building the schema of %s: %w", crd.Name, err)
@@ -63,7 +63,7 @@ func run(file, goPackage string) error {
 	if err != nil {
 		return fmt.Errorf("encoding the schema of %s: %w", crd.Name, err)
 	}
-	// The references are OpenAPI v3's.
+	// Convert the references from OpenAPI v3 to v2.
 	_, err = os.Stdout.Write(bytes.ReplaceAll(encoded, []byte(`"#/components/schemas/`), []byte(`"#/definitions/`)))
 	return err
 }

@@ -1,4 +1,4 @@
-// Helm, by which the chart is tested. On its own, so that its dependencies do not choose those of the generators.
+// Helm is used to test the chart. It has a separate module, so that its dependencies do not affect those of the generators.
 module mycompany.io/application-operator/test/tools/pinned/helm
 
 go 1.26.0
