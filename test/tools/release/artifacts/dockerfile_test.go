@@ -13,7 +13,7 @@ import (
 
 const dockerfile = "../../../../deploy/Dockerfile"
 
-// instructions returns the lines of the Dockerfile that are neither empty nor comments. None goes on in the next line.
+// instructions returns the Dockerfile's lines, without blank lines and comments. It fails on a line continuation.
 func instructions(t *testing.T) []string {
 	t.Helper()
 	content, err := os.ReadFile(dockerfile)
@@ -33,7 +33,7 @@ func instructions(t *testing.T) []string {
 	return found
 }
 
-// TestDockerfileBuilds does what an image's build does: it copies what is to be copied, and runs the build command there.
+// TestDockerfileBuilds emulates the image build: it performs the COPY instructions and then runs the build command.
 func TestDockerfileBuilds(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the test runs a Linux binary")
@@ -97,7 +97,7 @@ func TestDockerfileShipsTheBinaryAlone(t *testing.T) {
 	if last < 0 || !slices.Equal(lines[last:], want) {
 		t.Errorf("unexpected final stage:\n%s", strings.Join(lines[max(0, last):], "\n"))
 	}
-	// The build runs on the builder's own platform, whatever the target's.
+	// The build stage cross-compiles on the builder's platform instead of running on the target's.
 	if !strings.HasPrefix(lines[0], "FROM --platform=$BUILDPLATFORM golang:") || !strings.HasSuffix(lines[0], " AS build") {
 		t.Errorf("the Dockerfile begins with %q", lines[0])
 	}
@@ -111,7 +111,6 @@ func TestDockerfileShipsTheBinaryAlone(t *testing.T) {
 	}
 }
 
-// TestDockerignore: what is copied is sent to the builder, and nothing else is.
 func TestDockerignoreAllowsExactlyTheCopiedPaths(t *testing.T) {
 	content, err := os.ReadFile(dockerfile + ".dockerignore")
 	if err != nil {

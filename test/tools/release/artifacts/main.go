@@ -1,5 +1,5 @@
-// Command release makes what a release consists of besides its image: install.yaml, the Helm chart, an archive of the kubectl
-// plugin for each platform, an SBOM, and the checksums of all. The same sources always make the same files.
+// Command release builds all release artifacts except the image: install.yaml, the Helm chart, an archive of the kubectl
+// plugin for each platform, an SBOM, and their checksums. The output is reproducible.
 package main
 
 import (
@@ -39,7 +39,7 @@ func main() {
 	}
 }
 
-// release is what to make.
+// release holds the options for building the release artifacts.
 type release struct {
 	version, commit, created, image   string
 	plugin, deploy, kustomize, output string

@@ -9,17 +9,17 @@ import (
 	"path/filepath"
 )
 
-// sourceImage is the image as the manifests name it.
+// sourceImage is the placeholder image name in the manifests.
 const sourceImage = "mycompany.io/application-operator"
 
-// manifests returns what the release is installed from: the manifests, with the image of the release.
+// manifests returns the content of install.yaml: the rendered manifests with the release's image.
 func (r *release) manifests(ctx context.Context) ([]byte, error) {
 	overlay, err := os.MkdirTemp("", "application-operator-release-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(overlay)
-	// kustomize takes relative paths only.
+	// kustomize accepts only relative paths.
 	deploy, err := filepath.Abs(r.deploy)
 	if err != nil {
 		return nil, err

@@ -15,10 +15,10 @@ import (
 	"time"
 )
 
-// pluginName is what kubectl looks for in the PATH.
+// pluginName is the file name that kubectl looks for in PATH.
 const pluginName = "kubectl-application"
 
-// platform is what a binary runs on, in Go's words.
+// platform is a pair of GOOS and GOARCH values.
 type platform struct{ os, arch string }
 
 func (p platform) String() string { return p.os + "/" + p.arch }
@@ -36,7 +36,7 @@ type file struct {
 	mode    os.FileMode
 }
 
-// epoch dates all entries, so that the same sources make the same archives. A zip knows no earlier year.
+// epoch is the timestamp of all archive entries, which makes the archives reproducible. Zip supports no earlier year.
 var epoch = time.Date(1980, time.January, 1, 0, 0, 0, 0, time.UTC)
 
 // archive builds the plugin for a platform and packs it: a zip for Windows, a tar.gz for all others.
@@ -70,7 +70,7 @@ func (r *release) archive(ctx context.Context, p platform) error {
 	return os.WriteFile(filepath.Join(r.output, archive), packed, 0o644)
 }
 
-// goBuild builds the plugin as static binary that knows its version.
+// goBuild builds the plugin as a static binary, stamped with the version and commit.
 func (r *release) goBuild(ctx context.Context, p platform, binary string) error {
 	stamps := fmt.Sprintf("-s -w -X main.version=%s -X main.commit=%s", r.version, r.commit)
 	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-ldflags", stamps, "-o", binary, "./"+filepath.ToSlash(r.plugin))
@@ -123,7 +123,7 @@ func zipped(files []file) ([]byte, error) {
 	return packed.Bytes(), nil
 }
 
-// writeChecksums writes what `sha256sum --check checksums.txt` reads, of all files in a folder.
+// writeChecksums writes checksums.txt for all files in a folder, in the format of `sha256sum --check`.
 func writeChecksums(folder string) error {
 	entries, err := os.ReadDir(folder) // sorted by name
 	if err != nil {

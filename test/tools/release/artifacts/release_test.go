@@ -21,7 +21,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// newRelease returns a release into a folder of its own, whose plugin is its platform's name.
+// newRelease returns a release with a temporary output folder and fake tools. Each fake plugin contains its platform's name.
 func newRelease(t *testing.T) *release {
 	t.Helper()
 	kustomize := filepath.Join(t.TempDir(), "kustomize")
@@ -141,7 +141,7 @@ func TestReleaseIsReproducible(t *testing.T) {
 		t.Fatal(err)
 	}
 	second := contents(t, r.output)["checksums.txt"]
-	// The overlay's path is in what the fake kustomize says.
+	// Skip the checksum of install.yaml, because the fake kustomize's output contains a temporary path.
 	_, first, _ = strings.Cut(first, "install.yaml")
 	_, second, _ = strings.Cut(second, "install.yaml")
 	if diff := cmp.Diff(first, second); diff != "" || strings.Contains(second, "stale") {
@@ -191,7 +191,7 @@ func TestReleaseFailsOnInvalidOptionsAndToolErrors(t *testing.T) {
 func TestGoBuildStampsVersionAndCommit(t *testing.T) {
 	r := newRelease(t)
 	r.plugin = filepath.Join("testdata", "hello")
-	// Go keeps the result as long as nothing changes that the test itself has looked at.
+	// Go's test cache only tracks files that the test process accesses, so read the folder that go build compiles.
 	if _, err := os.ReadDir(r.plugin); err != nil {
 		t.Fatal(err)
 	}
@@ -226,7 +226,7 @@ func contents(t *testing.T, folder string) map[string]string {
 	return files
 }
 
-// unpack returns what an archive holds, by mode and name.
+// unpack returns the files in an archive, keyed by mode and name.
 func unpack(t *testing.T, name, content string) map[string]string {
 	t.Helper()
 	files := map[string]string{}

@@ -16,7 +16,7 @@ import (
 // module is a Go module that the release is built from.
 type module struct{ path, version string }
 
-// listModules returns the modules that a program is built from, the project's own left out.
+// listModules returns the modules that the programs depend on, excluding the main module.
 func listModules(ctx context.Context, programs ...string) ([]module, error) {
 	const format = "{{with .Module}}{{if not .Main}}{{.Path}} {{.Version}}{{end}}{{end}}"
 	var stderr bytes.Buffer
@@ -37,7 +37,7 @@ func listModules(ctx context.Context, programs ...string) ([]module, error) {
 	return modules, nil
 }
 
-// The parts of SPDX 2.3 that are needed.
+// The subset of SPDX 2.3 that the SBOM uses.
 type (
 	spdxDocument struct {
 		Version       string             `json:"spdxVersion"`
@@ -75,7 +75,7 @@ type (
 
 var notInID = regexp.MustCompile(`[^A-Za-z0-9.]+`)
 
-// sbom writes what the operator and the plugin are built from as SPDX.
+// sbom writes an SPDX document that lists the modules in the operator and the plugin.
 func (r *release) sbom(ctx context.Context) error {
 	modules, err := r.modules(ctx, "./cmd/application-operator", "./cmd/kubectl-application")
 	if err != nil {

@@ -44,7 +44,7 @@ func (o *options) goBuild(ctx context.Context, architecture string) ([]byte, err
 	return os.ReadFile(binary)
 }
 
-// build returns the image for a platform such as linux/arm64. All its times are zero.
+// build returns the image for a platform such as linux/arm64. All timestamps are zero, to make it reproducible.
 func (o *options) build(ctx context.Context, platform string) (v1.Image, error) {
 	architecture, isLinux := strings.CutPrefix(platform, "linux/")
 	if !isLinux {

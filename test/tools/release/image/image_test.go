@@ -76,7 +76,7 @@ func TestArchiveIsStaticAndReproducible(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 	}
 	g.Expect(bytes.Equal(archives[0], archives[1])).To(BeTrue(), "two builds differ")
-	// By default it has the name that the manifests use.
+	// By default, the image has the name that the manifests use.
 	image, err := tarball.ImageFromPath(path, new(name.MustParseReference(placeholder+":v0.1.0").(name.Tag)))
 	g.Expect(err).NotTo(HaveOccurred())
 	binary, err := elf.NewFile(bytes.NewReader(unpack(t, image)))
@@ -98,7 +98,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	logf.SetLogger(logr.Discard())
 	admin, err := client.New(c.Config(), client.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
-	// pull returns the installed container, and its entry point for an architecture.
+	// pull returns the arguments of the installed container, and the binary in its image for an architecture.
 	pull := func(architecture string) (args []string, binary []byte) {
 		operator := &appsv1.Deployment{}
 		g.Expect(admin.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: binaryName}, operator)).To(Succeed())
@@ -128,7 +128,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 		g.Expect(string(binary)).To(Equal(architecture))
 	}
 
-	// The same tag again, with the real operator.
+	// Deploy again under the same tag, this time with the real operator.
 	output, err := runMake(t, "deploy", "IMAGE="+repository+":v1", "KUBECONFIG="+c.Kubeconfig(), "PLATFORMS=linux/"+runtime.GOARCH, "VERSION=")
 	g.Expect(err).NotTo(HaveOccurred(), output)
 	args, binary := pull(runtime.GOARCH)

@@ -23,10 +23,10 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/yaml"
 )
 
-// fieldManager is that of "kubectl apply --server-side", so that the two can upgrade each other's installation.
+// fieldManager is the manager name of "kubectl apply --server-side", so that either tool can upgrade the other's installation.
 const fieldManager = "kubectl"
 
-// installation is an overlay, and the cluster that it goes to.
+// installation holds the rendered objects of an overlay, and a client for the target cluster.
 type installation struct {
 	client   client.Client
 	server   string
@@ -73,7 +73,7 @@ func (i *installation) connect(kubeconfig string) error {
 		return err
 	}
 	i.server = config.Host
-	_, err = i.client.IsObjectNamespaced(&appsv1.Deployment{}) // the first request
+	_, err = i.client.IsObjectNamespaced(&appsv1.Deployment{}) // sends a discovery request, which checks the connection
 	return err
 }
 

@@ -21,7 +21,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/tarball"
 )
 
-// placeholder is the image of the manifests. No registry has it.
+// placeholder is the image name in the manifests. It does not exist in any registry.
 const placeholder = "mycompany.io/application-operator"
 
 type options struct {

@@ -1,4 +1,4 @@
-// Command hello stands for the plugin in a test of its release.
+// Command hello replaces the plugin in a test of the release build.
 package main
 
 import "fmt"
