@@ -25,21 +25,21 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// patience is how long a population may take to settle.
+// settleTimeout is how long to wait for the operator to reconcile all Applications.
 const patience = 30 * time.Minute
 
-// bed is an API server with the operator and one namespace.
+// testbed is a cluster with the operator, and one namespace for the benchmark's objects.
 type bed struct {
 	*harness.Environment
 
 	namespace   string
 	begin       cluster.Mark
 	memoryLimit int64 // in bytes
-	// ready is what the condition Ready of each Application is to say in the end, if it matters.
+	// ready, if not empty, is the status of the Ready condition that waitUntilSettled requires of each Application.
 	ready metav1.ConditionStatus
 }
 
-// shipped returns the operator's container as deploy/manager has it.
+// shippedContainer returns the operator's container from deploy/manager.
 func shipped() (*corev1.Container, error) {
 	manifest, err := os.ReadFile(filepath.Join("deploy", "manager", "deployment.yaml"))
 	if err != nil {
@@ -52,7 +52,7 @@ func shipped() (*corev1.Container, error) {
 	return &deployment.Spec.Template.Spec.Containers[0], nil
 }
 
-// environment returns the variables of a container.
+// environment returns a container's environment variables in the form NAME=value.
 func environment(container *corev1.Container) (env []string) {
 	for _, variable := range container.Env {
 		env = append(env, variable.Name+"="+variable.Value)
@@ -60,7 +60,7 @@ func environment(container *corev1.Container) (env []string) {
 	return env
 }
 
-// on runs do on a bed of its own.
+// withTestbed starts a new testbed, calls do, and stops the testbed.
 func on(ctx context.Context, o harness.Options, do func(ctx context.Context, b *bed) error) (err error) {
 	container, err := shipped()
 	if err != nil {
@@ -82,7 +82,7 @@ func on(ctx context.Context, o harness.Options, do func(ctx context.Context, b *
 	return do(ctx, b)
 }
 
-// apply applies n Applications of a spec in YAML's flow style, named after a prefix.
+// apply applies n Applications named PREFIX-0, PREFIX-1 and so on. spec is in YAML flow style.
 func (b *bed) apply(ctx context.Context, prefix string, n int, spec string) error {
 	applying, ctx := errgroup.WithContext(ctx)
 	applying.SetLimit(8)
@@ -97,7 +97,7 @@ func (b *bed) applyOne(ctx context.Context, name, spec string) error {
 		"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, spec))
 }
 
-// create creates n Applications of a spec in JSON, named after a prefix.
+// create is like apply, but sends POST requests, takes spec as JSON, and can set the initial managedFields.
 func (b *bed) create(ctx context.Context, prefix string, n int, spec string, owners ...metav1.ManagedFieldsEntry) error {
 	var content map[string]any
 	if err := json.Unmarshal([]byte(spec), &content); err != nil {
@@ -116,7 +116,7 @@ func (b *bed) create(ctx context.Context, prefix string, n int, spec string, own
 	return nil
 }
 
-// createLabelled creates n Deployments that have the operator's label and these arguments.
+// createLabelled creates n Deployments that have the operator's label and the given container arguments, but no Application.
 func (b *bed) createLabelled(ctx context.Context, n int, args []string) error {
 	for i := range n {
 		name := fmt.Sprint("other-", i)
@@ -133,7 +133,8 @@ func (b *bed) createLabelled(ctx context.Context, n int, args []string) error {
 	return nil
 }
 
-// offer creates n Deployments with these managedFields, which the Applications named after a prefix may adopt.
+// createAdoptable creates n Deployments with the given managedFields. Each has the consent annotation for the Application
+// of the same name.
 func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.ManagedFieldsEntry) error {
 	for i := range n {
 		deployment := &appsv1.Deployment{}
@@ -150,12 +151,13 @@ func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.M
 	return nil
 }
 
-// settled waits until the status of each Application is about its spec and says what it is to say, and nothing is queued.
+// waitUntilSettled waits until the work queue is empty, and each Application's status has observed the current generation
+// and matches b.ready.
 func (b *bed) settled(ctx context.Context) error {
 	var rest int
 	err := wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
 		if queued, err := b.Queued(ctx); err != nil || queued > 0 {
-			return false, nil //nolint:nilerr // an operator that is busy may be slow to tell
+			return false, nil //nolint:nilerr // a busy operator may not serve its metrics in time
 		}
 		rest = 0
 		for list, next := (&v1alpha1.ApplicationList{}), ""; ; list = (&v1alpha1.ApplicationList{}) {
@@ -194,12 +196,13 @@ func (b *bed) openWatches() (open int, err error) {
 	return open, err
 }
 
-// resident returns what the operator has of the memory now, and at most had, in bytes.
+// resident returns the operator's current and peak resident memory, in bytes.
 func (b *bed) resident() (now, peak int64, err error) {
 	return compare.Resident(b.OperatorPid())
 }
 
-// exhaustQuota permits no Deployment in the namespace. It fills the status of the quota, since there may be no controller for that.
+// exhaustQuota creates a quota that allows no Deployments in the namespace. It also sets the quota's status, because the
+// quota controller may not be running.
 func (b *bed) exhaustQuota(ctx context.Context) error {
 	quota := &corev1.ResourceQuota{}
 	quota.Namespace, quota.Name = b.namespace, "none"
@@ -207,7 +210,7 @@ func (b *bed) exhaustQuota(ctx context.Context) error {
 	if err := b.Client.Create(ctx, quota); err != nil {
 		return err
 	}
-	quota.ResourceVersion = "" // a controller may have been faster
+	quota.ResourceVersion = "" // the quota controller may have updated it already
 	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
 	return b.Client.Status().Update(ctx, quota)
 }

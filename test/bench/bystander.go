@@ -20,18 +20,18 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// lasting is how long each phase takes.
+// phaseDuration is the duration of each phase of the bystander benchmark.
 var lasting = 2 * time.Minute
 
 const (
 	contestsOfAKind = 10
-	pause           = time.Second // between two strikes
+	pause           = time.Second // between two writes of a competing client
 	pauseOfEdits    = 500 * time.Millisecond
 )
 
-// measureBystander compares how long an edit of an Application takes to arrive in its Deployment while nothing else happens,
-// and while others are contested without end. The API server has the contestants' own requests to bear as well, which are
-// nobody's fault: a third phase has these without the operator's part in it, since the contested Applications are paused.
+// measureBystander measures how long an edit of one Application takes to reach its Deployment: first in a quiet cluster,
+// and then while other clients keep changing the children of other Applications. A third phase pauses those Applications,
+// to separate the load of the competing clients from the load that the operator adds.
 func measureBystander(ctx context.Context) error {
 	return on(ctx, harness.Options{}, func(ctx context.Context, b *bed) error {
 		watching, err := client.NewWithWatch(b.Config(), client.Options{Scheme: b.Client.Scheme()})
@@ -123,7 +123,7 @@ func (b *bed) editsDuring(ctx context.Context, watching client.WithWatch, arena 
 	return took, err
 }
 
-// edits changes the bystander again and again, and returns how long each edit took to arrive in its Deployment.
+// edits repeatedly edits the bystander Application, and returns how long each edit took to reach its Deployment.
 func (b *bed) edits(ctx context.Context, watching client.WithWatch) ([]time.Duration, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -152,7 +152,7 @@ func (b *bed) edits(ctx context.Context, watching client.WithWatch) ([]time.Dura
 	return took, nil
 }
 
-// arrived waits until the Deployment has the image.
+// waitForImage waits until the watched Deployment has the image.
 func arrived(ctx context.Context, deployments watch.Interface, image string) error {
 	timeout := time.After(time.Minute)
 	for {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/bench/compare"
 )
 
-// comparison says how the operator is compared with others.
+// comparison holds the flags of the compare and shards benchmarks.
 type comparison struct {
 	options              compare.Options
 	sizes, foreign       string

@@ -21,33 +21,35 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// minutes is how long Applications are edited.
+// minutes is the duration of the load test's edit phases together.
 var minutes = 10
 
 const (
-	// tenth: so many Applications are edited a minute, and there are so many in each namespace with a trouble of its own.
+	// tenth is the divisor for two rates: a tenth of the Applications are edited per minute, and each troubled namespace
+	// has a tenth as many Applications as the healthy one.
 	tenth = 10
-	// pauseOfHot is what the hot Application has between two edits.
+	// hotEditInterval is the interval between edits of the hot Application.
 	pauseOfHot = 50 * time.Millisecond
-	// silence is how long nothing happens in the end.
+	// idlePeriod is how long the test observes the operator after the last edit.
 	silence = time.Minute
-	// loadPolicy leaves out the control plane's own requests, which are many.
+	// loadPolicy is an audit policy that omits the control plane's many own requests.
 	loadPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
 rules: [{level: Metadata, users: [admin, '` + harness.OperatorUser + `']}, {level: None}]`
 )
 
-// load is a bed on which all is well in one namespace, and not in others.
+// load is a testbed with one namespace of healthy Applications, and further namespaces that put stress on the operator.
 type load struct {
 	*bed
 
 	size     int
-	troubled []*bed // whose Applications can't be in sync
-	hot      *bed   // with one Application, which is edited all the time
+	troubled []*bed // namespaces whose Applications cannot be synced
+	hot      *bed   // a namespace with one Application that is edited constantly
 }
 
-// measureLoad edits Applications on the full control plane: at first beside some that fail, and then beside a hot one as well.
+// measureLoad edits Applications on the full control plane while others keep failing. In the second half, it also edits one
+// hot Application constantly.
 func measureLoad(ctx context.Context, sizes string) error {
 	counts, err := numbers(sizes)
 	for _, size := range counts {
@@ -75,7 +77,7 @@ func measureLoad(ctx context.Context, sizes string) error {
 	return err
 }
 
-// populate creates all Applications, and waits until each is as it can be.
+// populate creates all Applications, and waits until the healthy ones are ready and the troubled ones have failed.
 func (l *load) populate(ctx context.Context) (err error) {
 	places := make([]bed, 4)
 	for i := range places {
@@ -109,7 +111,7 @@ func (l *load) populate(ctx context.Context) (err error) {
 	return l.rest(ctx)
 }
 
-// rest waits until nothing is queued, and all Applications are in sync but those that can't be.
+// waitUntilIdle waits until the work queue is empty and the Applications in all namespaces have their expected status.
 func (l *load) rest(ctx context.Context) error {
 	for _, place := range append([]*bed{l.hot, l.bed}, l.troubled...) {
 		if err := place.settled(ctx); err != nil {
@@ -119,7 +121,8 @@ func (l *load) rest(ctx context.Context) error {
 	return nil
 }
 
-// heat edits an Application again and again. Nothing rolls out: it is the operator that has to work.
+// editConstantly edits the hot Application until the end time. It changes only an annotation, so it loads the operator
+// without causing rollouts.
 func (b *bed) heat(ctx context.Context, end time.Time) error {
 	ticks := time.NewTicker(pauseOfHot)
 	defer ticks.Stop()
@@ -132,14 +135,15 @@ func (b *bed) heat(ctx context.Context, end time.Time) error {
 	return nil
 }
 
-// stretch is half of the time in which Applications are edited.
+// editStats holds the measurements of one half of the load test.
 type stretch struct {
 	edits    int
 	took     []time.Duration // from an edit to the write of its Deployment
-	requests int             // of the operator, for the edited Applications
+	requests int             // the operator's requests for the edited Applications
 }
 
-// edit edits the Applications one after the other, beginning with the one of a number, and waits until the operator is done.
+// edit edits the Applications in turn, starting at index first, for half of the test's duration. It then waits until the
+// operator is idle.
 func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err error) {
 	mark, err := l.Audit().Mark()
 	if err != nil {
@@ -179,7 +183,7 @@ func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err er
 	return s, err
 }
 
-// conclude waits for what happens at rest, and prints everything that was found.
+// conclude observes the idle operator for idlePeriod, and then prints all results.
 func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch) error {
 	mark, err := l.Audit().Mark()
 	if err != nil {
@@ -198,7 +202,7 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 	if err != nil {
 		return err
 	}
-	var retries []cluster.Filter // some minutes apart, which is as it should be
+	var retries []cluster.Filter // failing Applications are expected to be retried every few minutes
 	for _, place := range l.troubled {
 		retries = append(retries, cluster.InNamespace(place.namespace))
 	}
@@ -235,22 +239,22 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 	}.write(os.Stdout)
 }
 
-// computed returns for how many seconds a process has been computing: whichever did the most limits the load.
+// cpuSeconds returns the CPU time of a process. The process that uses the most is the bottleneck of the load test.
 func computed(pid int) float64 {
-	used, _ := compare.ProcessorTime(pid) // 0 if it can't be told
+	used, _ := compare.ProcessorTime(pid) // 0 if it is unavailable
 	return used.Seconds()
 }
 
-// conclusion is a figure and what it may be at most.
+// conclusion is a measured value of the load test, with its upper limit.
 type conclusion struct {
 	what        string
 	value, most float64
-	firm        bool // it does not depend on the machine
+	firm        bool // the value is machine-independent, so exceeding the limit is an error
 }
 
 type conclusions []conclusion
 
-// write writes a table, and returns an error if a firm goal is not met.
+// write prints the conclusions as a table, and returns an error if a strict limit is exceeded.
 func (all conclusions) write(to io.Writer) (err error) {
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
 	fmt.Fprintln(table, "| operator metric\t| measured\t| goal\t|\t|\n| ---\t| ---\t| ---\t| ---\t|")

@@ -5,7 +5,6 @@ import (
 	"testing"
 )
 
-// TestConclusions: only a goal that does not depend on the machine is an error.
 func TestOnlyMachineIndependentGoalsCauseAnError(t *testing.T) {
 	for _, c := range []struct {
 		name         string

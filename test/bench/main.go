@@ -1,5 +1,5 @@
-// Command bench measures what the operator costs, as it is shipped and on a real API server, and prints tables. What it
-// prints depends on the machine; ratios depend less on it than times. README.md describes the method.
+// Command bench measures the resource usage of the shipped operator on a real API server, and prints tables. The results
+// depend on the machine, ratios less so than times. README.md describes the method.
 package main
 
 import (
@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// benchmark measures one thing and prints a table.
+// benchmark is a measurement that the -only flag can select.
 type benchmark struct {
 	name string
 	run  func(ctx context.Context) error
@@ -29,7 +29,7 @@ func main() {
 	defer stop()
 	log.SetLogger(klog.Background())
 	if err := run(ctx, os.Args[1:]); err != nil && !errors.Is(err, flag.ErrHelp) {
-		fmt.Fprintln(os.Stderr, errors.Join(err, context.Cause(ctx))) // which may be a signal
+		fmt.Fprintln(os.Stderr, errors.Join(err, context.Cause(ctx))) // the cause names the signal, if any
 		os.Exit(1)
 	}
 }

@@ -21,24 +21,24 @@ import (
 // many is the size of the largest population of ordinary Applications.
 var many = 5000
 
-// largest is the size of the populations of the largest objects.
+// largest is the number of objects in the populations of maximum-size objects.
 const largest = 200
 
-// among is a part of the names of the populations to measure.
+// nameFilter selects the populations whose names contain it.
 var among string
 
-// population is what there is while memory is measured.
+// population is a set of objects with which the operator's memory is measured.
 type population struct {
 	name  string
 	count int
 	spec  func() string
-	// posted: the Applications are created by POST, since no apply can carry them.
+	// posted creates the Applications by POST, because they cannot be sent in an apply.
 	posted bool
-	// foreign: the objects are Deployments without an Application.
+	// foreign creates Deployments without an Application, instead of Applications.
 	foreign bool
-	// owners are the managedFields with which they are posted.
+	// owners is the initial managedFields of posted Applications.
 	owners []metav1.ManagedFieldsEntry
-	// before is done first, if not nil.
+	// before, if not nil, runs before the operator starts.
 	before func(ctx context.Context, b *bed) error
 }
 
@@ -52,7 +52,7 @@ func (p population) write(ctx context.Context, b *bed) error {
 	return b.apply(ctx, "app", p.count, p.spec())
 }
 
-// megabytes is as much as etcd takes of one object, and as a person can fit into it.
+// maxObjectBytes is about the most content that a user can fit into one object, given etcd's size limit.
 const megabytes = 1_400_000
 
 var longArguments = strings.Repeat(`"`+strings.Repeat("a", 97)+`",`, megabytes/100)
@@ -100,7 +100,7 @@ func populations() []population {
 	}
 }
 
-// madeUp returns managedFields of a size in bytes, with nested fields in one part of the object.
+// fakeManagedFields returns a managedFields entry of about size bytes, with deeply nested fields under the top-level field part.
 func madeUp(version schema.GroupVersion, part string, size int) []metav1.ManagedFieldsEntry {
 	nested := strings.Repeat(`{"f:a":`, 20) + "{}" + strings.Repeat("}", 20)
 	fields := make([]string, size/(len(nested)+len(`"f:0000":,`)))
@@ -141,13 +141,13 @@ func measureMemory(ctx context.Context) error {
 	return nil
 }
 
-// usage is what the operator uses.
+// usage holds the operator's resource usage.
 type usage struct {
-	peak, resident int64   // bytes; the peak is the higher one of the population's making and of a restart
+	peak, resident int64   // bytes; peak covers both the creation of the objects and a restart
 	limit          int64   // bytes
-	heap           float64 // bytes that the last garbage collection left
+	heap           float64 // live bytes after the last garbage collection
 	goroutines     float64
-	files          float64 // open ones; connections are such
+	files          float64 // open file descriptors, including connections
 	watches        int
 }
 
@@ -196,7 +196,8 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 	return u, err
 }
 
-// idle waits until no reconcile has ended for a few seconds. Large objects wait for their turn outside the queue.
+// idle waits until no reconcile has finished for a few seconds. An empty work queue is not enough, because large objects
+// wait outside the queue.
 func (b *bed) idle(ctx context.Context) error {
 	last := -1.0
 	return wait.PollUntilContextTimeout(ctx, 3*time.Second, patience, true, func(ctx context.Context) (bool, error) {
@@ -206,7 +207,7 @@ func (b *bed) idle(ctx context.Context) error {
 	})
 }
 
-// usage returns what the operator uses, but for its watches. It takes some minutes.
+// usage returns the operator's resource usage, except its watches. It takes a few minutes.
 func (b *bed) usage(ctx context.Context) (u usage, err error) {
 	if u.resident, u.peak, err = b.resident(); err != nil {
 		return u, err
@@ -221,8 +222,7 @@ func (b *bed) usage(ctx context.Context) (u usage, err error) {
 	return u, err
 }
 
-// liveHeap waits for the next two garbage collections, of which there is one each two minutes at the least, and returns what
-// they left.
+// liveHeap waits for two garbage collections and returns the size of the live heap. Go collects at least every two minutes.
 func (b *bed) liveHeap(ctx context.Context) (float64, error) {
 	const collections = "go_gc_cycles_total_gc_cycles_total"
 	begun, err := b.Metric(ctx, collections)

@@ -18,19 +18,19 @@ import (
 )
 
 const (
-	resynced     = 4000 // Applications that all wait
+	resynced     = 4000 // Applications in the operator's initial queue
 	resyncEdits  = 20
 	resyncBegins = 100 // writes before the first edit
 )
 
-// measureResync compares how long an edit waits, in time and in the operator's writes, with how many Applications wait: an
-// operator has just started, and has something to report of each.
+// measureResync measures how long an edit waits, in time and in the operator's other writes, behind a long queue. The queue
+// comes from starting the operator with many Applications that each need a status write.
 func measureResync(ctx context.Context) error {
 	return on(ctx, harness.Options{}, func(ctx context.Context, b *bed) error {
 		if err := b.create(ctx, "waiting", resynced, `{"image": "registry.example/web:1", "paused": true}`); err != nil {
 			return err
 		}
-		// A limit on requests makes them wait.
+		// The client-side rate limit keeps the queue from draining quickly.
 		if err := b.StartOperator(ctx, "--kube-api-qps=50"); err != nil {
 			return err
 		}
@@ -71,8 +71,8 @@ func measureResync(ctx context.Context) error {
 	})
 }
 
-// editAndWait changes an Application, and returns how long it takes until that is reported, and how many of the operator's
-// writes for others come before.
+// editAndWait edits an Application. It returns the time until the status reports the new generation, and the number of the
+// operator's writes for other Applications in that time.
 func (b *bed) editAndWait(ctx context.Context, name string) (time.Duration, int, error) {
 	mark, err := b.Audit().Mark()
 	if err != nil {

@@ -22,10 +22,10 @@ import (
 
 const (
 	schemaRounds = 7
-	schemaEdits  = 100 // of each definition in each round
+	schemaEdits  = 100 // per variant and round
 )
 
-// edited is an Application that has something in a partial object.
+// edited is the manifest template of an Application that uses both partial objects.
 const edited = `
 apiVersion: %s/v1alpha1
 kind: Application
@@ -53,17 +53,17 @@ spec:
   service: {spec: {ports: [{name: metrics, port: 9102, protocol: TCP}]}}
 `
 
-// variant is a way to define Applications. Each has a group of its own, so that one API server has them side by side.
+// variant is one version of the Application CRD. Each has its own API group, so that one API server can serve them all.
 type variant struct {
 	name, group string
 	definition  *unstructured.Unstructured
 
 	size, properties int
-	heap             float64 // bytes that the API server needs more
+	heap             float64 // growth of the API server's heap in bytes
 	perEdit          []time.Duration
 }
 
-// schemas is an API server that knows some variants.
+// schemas is a cluster in which the CRD variants are installed.
 type schemas struct {
 	*cluster.Cluster
 
@@ -72,8 +72,8 @@ type schemas struct {
 	variants []*variant
 }
 
-// measureSchema compares the CustomResourceDefinition, which knows the keyed lists of partial objects and else nothing, with one
-// that has the full schemas of Deployments and Services.
+// measureSchema compares the shipped CRD, which declares only the keyed lists of partial objects, with a CRD that has the
+// full Deployment and Service schemas.
 func measureSchema(ctx context.Context) (err error) {
 	s := &schemas{}
 	if s.Cluster, err = cluster.Start(ctx, cluster.Options{APIServerArgs: []string{"--profiling=true"}}); err != nil {
@@ -102,7 +102,7 @@ func measureSchema(ctx context.Context) (err error) {
 	return s.print(ctx)
 }
 
-// install creates the definitions one after the other, uses each, and looks how much more the API server keeps in memory.
+// install creates and uses each CRD variant in turn, and records how much the API server's heap grows.
 func (s *schemas) install(ctx context.Context) error {
 	before, err := s.heap(ctx)
 	if err != nil {
@@ -114,7 +114,7 @@ func (s *schemas) install(ctx context.Context) error {
 		}
 		if err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, time.Minute, true, func(ctx context.Context) (bool, error) {
 			if _, err := s.server.Discovery().RESTClient().Get().AbsPath("/openapi/v3/apis/" + v.group + "/v1alpha1").DoRaw(ctx); err != nil {
-				return false, nil //nolint:nilerr // it is not published yet
+				return false, nil //nolint:nilerr // the schema is not published yet
 			}
 			return s.apply(ctx, "user", fmt.Sprintf(edited, v.group, "web", 0)) == nil, nil
 		}); err != nil {
@@ -129,7 +129,7 @@ func (s *schemas) install(ctx context.Context) error {
 	return nil
 }
 
-// heap returns what two garbage collections leave of the API server's memory, in bytes.
+// heap returns the size of the API server's heap after two garbage collections, in bytes.
 func (s *schemas) heap(ctx context.Context) (float64, error) {
 	for range 2 {
 		if _, err := s.server.Discovery().RESTClient().Get().AbsPath("/debug/pprof/heap").Param("gc", "1").DoRaw(ctx); err != nil {
@@ -157,7 +157,7 @@ func (s *schemas) apply(ctx context.Context, manager, manifest string) error {
 	return s.client.Apply(ctx, client.ApplyConfigurationFromUnstructured(&unstructured.Unstructured{Object: object}), client.FieldOwner(manager))
 }
 
-// edit changes the image again and again, and records what the API server computes for that.
+// edit changes the image schemaEdits times, and records the API server's CPU time per edit.
 func (s *schemas) edit(ctx context.Context, v *variant, round int) error {
 	pid := s.ComponentPid("kube-apiserver")
 	begun, err := compare.ProcessorTime(pid)

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// define makes the variants. The first one only warms the API server up.
+// define builds the CRD variants. The first one only warms up the API server.
 func (s *schemas) define(ctx context.Context) error {
 	raw, err := os.ReadFile(filepath.Join("deploy", "crd", v1alpha1.SchemeGroupVersion.Group+"_applications.yaml"))
 	if err != nil {

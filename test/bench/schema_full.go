@@ -5,11 +5,11 @@ import (
 	"path"
 )
 
-// definitions are the types that an API server publishes by OpenAPI v3, by name.
+// definitions holds the schemas in an API server's OpenAPI v3 document, by name.
 type definitions map[string]any
 
-// structural returns the schema of a type as a CustomResourceDefinition has to have it: without references, descriptions, and
-// defaults other than those of the keys of lists. Nothing but such keys is required, since partial objects are described.
+// structural converts a schema to the structural form that a CRD requires. It resolves references, and drops descriptions
+// and all defaults except those of list keys. Only list keys are required, because the schema describes partial objects.
 func (d definitions) structural(schema map[string]any, keys ...any) map[string]any {
 	if reference := referred(schema); reference != "" {
 		switch name := path.Ext(reference); name {
@@ -42,7 +42,7 @@ func (d definitions) structural(schema map[string]any, keys ...any) map[string]a
 	return result
 }
 
-// fields adds the fields of an object, of which some are the keys of a list.
+// fields converts an object's properties and adds them to result. Each list key among them gets its default or is required.
 func (d definitions) fields(result, properties map[string]any, keys []any) {
 	fields, made := map[string]any{}, map[string]map[string]any{}
 	for name := range properties {
@@ -66,7 +66,7 @@ func (d definitions) fields(result, properties map[string]any, keys []any) {
 	}
 }
 
-// referred returns what a schema refers to, if it has nothing of its own.
+// referenceOf returns a schema's $ref, which may be wrapped in a single allOf, or "" if there is none.
 func referred(schema map[string]any) string {
 	if all, ok := schema["allOf"].([]any); ok && len(all) == 1 {
 		schema, _ = all[0].(map[string]any)

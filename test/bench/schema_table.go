@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/terraform"
 )
 
-// print prints the figures, and what people and tools get from each definition.
+// print prints the measurements and the traits of each CRD variant.
 func (s *schemas) print(ctx context.Context) error {
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
 	measured := s.variants[1:]
@@ -47,7 +47,7 @@ func (s *schemas) print(ctx context.Context) error {
 	return table.Flush()
 }
 
-// traits are what people and tools get from a definition.
+// traits lists the user-visible behaviors that are checked for each CRD variant.
 var traits = []struct {
 	name string
 	of   func(ctx context.Context, s *schemas, v *variant) (string, error)
@@ -105,7 +105,8 @@ var traits = []struct {
 	}},
 }
 
-// answer returns what it means that there was no error, or the expected one.
+// describeResult returns a table cell: onSuccess if err is nil, or else the expected text that err contains. Any other
+// error is returned.
 func answer(err error, without string, expected ...string) (string, error) {
 	if err == nil {
 		return without, nil

@@ -1,5 +1,5 @@
-// Command comparator runs one of the programs that the operator is compared with. Each makes of an Application the same
-// Deployment and Service as the operator does, and knows just the fields that the benchmark uses.
+// Command comparator runs one of the programs that the operator is compared with. Each one creates the same Deployment and
+// Service for an Application as the operator does, but supports only the fields that the benchmark uses.
 package main
 
 import (
@@ -24,7 +24,7 @@ import (
 	"mycompany.io/application-operator/test/bench/comparator/update"
 )
 
-// workers is how many Applications are handled at a time.
+// workers is the number of Applications that are handled concurrently.
 const workers = 8
 
 func main() {
@@ -39,7 +39,7 @@ func run(ctx context.Context, args []string) error {
 	if len(args) != 1 {
 		return errors.New("name one comparator: limit, update or extract")
 	}
-	// By KUBECONFIG, and without a limit on requests.
+	// The configuration comes from $KUBECONFIG, and has no client-side rate limit.
 	config, err := ctrl.GetConfig()
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func control(ctx context.Context, restConfig *rest.Config, scheme *runtime.Schem
 		Scheme:     scheme,
 		Metrics:    metricsserver.Options{BindAddress: "0"},
 		Controller: config.Controller{MaxConcurrentReconciles: workers},
-		// Else a controller that has just created a child tries to create it again.
+		// Otherwise, a controller that has just created a child misses it in the cache and tries to create it again.
 		Client: client.Options{Cache: &client.CacheOptions{EnableReadYourWritesConsistency: new(true)}},
 	})
 	if err != nil {

@@ -16,10 +16,10 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// comparators is the group that all sides but the operator are in.
+// comparators is the RBAC group of all sides except the operator.
 const comparators = "comparators"
 
-// comparator is a side of the command comparator.
+// comparator runs one side (limit, update or extract) as a process of the comparator command.
 type comparator struct {
 	env          *harness.Environment
 	binary, side string
@@ -65,7 +65,7 @@ func (c *comparator) pids() []int {
 	return []int{c.process.Pid()}
 }
 
-// tell implements program. Controllers watch instead.
+// notify implements program. Only the limit side needs notifications, because the controllers have watches.
 func (c *comparator) tell(written limit.Written) error {
 	if c.side != Limit {
 		return nil
@@ -73,7 +73,7 @@ func (c *comparator) tell(written limit.Written) error {
 	return json.NewEncoder(c.input).Encode(written)
 }
 
-// buildComparator builds the comparators as the operator is built, and returns their path.
+// buildComparator builds the comparator command with the operator's release flags, and returns its path.
 func buildComparator(ctx context.Context) (string, error) {
 	binary, err := filepath.Abs(filepath.Join("bin", "test", "comparator"))
 	if err != nil {
@@ -87,8 +87,8 @@ func buildComparator(ctx context.Context) (string, error) {
 	return binary, nil
 }
 
-// authorize gives the comparators their rights by a role, as the operator has its own: the group of administrators, which
-// may do everything without any, would cost the API server less.
+// authorize grants the comparators their permissions through a role binding, like the operator's. Membership in
+// system:masters would skip RBAC, and so cost the API server less.
 func authorize(ctx context.Context, env *harness.Environment) error {
 	binding := &rbacv1.ClusterRoleBinding{
 		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},

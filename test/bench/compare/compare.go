@@ -1,5 +1,5 @@
-// Package compare measures the operator beside programs that make the same of an Application in other ways: one after the
-// other, again and again, on one API server. Times depend on the machine; their ratios do so much less.
+// Package compare measures the operator and other implementations of the same controller, called sides. They run one after
+// the other, for several rounds, on one API server. Absolute times depend on the machine much more than their ratios do.
 package compare
 
 import (
@@ -12,32 +12,32 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// Options say what to measure.
+// Options configures a comparison.
 type Options struct {
-	// Sizes and Foreign are numbers of Applications and of foreign objects. Each of the one is measured with each of the other.
+	// Sizes lists numbers of Applications, and Foreign numbers of unrelated objects. Every combination is measured.
 	Sizes, Foreign []int
 	// Full measures on the full control plane, where Deployments roll out.
 	Full bool
-	// Rounds is how often each side has its turn.
+	// Rounds is the number of times that each side is measured.
 	Rounds int
-	// Sides are the programs to measure, of Sides().
+	// Sides lists the programs to measure, as a subset of the function Sides' result.
 	Sides []string
-	// Baseline is the binary of another build of the operator, which is measured beside Sides. Empty: there is none.
+	// Baseline, if not empty, is the binary of another operator build to measure in addition to Sides.
 	Baseline string
-	// Operators are numbers of operators that share the Applications. If there are any, they are measured instead of Sides.
+	// Operators lists numbers of operators to shard the Applications across. If set, these are measured instead of Sides.
 	Operators []int
 	// OperatorEnv is added to the operator's environment, OperatorFlags to its flags.
 	OperatorEnv, OperatorFlags []string
-	// Profiles is a folder for CPU profiles of the operator, one for each phase. Empty: none are taken.
+	// Profiles, if not empty, is a folder that receives one CPU profile of the operator per phase.
 	Profiles string
 }
 
-// auditPolicy records who asked for what, but no bodies: writing these down would cost the API server a good part of its time.
+// auditPolicy logs only request metadata, because logging bodies would take a significant part of the API server's time.
 //
 //go:embed audit-policy.yaml
 var auditPolicy string
 
-// Run measures all sides and returns their figures, also those before an error.
+// Run measures all sides and returns their figures. After an error, it returns the figures measured so far.
 func Run(ctx context.Context, o Options) (all []Figures, err error) {
 	if err := (profiles{o.Profiles}).prepare(); err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func Run(ctx context.Context, o Options) (all []Figures, err error) {
 func playRounds(ctx context.Context, env *harness.Environment, sides []program, setting Setting, rounds int) (all []Figures, err error) {
 	for round := range rounds {
 		for i := range sides {
-			// Each round begins with another side, lest one always finds the younger API server.
+			// Rotate the order in each round, so that no side always gets the freshest API server.
 			t := &turn{program: sides[(round+i)%len(sides)], env: env, Setting: setting, round: round + 1}
 			figures, err := t.take(ctx)
 			all = append(all, figures...)
@@ -109,7 +109,7 @@ func newSides(ctx context.Context, env *harness.Environment, o Options) (sides [
 		case name == Operator:
 			sides = append(sides, &operator{env: env, flags: o.OperatorFlags, profiles: profiles{o.Profiles}})
 		case name == Limit && o.Full:
-			// It reads nothing, so it could not report how the Deployments roll out.
+			// The limit side reads no objects, so it cannot report the progress of rollouts.
 		default:
 			sides = append(sides, &comparator{env: env, binary: binary, side: name})
 		}

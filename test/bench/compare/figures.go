@@ -7,27 +7,28 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Figures are what one side needed for one phase.
+// Figures holds the measurements of one side in one phase of one round.
 type Figures struct {
 	Setting
 
 	Side  string `json:"side"`
 	Phase string `json:"phase"`
 	Round int    `json:"round"`
-	// Concerned is how many Applications the phase was about.
+	// Concerned is the number of Applications that the phase affected.
 	Concerned int `json:"concerned"`
-	// Requests by verb and resource, without watches, lists and leases.
+	// Requests counts the side's requests by verb and resource, excluding watches, lists and Leases.
 	Requests map[string]int `json:"requests"`
-	// Wall is the time from the first write of a user to the last one of the side or, where there is none, to its rest.
+	// Wall is the time from the first user write to the side's last write. In a phase without such writes, it is the time
+	// until the side became idle.
 	Wall time.Duration `json:"wallNanoseconds"`
-	// Own and Server are the processor times of the side and of kube-apiserver.
+	// Own and Server are the CPU times of the side and of kube-apiserver.
 	Own    time.Duration `json:"ownNanoseconds"`
 	Server time.Duration `json:"serverNanoseconds"`
-	// P50 and P99 are the times from the write of an Application to that of its Deployment.
+	// P50 and P99 are percentiles of the delay between the write of an Application and the write of its Deployment.
 	P50 time.Duration `json:"p50Nanoseconds,omitempty"`
 	P99 time.Duration `json:"p99Nanoseconds,omitempty"`
-	// Peak and Settled are the resident memory of the process (of several, the largest), in bytes: the most since it started, and at
-	// the end.
+	// Peak and Settled are the resident memory in bytes: the maximum since the process started, and the value at the end
+	// of the phase. For several processes, they are the largest values.
 	Peak    int64 `json:"peakBytes"`
 	Settled int64 `json:"settledBytes"`
 }
@@ -72,8 +73,8 @@ func (t *turn) figures(p phase, mark cluster.Mark, before, after sample) (Figure
 	return f, nil
 }
 
-// requests selects the side's requests, but for those that each controller sends: watches, lists, leases and what it asks for to
-// learn about the API server and its rights.
+// requests selects the side's requests, except those that every controller sends: watches, lists, Leases, discovery and
+// permission checks.
 func (t *turn) requests() []cluster.Filter {
 	return []cluster.Filter{
 		cluster.ByUser(t.user()),
@@ -83,7 +84,7 @@ func (t *turn) requests() []cluster.Filter {
 	}
 }
 
-// addTimes reads from the audit log how long the side took.
+// addTimes sets Wall, P50 and P99 from the audit events of the users and of the side.
 func (f *Figures) addTimes(users, requests cluster.Events) {
 	first := users[0].RequestReceivedTimestamp.Time
 	for _, e := range users {
@@ -101,8 +102,8 @@ func (f *Figures) addTimes(users, requests cluster.Events) {
 	}
 }
 
-// Delays returns how long it took from each write of an Application by a user to the next one of its Deployment, sorted. It leaves
-// out those that none followed.
+// Delays returns the sorted delays from each user write of an Application to the next successful write of its Deployment.
+// It omits user writes that no Deployment write followed.
 func Delays(users, requests cluster.Events) (took []time.Duration) {
 	written := map[string]cluster.Events{}
 	for _, e := range users {

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// TestDelays: an edit has arrived with the first successful write of its Deployment that began after it.
+// Only a Deployment write that began after the edit counts.
 func TestDelaysEndAtTheNextSuccessfulDeploymentWrite(t *testing.T) {
 	request := func(resource, name string, code int32, from, to int) cluster.Event {
 		at := func(second int) metav1.MicroTime { return metav1.NewMicroTime(time.Unix(int64(second), 0)) }

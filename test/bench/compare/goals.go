@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// goal is a bound on a figure of the operator: on the figure itself or, if beside is set, on its ratio to another side's.
+// goal is an upper limit on one of the operator's figures or, if relativeTo names a side, on its ratio to that side's figure.
 type goal struct {
 	phase, what string
 	value       func(f *Figures) float64
@@ -33,7 +33,7 @@ var goals = []goal{
 	{"contested", "requests per Application", requests, "", 0},
 }
 
-// fullGoals are those on the full control plane.
+// fullGoals replaces goals on the full control plane.
 var fullGoals = []goal{
 	{"burst", "requests per Application", requests, "", 5},
 	{"edit", "requests per Application", requests, "", 4},
@@ -53,7 +53,7 @@ func wall(f *Figures) float64   { return f.Wall.Seconds() }
 func peak(f *Figures) float64   { return mebibytes(f.Peak) }
 func p50(f *Figures) float64    { return milliseconds(f.P50) }
 
-// perApplication returns milliseconds.
+// perApplication returns d in milliseconds per affected Application.
 func perApplication(f *Figures, d time.Duration) float64 {
 	return milliseconds(d) / float64(f.Concerned)
 }
@@ -89,7 +89,7 @@ func writeGoals(to io.Writer, setting Setting, all []Figures) error {
 	return table.Flush()
 }
 
-// values returns the figure of each round.
+// values returns the goal's figure or ratio for each round.
 func (g *goal) values(all []Figures) (values []float64) {
 	for i := range all {
 		f := &all[i]

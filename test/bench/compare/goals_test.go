@@ -7,7 +7,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestValues: a ratio is one of figures of the same round and phase.
 func TestGoalRatiosUseTheSameRoundAndPhase(t *testing.T) {
 	figure := func(side, phase string, round int, own time.Duration) Figures {
 		return Figures{Side: side, Phase: phase, Round: round, Concerned: 10, Own: own}

@@ -21,15 +21,15 @@ import (
 	"mycompany.io/application-operator/test/bench/workload"
 )
 
-// writers is how many requests users send at a time.
+// writers is the number of concurrent requests that the simulated users send.
 const writers = 8
 
-// user is the field manager of those who write Applications.
+// user is the field manager under which the benchmark writes Applications.
 const user = "user"
 
 func nameOf(i int) string { return fmt.Sprintf("web-%d", i) }
 
-// each does something with each Application, by its number.
+// each calls do concurrently for the index of each Application.
 func (t *turn) each(ctx context.Context, do func(ctx context.Context, i int) error) error {
 	doing, ctx := errgroup.WithContext(ctx)
 	doing.SetLimit(writers)
@@ -44,7 +44,7 @@ func (t *turn) writeAll(ctx context.Context, image string) error {
 	return t.each(ctx, func(ctx context.Context, i int) error { return t.write(ctx, i, image) })
 }
 
-// write applies an Application with an image. Its label says which of the side's processes is to have it.
+// write applies an Application with an image. The shard label assigns it to one of the side's processes.
 func (t *turn) write(ctx context.Context, i int, image string) error {
 	spec, err := yaml.YAMLToJSON([]byte(workload.OrdinaryWith(image)))
 	if err != nil {
@@ -60,7 +60,7 @@ func (t *turn) write(ctx context.Context, i int, image string) error {
 	return t.tell(limit.Written{ObjectMeta: written.ObjectMeta, Image: image})
 }
 
-// patchChildren lets another field manager change the children of all Applications by a merge patch.
+// patchChildren sends a merge patch for the children of all Applications, as another field manager.
 func (t *turn) patchChildren(ctx context.Context, content string, kinds ...schema.GroupVersionKind) error {
 	return t.each(ctx, func(ctx context.Context, i int) error {
 		for _, kind := range kinds {
@@ -72,7 +72,7 @@ func (t *turn) patchChildren(ctx context.Context, content string, kinds ...schem
 	})
 }
 
-// patch sends a patch, and has only metadata returned: the API server and this process share the processors with the side.
+// patch sends a patch and requests only metadata in the response, to save CPU time, which is shared with the measured side.
 func (t *turn) patch(ctx context.Context, kind schema.GroupVersionKind, name string, patch client.Patch, manager string) (*metav1.PartialObjectMetadata, error) {
 	object := &metav1.PartialObjectMetadata{}
 	object.SetGroupVersionKind(kind)
@@ -114,7 +114,7 @@ func (t *turn) missing(ctx context.Context, image string) (int, error) {
 	return missing + t.Applications - len(apps.Items), nil
 }
 
-// clear deletes everything, at once for each kind, and waits until the last pod is gone.
+// clear deletes all Applications and children with one request per kind, and waits until the last pod is gone.
 func (t *turn) clear(ctx context.Context) error {
 	for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}, &corev1.Service{}} {
 		if err := t.env.Client.DeleteAllOf(ctx, object, client.InNamespace(t.namespace)); err != nil {

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// patience is how long a side may take for a phase.
+// phaseTimeout is the maximum time that a side may take for one phase.
 const patience = 30 * time.Minute
 
-// measure lets a phase happen and returns its figures.
+// measure runs a phase and returns its figures.
 func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -42,14 +42,14 @@ func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
 	return t.figures(p, mark, before, after)
 }
 
-// done waits until a phase has had its effect, and returns what was used until then.
+// waitForPhase waits until the side has completed a phase, and returns the CPU usage at that point.
 func (t *turn) done(ctx context.Context, p phase) (sample, error) {
 	for {
 		after, err := t.rest(ctx)
 		if err != nil || p.image == "" {
 			return after, err
 		}
-		// A side may also rest between two tries, or while Deployments roll out.
+		// A side can also be idle between two retries or during a rollout, so check the objects too.
 		missing, err := t.missing(ctx, p.image)
 		if err != nil || missing == 0 {
 			return after, err

@@ -7,7 +7,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// operator is the real binary, under the rights that it has in production.
+// operator is the side that runs the real operator binary, with its production permissions.
 type operator struct {
 	env      *harness.Environment
 	flags    []string
@@ -35,7 +35,7 @@ func (o *operator) profile(ctx context.Context, name string) error {
 	return o.profiles.keep(ctx, o.env.OperatorPid(), name)
 }
 
-// baseline is another build of the operator, such as the last release, under this checkout's CRD and roles.
+// baseline is the side that runs another operator build, such as the last release, with this checkout's CRD and roles.
 type baseline struct {
 	operator
 

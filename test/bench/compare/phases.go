@@ -11,27 +11,27 @@ import (
 	"mycompany.io/application-operator/test/bench/workload"
 )
 
-// phase is something that happens to Applications.
+// phase is one measured step of the benchmark, such as creating or editing all Applications.
 type phase struct {
 	name string
-	// prepare comes first and is not measured, if not nil.
+	// prepare, if not nil, runs before the measurement starts.
 	prepare func(t *turn) error
 	act     func(ctx context.Context, t *turn) error
-	// image is what all Deployments run in the end, if that is known.
+	// image, if not empty, is the image that all Deployments must have at the end of the phase.
 	image string
-	// written: users write Applications, so that a side has to write, too. In the other phases the limit has no part.
+	// written is set if the phase writes Applications, so that each side must write too. The limit side skips other phases.
 	written bool
-	// most is how many Applications it is about at the most, 0 for all.
+	// maxAffected is the maximum number of Applications that the phase affects, or 0 for all.
 	most int
-	// full: it is also measured on the full control plane, and with several operators.
+	// full is set if the phase also runs on the full control plane and with sharded operators.
 	full bool
 }
 
 const (
 	edited = "registry.example/web:2"
-	// steady is how long nothing happens.
+	// steady is the duration of a phase without changes.
 	steady = 2 * time.Second
-	// singles is how many edits come one by one, and singleEvery how often.
+	// singles is the number of edits in the phase "single", and singleEvery is the interval between them.
 	singles     = 20
 	singleEvery = 100 * time.Millisecond
 )
@@ -41,7 +41,7 @@ var (
 	serviceKind    = corev1.SchemeGroupVersion.WithKind("Service")
 )
 
-// phases follow each other.
+// phases run in this order, and each starts from the state that the previous one left.
 var phases = []phase{
 	{name: "burst", written: true, full: true, image: workload.Image, act: func(ctx context.Context, t *turn) error {
 		return t.writeAll(ctx, workload.Image)
@@ -63,7 +63,7 @@ var phases = []phase{
 
 func nothing(ctx context.Context, _ *turn) error { return pause(ctx, steady) }
 
-// writeSome edits Applications one by one, each while nothing else happens.
+// writeSome edits Applications one at a time, with a pause between edits so that they do not overlap.
 func writeSome(ctx context.Context, t *turn) error {
 	for i := range min(singles, t.Applications) {
 		if err := t.write(ctx, i, fmt.Sprintf("registry.example/web:single-%d", i)); err != nil {

@@ -12,7 +12,7 @@ import (
 	"text/template"
 )
 
-// Plot draws what the sides compute for each phase, and how much memory they need. Without a folder, it does nothing.
+// Plot writes SVG charts of each side's CPU time per phase and peak memory. It does nothing if folder is empty.
 func Plot(folder string, all []Figures) error {
 	var computing, created [][]Figures
 	for _, figures := range bySetting(all) {
@@ -21,7 +21,7 @@ func Plot(folder string, all []Figures) error {
 			if phase == "edit" {
 				created = append(created, group)
 			}
-			if phase != "steady" && phase != "contested" { // in which nothing happens
+			if phase != "steady" && phase != "contested" { // these phases make no changes
 				computing = append(computing, group)
 			}
 		}
@@ -35,7 +35,7 @@ func Plot(folder string, all []Figures) error {
 
 func phaseAndSetting(f *Figures) string { return f.Phase + ", " + f.Setting.String() }
 
-// PlotShards draws how many Applications a second some operators get done together. Without a folder, it does nothing.
+// PlotShards writes an SVG chart of the combined throughput of sharded operators. It does nothing if folder is empty.
 func PlotShards(folder string, all []Figures) error {
 	var groups [][]Figures
 	for _, figures := range bySetting(all) {
@@ -57,13 +57,13 @@ type tick struct {
 	Value float64
 }
 
-// bar shows the median of all rounds, with a line from the least to the most.
+// bar shows the median of all rounds, with an error bar from the minimum to the maximum.
 type bar struct {
-	Heading, Side, Text, Colour string // the heading is empty below the first of several bars
+	Heading, Side, Text, Colour string // only the first bar of a group has a heading
 	Y, Least, Middle, Most      int
 }
 
-// The template has barsFrom as a number.
+// The layout of a chart, in pixels. plot.svg.tmpl hard-codes the value of barsFrom.
 const (
 	plotTop, lineHeight = 60, 18
 	barsFrom, barsWidth = 110, 430

@@ -11,7 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestPlot: each side has a bar in each phase, and its colour in all of them.
+// A side also keeps its colour across phases.
 func TestPlotHasABarPerSideAndPhase(t *testing.T) {
 	figure := func(side, phase string, own int) Figures {
 		return Figures{Side: side, Phase: phase, Concerned: 1, Own: time.Duration(own) * time.Millisecond}

@@ -13,11 +13,11 @@ import (
 	"time"
 )
 
-// profiles are the CPU profiles of the operator, one for each phase. The operator as it is shipped cannot write any, so a file is
-// laid over its sources when it is built.
+// profiles collects one CPU profile of the operator per phase. The shipped operator does not write profile files, so a
+// build overlay adds testdata/profile.go to its sources.
 type profiles struct{ folder string }
 
-// prepare makes Go build the operator with that file.
+// prepare sets GOFLAGS so that the operator is built with the overlay.
 func (p profiles) prepare() error {
 	if p.folder == "" {
 		return nil
@@ -47,10 +47,10 @@ func (p profiles) prepare() error {
 	return os.Setenv("GOFLAGS", strings.TrimSpace(os.Getenv("GOFLAGS")+" -overlay="+file))
 }
 
-// env tells the operator where to write.
+// env returns the environment variable that passes the profile folder to the operator.
 func (p profiles) env() []string { return []string{"PROFILES=" + p.folder} }
 
-// keep ends the running profile of a process, and keeps it under a name unless that is empty.
+// keep ends the process's current profile, and saves it under name. If name is empty, it discards the profile.
 func (p profiles) keep(ctx context.Context, pid int, name string) error {
 	if p.folder == "" || pid == 0 {
 		return nil

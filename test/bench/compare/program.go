@@ -6,15 +6,15 @@ import (
 	"mycompany.io/application-operator/test/bench/comparator/limit"
 )
 
-// The sides.
+// The names of the sides, which are the programs that the benchmark compares.
 const (
-	// Limit sends exactly the writes that are needed.
+	// Limit is the lower bound: it sends only the necessary writes.
 	Limit = "limit"
 	// Update is a controller that gets, creates and updates.
 	Update = "update"
-	// Extract is a controller that applies what differs from what it owns already.
+	// Extract is a controller that applies an object only if its owned fields differ from the desired ones.
 	Extract = "extract"
-	// Operator is this project's.
+	// Operator is this project's operator.
 	Operator = "operator"
 	// Baseline is another build of the operator.
 	Baseline = "baseline"
@@ -23,17 +23,17 @@ const (
 // Sides returns the sides that are built from this checkout.
 func Sides() []string { return []string{Limit, Update, Extract, Operator} }
 
-// program is a side that can be run.
+// program starts and stops the processes of one side.
 type program interface {
 	name() string
-	// user is the identity of its requests.
+	// user returns the user name under which the side sends requests.
 	user() string
 	start(ctx context.Context) error
 	stop() error
-	// pids are those of its processes, none while it does not run.
+	// pids returns the IDs of the side's running processes.
 	pids() []int
-	// tell is called with each Application that a user has written.
+	// notify is called for each Application that the benchmark has written.
 	tell(written limit.Written) error
-	// profile keeps the CPU profile since the last call under a name, or drops it if that is empty.
+	// profile saves the CPU profile since the last call under name, or discards it if name is empty.
 	profile(ctx context.Context, name string) error
 }

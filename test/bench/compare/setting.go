@@ -13,13 +13,13 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// Setting is what there is.
+// Setting describes the size and kind of the cluster for one measurement.
 type Setting struct {
-	// Applications is how many there are of them.
+	// Applications is the number of Applications.
 	Applications int `json:"applications"`
-	// Foreign is how many Deployments and Services there are that no side has to do with.
+	// Foreign is the number of Deployments and Services that belong to no Application.
 	Foreign int `json:"foreign"`
-	// Full: Deployments roll out.
+	// Full is set on the full control plane, where Deployments roll out.
 	Full bool `json:"full"`
 }
 
@@ -35,7 +35,7 @@ func (s Setting) String() string {
 	return text
 }
 
-// addForeign creates the foreign objects from one number up to another: as many Deployments as Services.
+// addForeign creates the unrelated objects with the indexes from..to-1, alternating between Deployments and Services.
 func addForeign(ctx context.Context, env *harness.Environment, namespace string, from, to int) error {
 	creating, ctx := errgroup.WithContext(ctx)
 	creating.SetLimit(writers)

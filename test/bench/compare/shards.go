@@ -16,10 +16,11 @@ import (
 
 const shardLabel = "application.mycompany.io/shard"
 
-// shardOf returns the namespace of an operator, which is also the value of the label.
+// shardOf returns the namespace of the i-th sharded operator, which is also its value of shardLabel.
 func shardOf(i int) string { return fmt.Sprintf("application-operator-%d", i) }
 
-// shards are operators that share the Applications by a label, as with deploy/components/shard. All act as the same user.
+// shards is a side of several operators that divide the Applications by a label, as with deploy/components/shard. All run
+// as the same user.
 type shards struct {
 	operator
 
@@ -64,7 +65,7 @@ func (s *shards) pids() (pids []int) {
 	return pids
 }
 
-// authorizeShard makes the namespace of an operator, in which it may have its Lease.
+// authorizeShard creates the namespace for a sharded operator's Lease, and grants the operator access to it.
 func authorizeShard(ctx context.Context, admin client.Client, name string) error {
 	namespace, binding := &corev1.Namespace{}, &rbacv1.RoleBinding{
 		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},

@@ -23,7 +23,7 @@ func Write(to io.Writer, all []Figures) error {
 	return nil
 }
 
-// WriteShards writes a table of each setting: what operators that share the Applications get done, and what that costs.
+// WriteShards writes a table for each setting, with the throughput and resource usage of sharded operators.
 func WriteShards(to io.Writer, all []Figures) error {
 	for _, figures := range bySetting(all) {
 		fmt.Fprintf(to, "\n%s\n\n", figures[0].Setting)
@@ -44,7 +44,7 @@ func bySetting(all []Figures) (parts [][]Figures) {
 	return parts
 }
 
-// column is a figure of all sides.
+// column defines a table column that shows one figure for each side.
 type column struct {
 	name   string
 	format string
@@ -74,7 +74,7 @@ var shardColumns = []column{
 
 var throughput = column{"Applications per second", "%.0f", func(f *Figures) float64 { return float64(f.Concerned) / f.Wall.Seconds() }}
 
-// writeFigures writes a table of all sides' figures: the median and, if there were several rounds, the least and the most.
+// writeFigures writes a table of all sides' figures. Each cell has the median and, if the rounds differ, their range.
 func writeFigures(to io.Writer, columns []column, all []Figures) error {
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
 	fmt.Fprint(table, "| phase\t| side\t|")
@@ -110,7 +110,7 @@ func (c *column) cell(group []Figures) string {
 	return fmt.Sprintf("%s (%s–%s)", middle, least, most)
 }
 
-// writeRequests writes a table of what each side asked for, per Application.
+// writeRequests writes a table of each side's requests per Application, by verb and resource.
 func writeRequests(to io.Writer, all []Figures) error {
 	table := tabwriter.NewWriter(to, 0, 0, 1, ' ', 0)
 	fmt.Fprintln(table, "| phase\t| side\t| requests per Application\t|\n| ---\t| ---\t| ---\t|")

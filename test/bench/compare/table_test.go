@@ -6,7 +6,6 @@ import (
 	"time"
 )
 
-// TestWriteShards: there is a table for each setting, in which the rounds of a side are one row.
 func TestWriteShardsPrintsATablePerSettingAndARowPerSide(t *testing.T) {
 	figure := func(applications int, side string, round int, wall time.Duration) Figures {
 		return Figures{

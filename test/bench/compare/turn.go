@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// turn is the time in which one side alone runs, with a namespace of its own.
+// turn is one side's run through all phases of a round. No other side runs meanwhile, and each turn has its own namespace.
 type turn struct {
 	program
 	Setting
@@ -19,7 +19,7 @@ type turn struct {
 	namespace string
 }
 
-// take runs all phases, and leaves no object behind that the next side would have to look at.
+// take runs all phases, and then deletes its objects so that they do not affect the next side.
 func (t *turn) take(ctx context.Context) (all []Figures, err error) {
 	if t.namespace, err = t.env.CreateNamespace(ctx); err != nil {
 		return nil, err
@@ -44,22 +44,22 @@ func (t *turn) take(ctx context.Context) (all []Figures, err error) {
 	return all, nil
 }
 
-// shared: several operators have the Applications.
+// sharded reports whether the side consists of sharded operators.
 func (t *turn) shared() bool {
 	_, shared := t.program.(*shards)
 	return shared
 }
 
 const (
-	// silence is how long a side must neither compute nor ask before it counts as being at rest.
+	// idlePeriod is how long a side must use no CPU and send no requests to count as idle.
 	silence = 1500 * time.Millisecond
 	glance  = 100 * time.Millisecond
-	// idle is the share of a processor that a program at rest may use, for its own housekeeping.
+	// idleCPU is the fraction of a core that an idle program may use for background work.
 	idle = 0.02
 )
 
-// rest waits until the side is at rest, and returns what was used until it came to rest. It asks neither the side nor the API
-// server, which would cost them something.
+// waitUntilIdle waits until the side is idle, and returns the sample from when it was last busy. It sends no requests to
+// the side or the API server, because that would add to their CPU time.
 func (t *turn) rest(ctx context.Context) (sample, error) {
 	busy, err := t.sample()
 	if err != nil {
@@ -81,10 +81,10 @@ func (t *turn) rest(ctx context.Context) (sample, error) {
 		if err != nil {
 			return busy, err
 		}
-		// Operators that renew a Lease each are never without something to compute.
+		// Ignore the CPU time of sharded operators, because renewing their Leases keeps them above the threshold.
 		working := !t.shared() && float64(now.own-last.own) > idle*float64(now.at.Sub(last.at))
 		if !working {
-			// One that holds back its own requests computes little.
+			// A side that rate-limits its requests uses little CPU, so check the audit log too.
 			requests, err := t.env.Audit().Since(mark, t.requests()...)
 			if err != nil {
 				return busy, err

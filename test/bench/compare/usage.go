@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ProcessorTime returns how long a process has been computing so far, by the kernel's account of all its threads, to the
-// nanosecond: /proc/PID/stat counts in hundredths of a second.
+// ProcessorTime returns the CPU time of all threads of a process, in nanosecond resolution. /proc/PID/stat would only
+// give hundredths of a second.
 func ProcessorTime(pid int) (time.Duration, error) {
 	const allThreads = 2 // the kernel's CPUCLOCK_SCHED
 	var used unix.Timespec
@@ -21,7 +21,7 @@ func ProcessorTime(pid int) (time.Duration, error) {
 	return time.Duration(used.Nano()), nil
 }
 
-// Resident returns what a process has of the memory now, and at most had, in bytes.
+// Resident returns the current and the peak resident memory of a process, in bytes.
 func Resident(pid int) (now, peak int64, err error) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if err != nil {
@@ -43,10 +43,10 @@ func Resident(pid int) (now, peak int64, err error) {
 	return now, peak, nil
 }
 
-// sample is what a side and the API server have used until a moment.
+// sample holds the cumulative CPU times of a side and of the API server at one point in time.
 type sample struct {
 	at          time.Time
-	pids        []int // of the side, none while it does not run
+	pids        []int // the side's running processes
 	own, server time.Duration
 }
 

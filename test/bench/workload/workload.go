@@ -1,4 +1,4 @@
-// Package workload holds the Application that is measured.
+// Package workload defines the Application that the benchmarks create.
 package workload
 
 import (
@@ -9,15 +9,15 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Ordinary is the spec of an Application as most are, in YAML's flow style.
+// Ordinary is the spec of a typical Application, in YAML flow style.
 const Ordinary = `{image: '` + Image + `', replicas: 2, port: 8080, expose: ClusterIP,
 	env: [{name: LOG_LEVEL, value: info}, {name: REGION, value: north}, {name: CACHE, value: 'redis.shop.svc:6379'}],
 	resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 256Mi}}}`
 
 const (
-	// Image is that of Ordinary.
+	// Image is the image in Ordinary.
 	Image = "registry.example/web:1"
-	// Replicas are those of Ordinary.
+	// Replicas is the replica count in Ordinary.
 	Replicas = 2
 )
 
@@ -26,7 +26,7 @@ func OrdinaryWith(image string) string {
 	return strings.Replace(Ordinary, Image, image, 1)
 }
 
-// Spec returns Ordinary, read.
+// Spec returns Ordinary as a typed spec.
 func Spec() (v1alpha1.ApplicationSpec, error) {
 	var spec v1alpha1.ApplicationSpec
 	err := yaml.UnmarshalStrict([]byte(Ordinary), &spec)

@@ -1,4 +1,4 @@
-// Package desired says what the comparators make of an Application.
+// Package desired builds the children and the status that the comparators write for an Application.
 package desired
 
 import (
@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Labels are those of all children and of the pods.
+// Labels returns the labels of an Application's children and pods.
 func Labels(name string) map[string]string {
 	labels := v1alpha1.SelectorLabels(name)
 	labels[v1alpha1.LabelName] = name
@@ -22,7 +22,7 @@ func Labels(name string) map[string]string {
 
 // Deployment returns the Deployment to apply.
 func Deployment(app *v1alpha1.Application) *appsv1ac.DeploymentApplyConfiguration {
-	// Copies, since an apply writes the API server's answer into its configuration.
+	// Copy the resources, because an apply decodes the response into its apply configuration.
 	resources := app.Spec.Resources.DeepCopy()
 	container := corev1ac.Container().
 		WithName(v1alpha1.DefaultContainerName).

@@ -13,8 +13,8 @@ import (
 	applicationv1alpha1ac "mycompany.io/application-operator/applyconfigs/application/v1alpha1"
 )
 
-// Status returns the status of an Application whose children were written, but for the conflict, if any, that kept one of
-// them from it. The operator's status says the same.
+// Status returns an Application's status, equivalent to the operator's. conflict is the message of a conflict that blocked
+// the write of a child, or empty.
 func Status(app *v1alpha1.Application, deployment *appsv1.Deployment, conflict string) v1alpha1.ApplicationStatus {
 	status := v1alpha1.ApplicationStatus{
 		ObservedGeneration: app.Generation,

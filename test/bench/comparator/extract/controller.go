@@ -1,5 +1,5 @@
-// Package extract is a controller that applies. By the Extract functions of client-go it compares what it owns already with
-// what it would apply.
+// Package extract is a controller that uses Server-Side Apply. It skips no-op applies by comparing the desired fields with
+// the owned fields that client-go's Extract functions return.
 package extract
 
 import (
@@ -49,7 +49,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	}
 	conflict := ""
 	if apierrors.IsConflict(err) {
-		// Another manager owns a field. Its release is an event, so there is nothing to retry.
+		// Another manager owns a field. Releasing it triggers an event, so no retry is needed.
 		conflict = err.Error()
 	} else if err != nil {
 		return ctrl.Result{}, err
@@ -57,8 +57,10 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	return ctrl.Result{}, r.report(ctx, app, desired.Status(app, deployment, conflict))
 }
 
-// sync reads a child and applies it unless this manager owns just what is desired.
-func sync[Object client.Object, Config runtime.ApplyConfiguration](ctx context.Context, r *reconciler, request ctrl.Request, live Object, extract func(Object, string) (Config, error), wanted Config) error {
+// sync reads a child, and applies it unless the fields that this manager owns already equal the desired ones.
+func sync[Object client.Object, Config runtime.ApplyConfiguration](
+	ctx context.Context, r *reconciler, request ctrl.Request, live Object, extract func(Object, string) (Config, error), wanted Config,
+) error {
 	err := r.Get(ctx, request.NamespacedName, live)
 	switch {
 	case apierrors.IsNotFound(err):
@@ -79,7 +81,7 @@ func sync[Object client.Object, Config runtime.ApplyConfiguration](ctx context.C
 	return nil
 }
 
-// report applies the status unless this manager owns just that.
+// report applies the status unless the status fields that this manager owns already equal it.
 func (r *reconciler) report(ctx context.Context, app *v1alpha1.Application, status v1alpha1.ApplicationStatus) error {
 	wanted, err := desired.StatusConfiguration(app, status)
 	if err != nil {

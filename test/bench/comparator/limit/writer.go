@@ -1,5 +1,5 @@
-// Package limit is no controller: it sends exactly the applies that are needed, by the client that the controllers use as
-// well, and neither watches nor reads.
+// Package limit measures the lower bound for a controller's cost. It sends only the necessary applies, with the same client
+// as the controllers, and neither watches nor reads.
 package limit
 
 import (
@@ -21,14 +21,14 @@ import (
 
 const manager = client.FieldOwner("limit")
 
-// Written tells of an Application that a user has written.
+// Written notifies the limit comparator of an Application that the benchmark has created or edited.
 type Written struct {
 	metav1.ObjectMeta
 
 	Image string
 }
 
-// Run writes the children and the status of each Application that the input tells of: it is a sequence of Written in JSON.
+// Run reads a stream of Written values in JSON, and applies the children and the status of each Application.
 func Run(ctx context.Context, c client.Client, workers int, input io.Reader) error {
 	spec, err := workload.Spec()
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/bench/comparator/desired"
 )
 
-// changeDeployment sets what the Application speaks of, and leaves the rest, such as the API server's defaults.
+// changeDeployment sets the fields that the Application specifies, and keeps the others, such as server defaults.
 func changeDeployment(app *v1alpha1.Application, d *appsv1.Deployment) {
 	addLabels(&d.ObjectMeta, app.Name)
 	d.Spec.Replicas = app.Spec.Replicas

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/bench/workload"
 )
 
-// TestSameChildren: the comparison is fair only if all sides want the same.
+// The comparison is fair only if all sides write the same objects.
 func TestAllSidesBuildTheSameChildren(t *testing.T) {
 	spec, err := workload.Spec()
 	if err != nil {

@@ -45,7 +45,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 	} {
 		child.SetNamespace(app.Namespace)
 		child.SetName(app.Name)
-		// It compares by equality.Semantic, and updates only what differs.
+		// CreateOrUpdate compares with equality.Semantic, and sends an update only if the object changed.
 		if _, err := controllerutil.CreateOrUpdate(ctx, r.Client, child.Object, func() error {
 			child.change()
 			return controllerutil.SetControllerReference(app, child.Object, r.Scheme())

@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// From its start on, the process writes a CPU profile into the folder PROFILES. At each SIGUSR1 it ends it, names it
-// "ended", and begins another one.
+// The process continuously writes a CPU profile into the folder $PROFILES. On each SIGUSR1, it finishes the profile,
+// renames it to "ended", and starts a new one.
 func init() {
 	running, ended := filepath.Join(os.Getenv("PROFILES"), "running"), filepath.Join(os.Getenv("PROFILES"), "ended")
 	begin := func() *os.File {
