@@ -1,4 +1,4 @@
-// What somebody who sees little, or has a narrow screen, would stumble over. Returns a list of complaints.
+// Checks the page for low contrast, horizontal overflow and controls without an accessible name. Returns a list of problems.
 (() => {
   const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
   const parse = (colour) => {

@@ -2,7 +2,7 @@ package browser
 
 import (
 	"context"
-	_ "embed" // the audit
+	_ "embed" // for audit.js
 	"fmt"
 	"os"
 	"os/exec"
@@ -20,13 +20,13 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// browsers are the names under which systems have Chromium and its kin.
+// browsers lists the executable names of Chromium and Chrome.
 var browsers = []string{"chromium", "chromium-browser", "google-chrome", "google-chrome-stable"}
 
 //go:embed audit.js
 var audit string
 
-// screens are what the page is looked at on.
+// screens lists the viewport widths and colour schemes in which each page is tested.
 var screens = map[string]struct {
 	width  int64
 	scheme string
@@ -36,7 +36,7 @@ var screens = map[string]struct {
 	"phone": {width: 390, scheme: "light"},
 }
 
-// screenshots, if set, is the folder that gets a picture of what each screen shows first.
+// screenshots, if set, is the folder that receives a screenshot of each page on each screen.
 var screenshots = os.Getenv("SCREENSHOTS")
 
 func TestPages(t *testing.T) {
@@ -64,7 +64,7 @@ func TestPages(t *testing.T) {
 	t.Run("the search filters a list of 300 Applications", func(t *testing.T) { filters(t, w, newTab(t, browser), live) })
 }
 
-// filters finds Applications in a long list, whose colours follow the severity. The filter outlasts an update.
+// filters checks a long list of Applications: the colours follow the severity, and the search filter survives an update.
 func filters(t *testing.T, w *world, tab context.Context, address string) {
 	t.Helper()
 	apply := func(name, spec string) {
@@ -92,7 +92,7 @@ func filters(t *testing.T, w *world, tab context.Context, address string) {
 	}
 }
 
-// reachesAll goes through the page by the tabulator alone, and comes by everything that can be used.
+// reachesAll checks that pressing Tab focuses every interactive element of the page.
 func reachesAll(t *testing.T, tab context.Context, address string) {
 	t.Helper()
 	const usable = `[...document.querySelectorAll("a, button, summary, [tabindex], input:checked")].filter((e) => e.checkVisibility())`
@@ -106,11 +106,12 @@ func reachesAll(t *testing.T, tab context.Context, address string) {
 	}
 }
 
-// keepsUp chooses a filter and copies a command. A change then shows by itself, and the filter stays.
+// keepsUp selects a filter and copies a command. It then checks that a change in the cluster appears without a reload, and
+// that the filter stays selected.
 func keepsUp(t *testing.T, w *world, tab context.Context, address string) {
 	t.Helper()
 	do(t, tab, chromedp.Navigate(address), chromedp.WaitVisible(chromedp.CSS("main")), chromedp.Click(`//label[contains(., "in conflict")]`))
-	// The button says so for a moment only, in which this test may not be running.
+	// The button shows "Copied" so briefly that polling could miss it, so record it with an observer.
 	evaluate[bool](t, tab, `new MutationObserver((changes) => {
 		if (changes.some((c) => c.target.textContent === "Copied")) document.documentElement.dataset.copied = "";
 	}).observe(document.body, {childList: true, subtree: true}), true`)
@@ -133,7 +134,7 @@ func open(t *testing.T) context.Context {
 		if err != nil {
 			continue
 		}
-		// The sandbox needs rights that root and containers do not have; the pages are the test's own.
+		// Chromium's sandbox does not work as root or in containers. The test loads only its own pages.
 		browser, cancel := chromedp.NewContext(t.Context(), chromedp.WithAllocatorOptions(chromedp.ExecPath(path), chromedp.NoSandbox))
 		t.Cleanup(cancel)
 		do(t, browser)
@@ -143,7 +144,7 @@ func open(t *testing.T) context.Context {
 	return nil
 }
 
-// newTab opens a tab. Whatever its console says fails the test.
+// newTab opens a tab. Any console message fails the test.
 func newTab(t *testing.T, browser context.Context) context.Context {
 	t.Helper()
 	tab, cancel := chromedp.NewContext(browser)

@@ -1,3 +1,3 @@
-// Package browser uses the plugin's page in Chromium, as people do. It is a module of its own, so that a driver of browsers does not
-// weigh on the operator's.
+// Package browser tests the plugin's web page in Chromium. It is a separate module, to keep the browser driver out of the
+// operator's dependencies.
 package browser

@@ -13,7 +13,7 @@ import (
 
 const namespace = "shop"
 
-// world is a cluster in which two fields of the Application web are contested.
+// world is a cluster in which the Application "web" has two conflicting fields.
 type world struct {
 	*harness.Environment
 
@@ -64,7 +64,7 @@ func (w *world) kubectl(t *testing.T, args ...string) {
 	}
 }
 
-// command runs the plugin.
+// command returns an unstarted plugin command for the cluster.
 func (w *world) command(t *testing.T, args ...string) *exec.Cmd {
 	t.Helper()
 	command := exec.CommandContext(t.Context(), w.plugin, append(args, "--namespace="+namespace)...)
@@ -84,7 +84,7 @@ func (w *world) ui(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = command.Wait() }) // the test's end has killed it
+	t.Cleanup(func() { _ = command.Wait() }) // canceling the test's context has killed the process
 	address, err := bufio.NewReader(output).ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
@@ -92,7 +92,7 @@ func (w *world) ui(t *testing.T) string {
 	return strings.TrimSpace(address)
 }
 
-// file writes the page that is sent to others, and returns its address.
+// file writes the standalone HTML report of `owners`, and returns its file URL.
 func (w *world) file(t *testing.T) string {
 	t.Helper()
 	page, err := w.command(t, "owners", "web", "--output=html").Output()
