@@ -1,5 +1,5 @@
-// Package gitops proves that GitOps tools take an Application for what it is: Argo CD by the script that deploy/samples has for it,
-// and Flux by its own library. The Applications are those of a real control plane, in which the operator is at work.
+// Package gitops tests that GitOps tools assess Applications correctly: Argo CD with the health script in deploy/samples, and
+// Flux with its own library. The Applications run on a real control plane with the operator.
 package gitops
 
 import (
@@ -27,10 +27,10 @@ import (
 
 const healthScript = "resource.customizations.health.application.mycompany.io_Application"
 
-// states are how an Application can be, and what each tool makes of it.
+// states lists states of an Application, with the health that each tool must report.
 var states = []struct {
 	name, spec string
-	// synced is the reason of that condition, which tells that the state is reached.
+	// synced is the reason of the Synced condition once the Application is in this state.
 	synced string
 	argo   string
 	flux   status.Status
@@ -87,9 +87,9 @@ func TestGitOps(t *testing.T) {
 				g.Expect(waitFor(flux, manifests[s.name])).To(Succeed())
 			case status.FailedStatus:
 				g.Expect(waitFor(flux, manifests[s.name])).To(MatchError(ContainSubstring("Failed")))
-			default: // it would wait for ever
+			default: // Flux would wait until its timeout
 			}
-			// Status, finalizer and defaults are no difference: nothing has to be ignored.
+			// The status, the finalizer and defaults cause no diff, so users need no ignore rules.
 			entry, _, _, err := flux.Diff(ctx, manifests[s.name].DeepCopy(), ssa.DefaultDiffOptions())
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(entry.Action).To(Equal(ssa.UnchangedAction))
@@ -159,14 +159,14 @@ func TestGitOps(t *testing.T) {
 		definition.SetAPIVersion("apiextensions.k8s.io/v1")
 		definition.SetKind("CustomResourceDefinition")
 		definition.SetName("applications.application.mycompany.io")
-		// As the kustomize-controller does with what is no longer in Git.
+		// Delete the CRD as kustomize-controller prunes an object that was removed from Git.
 		entry, err := flux.Delete(ctx, definition, ssa.DeleteOptions{Exclusions: map[string]string{"kustomize.toolkit.fluxcd.io/prune": "disabled"}})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(entry.Action).To(Equal(ssa.SkippedAction), "deleting the CRD would delete all Applications")
 	})
 }
 
-// dryRunner asks the API server what an apply of Argo CD would lead to.
+// dryRunner performs the server-side dry run of Argo CD's diff.
 type dryRunner struct{ *harness.Environment }
 
 func (r dryRunner) Run(ctx context.Context, object *unstructured.Unstructured, manager string) (string, error) {
@@ -212,14 +212,14 @@ func waitFor(flux *ssa.ResourceManager, object *unstructured.Unstructured) error
 	return flux.Wait([]*unstructured.Unstructured{object}, options)
 }
 
-// fluxStatus returns what Flux sees each time that it looks while it waits.
+// fluxStatus returns the kstatus result that Flux computes on each poll.
 func fluxStatus(g Gomega, object *unstructured.Unstructured) status.Status {
 	result, err := status.Compute(object)
 	g.Expect(err).NotTo(HaveOccurred())
 	return result.Status
 }
 
-// health runs the script of the sample as Argo CD does: the object is the global obj, and what is returned has status and message.
+// health runs the sample's Lua script as Argo CD does, with the object in the global obj, and returns the result's status.
 func health(t *testing.T, object *unstructured.Unstructured) string {
 	t.Helper()
 	sample, err := os.ReadFile("../../../deploy/samples/gitops/argocd-cm.yaml")

@@ -1,4 +1,4 @@
-// A module of its own, so that the libraries of GitOps tools do not weigh on the operator's.
+// A separate module, to keep the libraries of GitOps tools out of the operator's dependencies.
 module mycompany.io/application-operator/test/suites/gitops
 
 go 1.26.0
