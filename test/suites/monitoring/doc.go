@@ -1,4 +1,3 @@
-// Package monitoring tests what Prometheus and Grafana are given: the alert rules with Prometheus' own rule unit tests, and
-// the queries of the dashboard with its parser. It is a module of its own, so that Prometheus does not weigh on the
-// operator's.
+// Package monitoring tests the alert rules with promtool, and the dashboard's queries with Prometheus' parser. It is a
+// separate module, to keep Prometheus out of the operator's dependencies.
 package monitoring

@@ -50,7 +50,7 @@ func TestRules(t *testing.T) {
 	promtool(t, "check", "rules", "--lint=all", "--lint-fatal", filepath.Join(folder, "rules.yaml"))
 	promtool(t, "test", "rules", filepath.Join(folder, "rules_test.yaml"))
 
-	// An alert without a test is one that may never fire.
+	// Every alert needs a test, because an untested alert may never fire.
 	for _, rule := range allRules(t) {
 		if !strings.Contains(string(tests), "alertname: "+rule.Alert+"\n") {
 			t.Errorf("no test of %s", rule.Alert)
@@ -58,8 +58,8 @@ func TestRules(t *testing.T) {
 	}
 }
 
-// TestU7: each alert has a severity, a summary that fits into the subject of a mail, a first command, and a
-// runbook that is there, at an address that the kustomization alone knows.
+// The summary must fit into an email subject, and the runbook section must exist. Only the kustomization may contain the
+// runbook's base URL.
 func TestEachAlertHasASeveritySummaryCommandAndRunbook(t *testing.T) {
 	headings := map[string]bool{}
 	for line := range strings.Lines(string(read(t, readme))) {
@@ -87,9 +87,8 @@ func TestEachAlertHasASeveritySummaryCommandAndRunbook(t *testing.T) {
 	}
 }
 
-// TestNamesOfMetrics: rules and dashboard name only metrics that exist. The operator's own are in the generated table; the
-// others are in testdata/borrowed.txt, each of which test/suites/production finds in a running operator, or come from Prometheus and
-// kube-state-metrics.
+// The operator's own metrics are listed in the generated table. Those of its libraries are in testdata/borrowed.txt, which
+// test/suites/production checks against a running operator. The rest come from Prometheus and kube-state-metrics.
 func TestRulesAndDashboardUseOnlyExistingMetrics(t *testing.T) {
 	known := map[string]bool{"up": true, "kube_deployment_status_replicas_available": true}
 	for _, match := range regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| (\\w+) .*").FindAllStringSubmatch(string(read(t, component+"/metrics.md")), -1) {
@@ -138,7 +137,7 @@ func TestRulesAndDashboardUseOnlyExistingMetrics(t *testing.T) {
 // metricsOf returns the names of the metrics of a query, which must be valid.
 func metricsOf(t *testing.T, query string) []string {
 	t.Helper()
-	// Grafana's own variables stand for durations and label values.
+	// Replace Grafana's variables with a sample duration and label value.
 	query = strings.NewReplacer("$__rate_interval", "5m", "$namespace", ".*").Replace(query)
 	expr, err := parser.NewParser(parser.Options{}).ParseExpr(query)
 	if err != nil {
@@ -188,7 +187,7 @@ func readRules(t *testing.T) ruleGroups {
 	return object.Spec
 }
 
-// withoutHead leaves the spec of a manifest, so that it can be read strictly.
+// withoutHead strips everything before a manifest's spec, so that the rest can be decoded strictly.
 func withoutHead(manifest []byte) []byte {
 	_, spec, _ := strings.Cut(string(manifest), "\nspec:")
 	return []byte("spec:" + spec)
@@ -215,7 +214,7 @@ func read(t *testing.T, path string) []byte {
 	return content
 }
 
-// promtool is run from Go's build cache, where `go run` keeps it. Service discovery is most of it, and no test needs that.
+// promtool runs promtool with `go run`, which caches the binary. The build omits service discovery, which is large and unused.
 func promtool(t *testing.T, args ...string) {
 	t.Helper()
 	args = append([]string{"run", "-tags=remove_all_sd", "github.com/prometheus/prometheus/cmd/promtool"}, args...)

@@ -1,4 +1,4 @@
-# Each alert fires when it should, and not a minute before, and ends when its cause ends.
+# Checks that each alert fires on time, not a minute earlier, and resolves when its cause ends.
 rule_files: [rules.yaml]
 evaluation_interval: 1m
 tests:
