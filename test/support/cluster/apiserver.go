@@ -42,7 +42,7 @@ func (c *Cluster) writeAPIServerFiles() error {
 }
 
 func (c *Cluster) startAPIServer() error {
-	if err := c.Audit().endCutLine(); err != nil {
+	if err := c.Audit().terminatePartialLine(); err != nil {
 		return fmt.Errorf("prepare the audit log for appending: %w", err)
 	}
 	args := []string{

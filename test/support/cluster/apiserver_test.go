@@ -85,20 +85,20 @@ func testAuditLog(t *testing.T, c *Cluster) {
 	g.Expect(err).NotTo(HaveOccurred())
 
 	// Events are logged before the response completes, so the test does not need to wait for them.
-	mine := []Filter{ByUser("auditee"), ByUserAgent("audit-test/"), Writes()}
-	events, err := c.Audit().Since(before, append(mine, WithVerb("create"))...)
+	ownWrites := []Filter{ByUser("auditee"), ByUserAgent("audit-test/"), Writes()}
+	events, err := c.Audit().Since(before, append(ownWrites, WithVerb("create"))...)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(events).To(HaveLen(1))
 	g.Expect(events[0].RequestBody()).To(ContainSubstring(`"k":"created"`))
 
-	events, err = c.Audit().Since(mark, append(mine, OnResource("configmaps"), InAPIGroup(""), InNamespace("default"), Named("audited"))...)
+	events, err = c.Audit().Since(mark, append(ownWrites, OnResource("configmaps"), InAPIGroup(""), InNamespace("default"), Named("audited"))...)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(events).To(HaveLen(2), "the create request precedes the mark:\n%s", events)
-	refused, forced := events[0], events[1]
-	g.Expect(refused.Code()).To(Equal(409))
-	g.Expect(refused.Forced()).To(BeFalse())
-	g.Expect(refused.FieldManager()).To(Equal("unforced"))
-	g.Expect(refused.ResponseBody()).To(ContainSubstring("FieldManagerConflict"))
+	rejected, forced := events[0], events[1]
+	g.Expect(rejected.Code()).To(Equal(409))
+	g.Expect(rejected.Forced()).To(BeFalse())
+	g.Expect(rejected.FieldManager()).To(Equal("unforced"))
+	g.Expect(rejected.ResponseBody()).To(ContainSubstring("FieldManagerConflict"))
 	g.Expect(forced.Code()).To(Equal(200))
 	g.Expect(forced.Forced()).To(BeTrue())
 	g.Expect(forced.RequestBody()).To(MatchJSON(`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"audited","namespace":"default"},"data":{"k":"applied"}}`))
@@ -227,16 +227,16 @@ func TestAuditLogSkipsIncompleteLines(t *testing.T) {
 	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}), "the second line was being written when the mark was set")
 	g.Expect(verbs(Mark{offset: int64(len(whole))})).To(BeEmpty())
 
-	log.from -= keptBytes + 1 // simulates a cache that exceeds its limit
+	log.from -= maxCachedBytes + 1 // simulates a cache that exceeds its limit
 	g.Expect(verbs(inSecond)).To(Equal([]string{"third"}))
-	g.Expect(log.kept).To(HaveLen(1), "events before the mark are evicted from the cache")
+	g.Expect(log.cached).To(HaveLen(1), "events before the mark are evicted from the cache")
 	g.Expect(verbs(Mark{})).To(Equal([]string{"first", "second", "third"}))
 }
 
 func TestAuditLogSkipsALineTruncatedByACrash(t *testing.T) {
 	g := NewWithT(t)
 	log := &AuditLog{path: t.TempDir() + "/audit.log"}
-	g.Expect(log.endCutLine()).To(Succeed(), "no log yet")
+	g.Expect(log.terminatePartialLine()).To(Succeed(), "no log yet")
 
 	verbs := func() []string {
 		events, err := log.All()
@@ -252,7 +252,7 @@ func TestAuditLogSkipsALineTruncatedByACrash(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred())
 		_, err = f.WriteString(text)
 		g.Expect(errors.Join(err, f.Close())).To(Succeed())
-		g.Expect(log.endCutLine()).To(Succeed())
+		g.Expect(log.terminatePartialLine()).To(Succeed())
 	}
 	write("")
 	write(`{"verb":"first"}` + "\n")

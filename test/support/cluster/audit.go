@@ -25,17 +25,17 @@ type AuditLog struct {
 	mu sync.Mutex
 	// cached holds the parsed events between the offsets from and to. Tests query the log many times a second, and
 	// parsing it each time would dominate their cost.
-	kept     []keptEvent
+	cached   []cachedEvent
 	from, to int64
 }
 
-type keptEvent struct {
+type cachedEvent struct {
 	begin int64 // offset of the event's line in the file
 	Event
 }
 
 // maxCachedBytes is the size of the cached part of the log above which events before the queried mark are evicted.
-const keptBytes = 64 << 20
+const maxCachedBytes = 64 << 20
 
 // Mark is a position in an audit log. The zero Mark is the start of the log.
 type Mark struct {
@@ -76,11 +76,11 @@ func (l *AuditLog) Since(mark Mark, filters ...Filter) (Events, error) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if err := l.readOn(mark.offset); err != nil {
+	if err := l.fillCache(mark.offset); err != nil {
 		return nil, fmt.Errorf("read the audit log: %w", err)
 	}
 	var events Events
-	for _, e := range l.kept[l.firstSince(mark.offset):] {
+	for _, e := range l.cached[l.firstSince(mark.offset):] {
 		if !e.RequestReceivedTimestamp.Time.Before(mark.Received) && all(filters, e.Event) {
 			events = append(events, e.Event)
 		}
@@ -90,28 +90,28 @@ func (l *AuditLog) Since(mark Mark, filters ...Filter) (Events, error) {
 
 // firstSince returns the index of the first cached event at or after the offset.
 func (l *AuditLog) firstSince(offset int64) int {
-	return sort.Search(len(l.kept), func(i int) bool { return l.kept[i].begin >= offset })
+	return sort.Search(len(l.cached), func(i int) bool { return l.cached[i].begin >= offset })
 }
 
 // fillCache updates the cache so that it covers at least the events from the mark to the current end of the log.
-func (l *AuditLog) readOn(mark int64) error {
+func (l *AuditLog) fillCache(mark int64) error {
 	switch {
 	case mark < l.from:
-		l.kept, l.from, l.to = nil, mark, mark
-	case l.to-l.from > keptBytes:
-		l.kept, l.from = slices.Clone(l.kept[l.firstSince(mark):]), mark
+		l.cached, l.from, l.to = nil, mark, mark
+	case l.to-l.from > maxCachedBytes:
+		l.cached, l.from = slices.Clone(l.cached[l.firstSince(mark):]), mark
 	}
 	content, begin, err := l.linesSince(l.to)
 	if err != nil {
 		return err
 	}
 	for line := range bytes.Lines(content) {
-		e := keptEvent{begin: begin}
-		if !bytes.HasSuffix(line, cutOff) {
+		e := cachedEvent{begin: begin}
+		if !bytes.HasSuffix(line, truncationMarker) {
 			if err := json.Unmarshal(line, &e.Event.Event); err != nil {
 				return fmt.Errorf("%w in line %q", err, line)
 			}
-			l.kept = append(l.kept, e)
+			l.cached = append(l.cached, e)
 		}
 		begin += int64(len(line))
 		l.to = begin
@@ -156,11 +156,11 @@ func (l *AuditLog) linesSince(mark int64) ([]byte, int64, error) {
 }
 
 // truncationMarker terminates a line that a crash of the API server left incomplete. NUL cannot occur in JSON.
-var cutOff = []byte("\x00\n")
+var truncationMarker = []byte("\x00\n")
 
 // terminatePartialLine terminates an incomplete last line, so that the next event starts on a new line. The API server
 // must not be running.
-func (l *AuditLog) endCutLine() error {
+func (l *AuditLog) terminatePartialLine() error {
 	f, err := os.OpenFile(l.path, os.O_RDWR|os.O_APPEND, 0)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
@@ -174,7 +174,7 @@ func (l *AuditLog) endCutLine() error {
 		_, err = f.ReadAt(last, size-1)
 	}
 	if err == nil && size > 0 && last[0] != '\n' {
-		_, err = f.Write(cutOff)
+		_, err = f.Write(truncationMarker)
 	}
 	return errors.Join(err, f.Close())
 }

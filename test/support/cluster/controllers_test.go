@@ -98,7 +98,7 @@ func testCustomOwner(t *testing.T, c *Cluster, client kubernetes.Interface) {
 	g.Eventually(func() error {
 		_, err := client.CoreV1().ConfigMaps("default").Get(t.Context(), "owned", metav1.GetOptions{})
 		return err
-	}).WithTimeout(patience).Should(MatchError(apierrors.IsNotFound, "is not found"))
+	}).WithTimeout(eventuallyTimeout).Should(MatchError(apierrors.IsNotFound, "is not found"))
 }
 
 func testNamespaceDeletion(t *testing.T, client kubernetes.Interface) {

@@ -56,17 +56,17 @@ func (g *guard) add(group int) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.groups = append(g.groups, group)
-	return g.tell()
+	return g.sendGroups()
 }
 
 func (g *guard) remove(group int) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.groups = slices.DeleteFunc(g.groups, func(other int) bool { return other == group })
-	return g.tell()
+	return g.sendGroups()
 }
 
-func (g *guard) tell() error {
+func (g *guard) sendGroups() error {
 	ids := make([]string, len(g.groups))
 	for i, group := range g.groups {
 		ids[i] = strconv.Itoa(group)

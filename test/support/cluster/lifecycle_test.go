@@ -110,12 +110,12 @@ func TestFailedStartLeavesNoFiles(t *testing.T) {
 	}{
 		"an unknown kube-apiserver flag": {
 			options: Options{APIServerArgs: []string{"--no-such-flag"}},
-			timeout: patience,
+			timeout: eventuallyTimeout,
 			want:    []string{"kube-apiserver exited unexpectedly", "unknown flag: --no-such-flag"},
 		},
 		"an invalid audit policy": {
 			options: Options{AuditPolicy: "kind: Nonsense"},
-			timeout: patience,
+			timeout: eventuallyTimeout,
 			want:    []string{"kube-apiserver exited unexpectedly", "audit policy"},
 		},
 		"a deadline that expires before the API server is ready": {
@@ -124,7 +124,7 @@ func TestFailedStartLeavesNoFiles(t *testing.T) {
 		},
 		"a CRD path that does not exist": {
 			options: Options{CRDs: []string{"testdata/no-such-folder"}},
-			timeout: patience,
+			timeout: eventuallyTimeout,
 			want:    []string{"CustomResourceDefinitions", "no-such-folder"},
 		},
 	} {

@@ -19,13 +19,13 @@ import (
 const envOwner = "CLUSTER_TEST_OWNER"
 
 // eventuallyTimeout is long enough for two slow cores that are shared with other suites.
-const patience = 3 * time.Minute
+const eventuallyTimeout = 3 * time.Minute
 
 func TestMain(m *testing.M) {
 	if os.Getenv(envOwner) != "" {
 		runOwner()
 	}
-	SetDefaultEventuallyTimeout(patience)
+	SetDefaultEventuallyTimeout(eventuallyTimeout)
 	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
 	os.Exit(m.Run())
 }

@@ -63,7 +63,7 @@ func schedulable(node *corev1.Node) bool {
 }
 
 // waitFor polls until the check succeeds, a component fails or ctx ends.
-func (c *Cluster) waitFor(ctx context.Context, what string, check func(context.Context, kubernetes.Interface) error) error {
+func (c *Cluster) waitFor(ctx context.Context, description string, check func(context.Context, kubernetes.Interface) error) error {
 	client, err := kubernetes.NewForConfig(c.admin)
 	if err != nil {
 		return err
@@ -81,11 +81,11 @@ func (c *Cluster) waitFor(ctx context.Context, what string, check func(context.C
 			last = err
 		}
 		if err := c.failure(); err != nil {
-			return fmt.Errorf("wait for %s: %w", what, err)
+			return fmt.Errorf("wait for %s: %w", description, err)
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("wait for %s: %w; last: %w\n%s", what, context.Cause(ctx), last, c.logTails())
+			return fmt.Errorf("wait for %s: %w; last: %w\n%s", description, context.Cause(ctx), last, c.logTails())
 		case <-ticker.C:
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"syscall"
 )
 
-var errStoreOutOfReach = errors.New("the etcd of an existing cluster is not accessible")
+var errStoreInaccessible = errors.New("the etcd of an existing cluster is not accessible")
 
 // StoreCopy is a snapshot of a cluster's etcd data.
 type StoreCopy struct {
@@ -22,7 +22,7 @@ type StoreCopy struct {
 // CopyStore takes a snapshot of etcd's data. etcd is suspended during the copy, so the snapshot is crash-consistent.
 func (c *Cluster) CopyStore() (StoreCopy, error) {
 	if c.existing {
-		return StoreCopy{}, errStoreOutOfReach
+		return StoreCopy{}, errStoreInaccessible
 	}
 	folder, err := os.MkdirTemp(c.layout.root, "etcd-copy-")
 	if err != nil {
@@ -64,20 +64,20 @@ func (c *Cluster) CrashStore(ctx context.Context) error {
 // LimitStore restarts etcd and kube-apiserver with a storage quota of the current database size plus freeBytes, or with
 // etcd's default quota if freeBytes is 0. Once a write exceeds the quota, etcd rejects all writes except deletes until
 // LimitStore is called again.
-func (c *Cluster) LimitStore(ctx context.Context, room int64) error {
+func (c *Cluster) LimitStore(ctx context.Context, freeBytes int64) error {
 	err := c.StopAPIServer()
 	if err == nil {
-		err = c.disarm(ctx)
+		err = c.disarmAlarms(ctx)
 	}
 	if err == nil {
 		err = c.withoutStore(ctx, func() error {
 			c.storeLimit = 0
-			if room == 0 {
+			if freeBytes == 0 {
 				return nil
 			}
 			file, err := os.Stat(filepath.Join(c.layout.etcdData(), "member", "snap", "db"))
 			if err == nil {
-				c.storeLimit = file.Size() + room
+				c.storeLimit = file.Size() + freeBytes
 			}
 			return err
 		})
@@ -89,15 +89,15 @@ func (c *Cluster) LimitStore(ctx context.Context, room int64) error {
 }
 
 // disarmAlarms clears etcd's alarms, such as the NOSPACE alarm that a write over the quota raises.
-func (c *Cluster) disarm(ctx context.Context) error {
-	var answer struct {
+func (c *Cluster) disarmAlarms(ctx context.Context) error {
+	var output struct {
 		Alarms []struct{ MemberID, Alarm string }
 	}
-	if err := c.askAboutAlarms(ctx, map[string]string{"action": "GET"}, &answer); err != nil {
+	if err := c.callAlarmAPI(ctx, map[string]string{"action": "GET"}, &output); err != nil {
 		return err
 	}
-	for _, alarm := range answer.Alarms {
-		if err := c.askAboutAlarms(ctx, map[string]string{"action": "DEACTIVATE", "memberID": alarm.MemberID, "alarm": alarm.Alarm}, new(struct{})); err != nil {
+	for _, alarm := range output.Alarms {
+		if err := c.callAlarmAPI(ctx, map[string]string{"action": "DEACTIVATE", "memberID": alarm.MemberID, "alarm": alarm.Alarm}, new(struct{})); err != nil {
 			return err
 		}
 	}
@@ -105,8 +105,8 @@ func (c *Cluster) disarm(ctx context.Context) error {
 }
 
 // callAlarmAPI calls etcd's alarm endpoint through its JSON gateway.
-func (c *Cluster) askAboutAlarms(ctx context.Context, question, answer any) error {
-	body, err := json.Marshal(question)
+func (c *Cluster) callAlarmAPI(ctx context.Context, input, output any) error {
+	body, err := json.Marshal(input)
 	if err != nil {
 		return err
 	}
@@ -122,13 +122,13 @@ func (c *Cluster) askAboutAlarms(ctx context.Context, question, answer any) erro
 	if response.StatusCode != http.StatusOK {
 		return fmt.Errorf("etcd returned %s", response.Status)
 	}
-	return json.NewDecoder(response.Body).Decode(answer)
+	return json.NewDecoder(response.Body).Decode(output)
 }
 
 // withoutStore stops etcd and kube-apiserver, calls do, and restarts both.
 func (c *Cluster) withoutStore(ctx context.Context, do func() error) error {
 	if c.existing {
-		return errStoreOutOfReach
+		return errStoreInaccessible
 	}
 	if err := c.StopAPIServer(); err != nil {
 		return err

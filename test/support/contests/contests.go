@@ -33,7 +33,7 @@ type Contest struct {
 	// Told is the reason that the Synced condition eventually has.
 	Told string
 
-	strike func(ctx context.Context, a *Arena, name string) error
+	disturb func(ctx context.Context, a *Arena, name string) error
 }
 
 const (
@@ -50,7 +50,7 @@ var All = []Contest{
 	{"a second operator, plus a conflict that only validation reveals", yielding, "yielding", v1alpha1.ReasonThrottled, applyBesideLimit},
 	{"a client that reorders the environment variables", sortable, "sorted", v1alpha1.ReasonOrderContested, sortVariables},
 	{"a client that deletes the child", internal, "deleted", v1alpha1.ReasonThrottled, deleteDeployment},
-	{"a client that overwrites the child's status", internal, "scribbled", v1alpha1.ReasonSynced, scribble},
+	{"a client that overwrites the child's status", internal, "scribbled", v1alpha1.ReasonSynced, overwriteStatus},
 	{"a webhook that sets a different image on every write", internal, flipped, v1alpha1.ReasonThrottled, touchDeployment},
 }
 
@@ -86,7 +86,7 @@ func (c Contest) Strike(ctx context.Context, a *Arena, name string, pause time.D
 		case <-ticker.C:
 		}
 		// Conflict and NotFound are expected: another writer was faster, or the object is briefly missing.
-		if err := c.strike(ctx, a, name); ctx.Err() == nil && client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
+		if err := c.disturb(ctx, a, name); ctx.Err() == nil && client.IgnoreNotFound(err) != nil && !apierrors.IsConflict(err) {
 			return errors.Join(fmt.Errorf("%s, on %s", c.Name, name), err)
 		}
 	}
@@ -141,7 +141,7 @@ func touchDeployment(ctx context.Context, a *Arena, name string) error {
 	})
 }
 
-func scribble(ctx context.Context, a *Arena, name string) error {
+func overwriteStatus(ctx context.Context, a *Arena, name string) error {
 	child := &appsv1.Deployment{}
 	child.Namespace, child.Name = a.Namespace, name
 	status := []corev1.ConditionStatus{corev1.ConditionTrue, corev1.ConditionFalse}[rand.N(2)]

@@ -34,7 +34,7 @@ func Pass() Fault {
 
 // Status responds with the code and the Status object that kube-apiserver would send. The request is not forwarded.
 func Status(code int) Fault {
-	return Fault{fmt.Sprint(code), func(e *exchange) { answerStatus(e.writer, code, e.request) }}
+	return Fault{fmt.Sprint(code), func(e *exchange) { writeStatus(e.writer, code, e.request) }}
 }
 
 // NotServed responds with a plain-text 404, like a load balancer for an unknown path, or like kube-apiserver before it

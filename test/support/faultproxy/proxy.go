@@ -140,7 +140,7 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		p.pass(w, r)
 		return
 	}
-	before := rule.meet(request)
+	before := rule.recordHit(request)
 	rule.fault.do(&exchange{proxy: p, writer: w, http: r, request: request, before: before, lifted: rule.lifted})
 }
 

@@ -35,8 +35,8 @@ type Rule struct {
 	fault  Fault
 	lifted chan struct{} // closed when the rule is removed, which unblocks delayed requests
 
-	mu  sync.Mutex
-	met []Request
+	mu   sync.Mutex
+	hits []Request
 }
 
 // Fault returns the fault that the rule injects.
@@ -46,20 +46,20 @@ func (r *Rule) Fault() Fault { return r.fault }
 func (r *Rule) Hits() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return len(r.met)
+	return len(r.hits)
 }
 
 // Met returns the requests that have matched the rule, in order of arrival.
 func (r *Rule) Met() []Request {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return slices.Clone(r.met)
+	return slices.Clone(r.hits)
 }
 
 // recordHit records a matching request, and returns the number of earlier ones.
-func (r *Rule) meet(request Request) int {
+func (r *Rule) recordHit(request Request) int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.met = append(r.met, request)
-	return len(r.met) - 1
+	r.hits = append(r.hits, request)
+	return len(r.hits) - 1
 }

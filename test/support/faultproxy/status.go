@@ -15,7 +15,7 @@ import (
 )
 
 // writeStatus writes an error response in kube-apiserver's format.
-func answerStatus(w http.ResponseWriter, code int, request Request) {
+func writeStatus(w http.ResponseWriter, code int, request Request) {
 	status := statusFor(code, request)
 	status.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}
 	w.Header().Set("Content-Type", "application/json")

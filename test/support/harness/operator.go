@@ -115,21 +115,21 @@ func (e *Environment) awaitInstalled(ctx context.Context, user string, flags []s
 			namespaces = strings.Split(names, ",")
 		}
 	}
-	var lacks error
+	var notReady error
 	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
-		lacks = e.Client.List(ctx, &v1alpha1.ApplicationList{}, client.Limit(1))
+		notReady = e.Client.List(ctx, &v1alpha1.ApplicationList{}, client.Limit(1))
 		for _, namespace := range namespaces {
 			review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{
 				Namespace: namespace, Verb: "list", Group: v1alpha1.GroupName, Resource: v1alpha1.Resource,
 			}}}
 			if err := e.Client.Create(ctx, review); err != nil || !review.Status.Allowed {
-				lacks = errors.Join(lacks, err, fmt.Errorf("%s may not list Applications in namespace %q", user, namespace))
+				notReady = errors.Join(notReady, err, fmt.Errorf("%s may not list Applications in namespace %q", user, namespace))
 			}
 		}
-		return lacks == nil, nil
+		return notReady == nil, nil
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for the operator's installation: %w", errors.Join(err, lacks))
+		return fmt.Errorf("waiting for the operator's installation: %w", errors.Join(err, notReady))
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluste
 	}
 	used := map[Right]bool{}
 	for _, event := range events {
-		right := needed(event)
+		right := requiredRight(event)
 		used[right] = true
 		if event.Verb == "patch" && event.Code() == http.StatusCreated {
 			// An apply that creates its object also requires the create permission.
@@ -67,7 +67,7 @@ func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluste
 }
 
 // requiredRight returns the permission that a request needed.
-func needed(event cluster.Event) Right {
+func requiredRight(event cluster.Event) Right {
 	if event.ObjectRef == nil || event.ObjectRef.Resource == "" {
 		path := event.RequestURI
 		if uri, err := url.ParseRequestURI(path); err == nil {

@@ -9,7 +9,7 @@ import (
 
 // SkipBefore calls skip, such as Ginkgo's Skip, if the API server is older than the given Kubernetes minor version.
 // feature describes the behaviour that the test relies on, for the skip message.
-func (e *Environment) SkipBefore(minor, what string, skip func(message string, callerSkip ...int)) error {
+func (e *Environment) SkipBefore(minor, feature string, skip func(message string, callerSkip ...int)) error {
 	client, err := discovery.NewDiscoveryClientForConfig(e.Config())
 	if err != nil {
 		return err
@@ -23,7 +23,7 @@ func (e *Environment) SkipBefore(minor, what string, skip func(message string, c
 		return err
 	}
 	if server.LessThan(version.MustParseGeneric(minor)) {
-		skip(fmt.Sprintf("%s since Kubernetes %s, and this is %s", what, minor, info.GitVersion))
+		skip(fmt.Sprintf("%s since Kubernetes %s, and this is %s", feature, minor, info.GitVersion))
 	}
 	return nil
 }

@@ -73,11 +73,11 @@ func planMap(path string, schema, value map[string]any) error {
 	var first reflect.Type
 	for _, key := range slices.Sorted(maps.Keys(value)) {
 		failed = append(failed, plan(path+"."+key, schema, value[key]))
-		its := reflect.TypeOf(value[key])
+		valueType := reflect.TypeOf(value[key])
 		if first == nil {
-			first = its
+			first = valueType
 		}
-		if schema["type"] == nil && schema["x-kubernetes-int-or-string"] == nil && its != first {
+		if schema["type"] == nil && schema["x-kubernetes-int-or-string"] == nil && valueType != first {
 			failed = append(failed, fmt.Errorf("%s: values of several types in one map", path))
 		}
 	}
