@@ -40,11 +40,11 @@ func run(out io.Writer, releases, current, accepted string) error {
 	if err != nil {
 		return err
 	}
-	meant, err := readAccepted(accepted)
+	intended, err := readAccepted(accepted)
 	if err != nil {
 		return err
 	}
-	unused := slices.Clone(meant)
+	unused := slices.Clone(intended)
 	for _, install := range installs {
 		was, err := readCRD(install)
 		if err != nil {
@@ -52,7 +52,7 @@ func run(out io.Writer, releases, current, accepted string) error {
 		}
 		release, broken := filepath.Base(filepath.Dir(install)), compare(was, is)
 		unused = slices.DeleteFunc(unused, func(line string) bool { return slices.Contains(broken, line) })
-		if broken = slices.DeleteFunc(broken, func(change string) bool { return slices.Contains(meant, change) }); len(broken) > 0 {
+		if broken = slices.DeleteFunc(broken, func(change string) bool { return slices.Contains(intended, change) }); len(broken) > 0 {
 			return fmt.Errorf("compared with %s, objects or clients break:\n%s\nIf a change is intended, add its line to %s, below a comment with the reason",
 				release, strings.Join(broken, "\n"), accepted)
 		}
@@ -66,15 +66,15 @@ func run(out io.Writer, releases, current, accepted string) error {
 
 // compare returns the breaking changes between two versions of a CRD, in a stable order.
 func compare(was, is *apiextensionsv1.CustomResourceDefinition) []string {
-	s := &schemas{}
-	for _, name := range []struct{ what, was, is string }{
+	s := &schemaDiff{}
+	for _, name := range []struct{ field, was, is string }{
 		{"group", was.Spec.Group, is.Spec.Group},
 		{"kind", was.Spec.Names.Kind, is.Spec.Names.Kind},
 		{"plural", was.Spec.Names.Plural, is.Spec.Names.Plural},
 		{"scope", string(was.Spec.Scope), string(is.Spec.Scope)},
 	} {
 		if name.was != name.is {
-			s.add(name.what, "was %s and is %s", name.was, name.is)
+			s.add(name.field, "was %s and is %s", name.was, name.is)
 		}
 	}
 	for _, short := range was.Spec.Names.ShortNames {
@@ -94,7 +94,7 @@ func compare(was, is *apiextensionsv1.CustomResourceDefinition) []string {
 	return s.broken
 }
 
-func compareVersion(s *schemas, was, is *apiextensionsv1.CustomResourceDefinitionVersion) {
+func compareVersion(s *schemaDiff, was, is *apiextensionsv1.CustomResourceDefinitionVersion) {
 	if was.Served && !is.Served {
 		s.add(was.Name, "is no longer served")
 	}

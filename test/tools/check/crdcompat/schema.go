@@ -13,16 +13,16 @@ import (
 )
 
 // schemaDiff collects the differences between two schemas that can break stored objects or clients.
-type schemas struct {
+type schemaDiff struct {
 	broken []string
 }
 
-func (s *schemas) add(path, format string, args ...any) {
+func (s *schemaDiff) add(path, format string, args ...any) {
 	s.broken = append(s.broken, path+": "+fmt.Sprintf(format, args...))
 }
 
 // compare records the breaking changes between the old and the new schema of the field at path.
-func (s *schemas) compare(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compare(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	if was.Type != is.Type || was.XIntOrString != is.XIntOrString {
 		s.add(path, "the type was %s and is %s", typeOf(was), typeOf(is))
 		return // any other difference is a consequence of the type change
@@ -44,7 +44,7 @@ func (s *schemas) compare(path string, was, is *apiextensionsv1.JSONSchemaProps)
 	}
 }
 
-func (s *schemas) compareProperties(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compareProperties(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for _, name := range sortedKeys(was.Properties) {
 		before := was.Properties[name]
 		after, found := is.Properties[name]
@@ -68,7 +68,7 @@ func (s *schemas) compareProperties(path string, was, is *apiextensionsv1.JSONSc
 	}
 }
 
-func (s *schemas) compareValues(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compareValues(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	if was.Nullable && !is.Nullable {
 		s.add(path, "null is no longer allowed")
 	}
@@ -98,7 +98,7 @@ func (s *schemas) compareValues(path string, was, is *apiextensionsv1.JSONSchema
 	}
 }
 
-func (s *schemas) compareLimits(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compareLimits(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for _, limit := range []struct {
 		name    string
 		was, is *int64
@@ -152,7 +152,7 @@ func limitsOf(p *apiextensionsv1.JSONSchemaProps) (minimum, maximum *float64) {
 }
 
 // compareMerging compares the markers that control how Server-Side Apply merges a field. Changing them changes ownership.
-func (s *schemas) compareMerging(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compareMerging(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for _, word := range []struct {
 		name    string
 		was, is string
@@ -168,7 +168,7 @@ func (s *schemas) compareMerging(path string, was, is *apiextensionsv1.JSONSchem
 }
 
 // compareRules records new CEL validation rules. Removing a rule is compatible, because it only allows more values.
-func (s *schemas) compareRules(path string, was, is *apiextensionsv1.JSONSchemaProps) {
+func (s *schemaDiff) compareRules(path string, was, is *apiextensionsv1.JSONSchemaProps) {
 	for i := range is.XValidations {
 		rule := is.XValidations[i].Rule
 		if !slices.ContainsFunc(was.XValidations, func(v apiextensionsv1.ValidationRule) bool { return v.Rule == rule }) {

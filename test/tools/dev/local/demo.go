@@ -52,7 +52,7 @@ func demo(ctx context.Context, out io.Writer, i *installation) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := whileRunning(ctx, operator, func(ctx context.Context) error { return story(ctx, t, i) }); err != nil {
+	if err := whileRunning(ctx, operator, func(ctx context.Context) error { return runSteps(ctx, t, i) }); err != nil {
 		return fmt.Errorf("%w\nThe operator's last lines:\n%s", err, operator.LogTail())
 	}
 	if err := operator.Stop(); err != nil {
@@ -80,7 +80,7 @@ func whileRunning(ctx context.Context, operator *cluster.Process, do func(contex
 }
 
 // runSteps runs the steps of the demo in order.
-func story(ctx context.Context, t *terminal, i *installation) error {
+func runSteps(ctx context.Context, t *terminal, i *installation) error {
 	for _, step := range []func(context.Context, *terminal, *installation) error{
 		showDeployment, showOwnership, showConflict, showResolution, showRelease,
 	} {

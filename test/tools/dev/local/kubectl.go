@@ -47,7 +47,7 @@ func (t *terminal) kubectl(ctx context.Context, args ...string) (string, error) 
 }
 
 // runAll prints and runs several kubectl commands whose output is not checked.
-func (t *terminal) all(ctx context.Context, commands ...[]string) error {
+func (t *terminal) runAll(ctx context.Context, commands ...[]string) error {
 	for _, args := range commands {
 		if _, err := t.kubectl(ctx, args...); err != nil {
 			return err

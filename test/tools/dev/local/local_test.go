@@ -21,7 +21,7 @@ import (
 )
 
 // eventuallyTimeout is long enough for two slow cores that are shared with other suites.
-const patience = 3 * time.Minute
+const eventuallyTimeout = 3 * time.Minute
 
 func TestMain(m *testing.M) {
 	controllers = false
@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 		main() // `up` re-executes the current binary, which here is the test binary
 		return
 	}
-	SetDefaultEventuallyTimeout(patience)
+	SetDefaultEventuallyTimeout(eventuallyTimeout)
 	SetDefaultEventuallyPollingInterval(50 * time.Millisecond)
 	os.Exit(m.Run())
 }
@@ -66,12 +66,12 @@ func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
 	for i := range outs {
 		g.Expect(outs[i].String()).To(ContainSubstring("export KUBECONFIG=" + s.kubeconfig()))
 	}
-	first := answeringServer(t, s)
+	first := respondingServer(t, s)
 
 	out.Reset()
 	g.Expect(up(t.Context(), &out, s)).To(Succeed())
 	g.Expect(out.String()).To(ContainSubstring("is already running"))
-	g.Expect(answeringServer(t, s)).To(Equal(first))
+	g.Expect(respondingServer(t, s)).To(Equal(first))
 	testRunInBackground(t, s)
 
 	running, err := s.owner()
@@ -80,7 +80,7 @@ func TestUpStartsOneClusterAndDownStopsIt(t *testing.T) {
 	g.Eventually(s.owner).Should(BeNil())
 	g.Expect(s.kubeconfig()).To(BeARegularFile(), "the killed owner couldn't remove the kubeconfig")
 	g.Expect(up(t.Context(), &out, s)).To(Succeed(), "the files of a killed cluster do not prevent a new start")
-	answeringServer(t, s)
+	respondingServer(t, s)
 
 	out.Reset()
 	g.Expect(down(t.Context(), &out, s)).To(Succeed())
@@ -100,7 +100,7 @@ func testRunInBackground(t *testing.T, s *state) {
 		g.Expect(run(t.Context(), out, s, fakeOperator(t, "exit 4"))).To(MatchError(ContainSubstring("exit status 4")))
 		g.Expect(out.String()).To(And(ContainSubstring("Using the control plane in the background"), ContainSubstring("export KUBECONFIG="+s.kubeconfig())))
 	}
-	answeringServer(t, s)
+	respondingServer(t, s)
 
 	t.Run("run uses the cluster in KUBECONFIG if USE_EXISTING_CLUSTER is set", func(t *testing.T) {
 		g := NewWithT(t)
@@ -171,7 +171,7 @@ func TestShellJoin(t *testing.T) {
 }
 
 // respondingServer checks that the API server in the published kubeconfig responds, and returns its address.
-func answeringServer(t *testing.T, s *state) string {
+func respondingServer(t *testing.T, s *state) string {
 	t.Helper()
 	g := NewWithT(t)
 	config, err := clientcmd.BuildConfigFromFlags("", s.kubeconfig())

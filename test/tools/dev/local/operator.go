@@ -68,7 +68,7 @@ func (i *installation) authorize(ctx context.Context, t *terminal) error {
 	if err := createOperatorNamespace(ctx, t.cluster); err != nil {
 		return fmt.Errorf("create namespace %s: %w", operatorNamespace, err)
 	}
-	return t.all(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
+	return t.runAll(ctx, []string{"apply", "--server-side", "--kustomize", i.rbac()})
 }
 
 // applySamples applies deploy/samples. If the apply fails but all samples exist, it assumes that the user edited them.

@@ -55,7 +55,7 @@ func run(ctx context.Context, out io.Writer, s *state, i *installation) (err err
 	if err := i.applyStorefront(ctx, t); err != nil {
 		return interrupted(ctx, err)
 	}
-	if err := explain(out, s, c); err != nil {
+	if err := printNextSteps(out, s, c); err != nil {
 		return err
 	}
 
@@ -158,7 +158,7 @@ func startCluster(ctx context.Context, out io.Writer, options cluster.Options) (
 }
 
 // printNextSteps prints commands for the user to try, before the operator's log begins.
-func explain(out io.Writer, s *state, c *cluster.Cluster) error {
+func printNextSteps(out io.Writer, s *state, c *cluster.Cluster) error {
 	kubeconfig := c.Kubeconfig()
 	if running, err := s.owner(); err != nil {
 		return err

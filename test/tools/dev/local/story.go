@@ -25,7 +25,7 @@ func showDeployment(ctx context.Context, t *terminal, i *installation) error {
 	if err := i.applySamples(ctx, t); err != nil {
 		return err
 	}
-	return t.all(ctx,
+	return t.runAll(ctx,
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
 		[]string{namespaceFlag, "rollout", "status", deployment, waitLimit},
 		[]string{namespaceFlag, "get", "appl,deployment,service,pods"},
@@ -43,7 +43,7 @@ func showOwnership(ctx context.Context, t *terminal, _ *installation) error {
 
 func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 	t.say("3. A user scales the Deployment. The operator does not revert the change, but reports a conflict.")
-	if err := t.all(ctx,
+	if err := t.runAll(ctx,
 		[]string{namespaceFlag, "scale", deployment, "--replicas=5"},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Synced=False", waitLimit},
 		[]string{namespaceFlag, "get", application},
@@ -73,7 +73,7 @@ func showConflict(ctx context.Context, t *terminal, _ *installation) error {
 
 func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 	t.say("4. Setting the same replica count in the Application resolves the conflict.")
-	if err := t.all(ctx,
+	if err := t.runAll(ctx,
 		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":5}}`},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
 		[]string{namespaceFlag, "get", "appl,deployment,service,pods"},
@@ -97,7 +97,7 @@ func showResolution(ctx context.Context, t *terminal, _ *installation) error {
 // showRelease removes kubectl's claim on the shared field. Otherwise the next edit of spec.replicas would conflict again.
 func showRelease(ctx context.Context, t *terminal, _ *installation) error {
 	t.say("5. kubectl still shares the field. Removing its claim lets the next edit of the spec apply without a conflict.")
-	if err := t.all(ctx,
+	if err := t.runAll(ctx,
 		[]string{"application", "take", sampleName, namespaceFlag, "--field=.spec.replicas", "--yes"},
 		[]string{namespaceFlag, "patch", application, "--type=merge", `--patch={"spec":{"replicas":2}}`},
 		[]string{namespaceFlag, "wait", application, "--for=condition=Ready", waitLimit},
@@ -111,9 +111,9 @@ func showRelease(ctx context.Context, t *terminal, _ *installation) error {
 	return expectEqual("replicas of the Deployment", live, "2")
 }
 
-func expectEqual(what, got, want string) error {
+func expectEqual(description, got, want string) error {
 	if got != want {
-		return fmt.Errorf("%s: got %q, want %q", what, got, want)
+		return fmt.Errorf("%s: got %q, want %q", description, got, want)
 	}
 	return nil
 }

@@ -94,21 +94,21 @@ func startServing(ctx context.Context, s *state) error {
 	stop := context.AfterFunc(ctx, func() { _ = serve.Process.Signal(syscall.SIGTERM) })
 	defer stop()
 	// ReadAll returns when serve closes the pipe or exits.
-	said, err := io.ReadAll(report)
+	result, err := io.ReadAll(report)
 	switch {
 	case err != nil:
 		return err
-	case string(said) == reportReady:
+	case string(result) == reportReady:
 		return serve.Process.Release()
 	}
 	_ = serve.Wait()
 	switch {
-	case string(said) == reportOwned:
+	case string(result) == reportOwned:
 		return errOwned
 	case ctx.Err() != nil:
 		return errors.New("interrupted; nothing was left running")
-	case len(said) > 0:
-		return errors.New(string(said))
+	case len(result) > 0:
+		return errors.New(string(result))
 	}
 	return fmt.Errorf("the background process exited without reporting a result; see %s", s.log())
 }

@@ -52,7 +52,7 @@ none: []
 `
 	var out bytes.Buffer
 	err := emit(&out, fields{
-		"alert": "{{ $value }} fields", "args": []any{"--a", optional{".on", "--b"}, more(".args")}, "empty": fields{}, "none": []any{},
+		"alert": "{{ $value }} fields", "args": []any{"--a", optional{".on", "--b"}, extraEntries(".args")}, "empty": fields{}, "none": []any{},
 		"image": expression("{{ .image }}"), "labels": block(".labels"), "list": []any{fields{"name": "x", "text": "one\ntwo\n"}},
 	}, 0)
 	if err != nil || out.String() != want {

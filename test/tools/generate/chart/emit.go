@@ -17,7 +17,7 @@ type expression string
 type block string
 
 // extraEntries names a map or list in the chart's values whose entries are added to the surrounding map or list.
-type more string
+type extraEntries string
 
 // escape stops Helm from interpreting template syntax that is meant for another tool, such as in Prometheus alerts.
 var escape = strings.NewReplacer("{{", `{{ "{{" }}`)
@@ -46,7 +46,7 @@ func entry(out *bytes.Buffer, indent int, lead string, value any) error {
 		fmt.Fprintf(out, "%s%s %s\n", pad, lead, value)
 	case block:
 		fmt.Fprintf(out, "%s{{- with %s }}\n%s%s\n%s  {{- toYaml . | nindent %d }}\n%s{{- end }}\n", pad, value, pad, lead, pad, indent+2, pad)
-	case more:
+	case extraEntries:
 		fmt.Fprintf(out, "%s{{- with %s }}\n%s{{- toYaml . | nindent %d }}\n%s{{- end }}\n", pad, value, pad, indent, pad)
 	case map[string]any:
 		if len(value) == 0 {

@@ -90,7 +90,7 @@ type template struct {
 func (t *template) write(out *bytes.Buffer) error {
 	open, end := "", ""
 	if len(t.conditions) > 0 {
-		open, end = "{{- if "+every(t.conditions)+" }}\n", "{{- end }}\n"
+		open, end = "{{- if "+allOf(t.conditions)+" }}\n", "{{- end }}\n"
 	}
 	if t.each != "" {
 		open, end = open+"{{- range "+t.each+" }}\n", "{{- end }}\n"+end
@@ -105,7 +105,7 @@ func (t *template) write(out *bytes.Buffer) error {
 }
 
 // allOf combines template conditions with "and".
-func every(conditions []string) string {
+func allOf(conditions []string) string {
 	if len(conditions) == 1 {
 		return conditions[0]
 	}

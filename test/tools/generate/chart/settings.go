@@ -57,14 +57,14 @@ var settings = []setting{
 	{deployment, manager + "args+", optional{".Values.watchNamespaces", expression(`{{ printf "--watch-namespaces=%s" (join "," .Values.watchNamespaces) | quote }}`)}},
 	{deployment, manager + "args+", optional{".Values.applicationSelector", expression(`{{ printf "--application-selector=%s" .Values.applicationSelector | quote }}`)}},
 	{deployment, manager + "args+", optional{".Values.oneTimeFieldManagers", expression(`{{ printf "--one-time-field-managers=%s" (join "," .Values.oneTimeFieldManagers) | quote }}`)}},
-	{deployment, manager + "args+", more(".Values.extraArgs")},
+	{deployment, manager + "args+", extraEntries(".Values.extraArgs")},
 	{deployment, pod + "imagePullSecrets", block(".Values.imagePullSecrets")},
 	{deployment, pod + "nodeSelector", block(".Values.nodeSelector")},
 	{deployment, pod + "tolerations", block(".Values.tolerations")},
 	{deployment, pod + "affinity", block(".Values.affinity")},
-	{"ServiceMonitor/application-operator", "metadata.labels.+", more(".Values.monitoring.labels")},
+	{"ServiceMonitor/application-operator", "metadata.labels.+", extraEntries(".Values.monitoring.labels")},
 	{"ServiceMonitor/application-operator", "spec.namespaceSelector", optional{".Values.monitoring.namespaces", map[string]any{"matchNames": block(".Values.monitoring.namespaces")}}},
-	{"PrometheusRule/application-operator", "metadata.labels.+", more(".Values.monitoring.labels")},
+	{"PrometheusRule/application-operator", "metadata.labels.+", extraEntries(".Values.monitoring.labels")},
 	{"NetworkPolicy/application-operator", "spec.egress.0.ports", expression("[{{ range .Values.networkPolicy.apiServerPorts }}{port: {{ . }}}, {{ end }}]")},
 	{"ValidatingWebhookConfiguration/application-operator-warnings", "webhooks.0.clientConfig.caBundle", optional{".Values.webhook.caBundle", expression("{{ .Values.webhook.caBundle }}")}},
 	{"ValidatingWebhookConfiguration/application-operator-warnings", "webhooks.0.namespaceSelector", optional{".Values.watchNamespaces", watched}},
@@ -98,16 +98,16 @@ func configure(templates []*template) ([]*template, error) {
 // grantByNamespace adds a RoleBinding for each watched namespace. These replace the ClusterRoleBinding if watchNamespaces
 // is set.
 func grantByNamespace(templates []*template) ([]*template, error) {
-	everywhere := find(templates, "ClusterRoleBinding/application-operator")
-	there := &template{id: "RoleBinding/application-operator", file: everywhere.file, each: ".Values.watchNamespaces", fields: maps.Clone(everywhere.fields)}
-	metadata, ok := everywhere.fields["metadata"].(map[string]any)
+	clusterBinding := find(templates, "ClusterRoleBinding/application-operator")
+	binding := &template{id: "RoleBinding/application-operator", file: clusterBinding.file, each: ".Values.watchNamespaces", fields: maps.Clone(clusterBinding.fields)}
+	metadata, ok := clusterBinding.fields["metadata"].(map[string]any)
 	if !ok {
-		return nil, fmt.Errorf("%s has no metadata", everywhere.id)
+		return nil, fmt.Errorf("%s has no metadata", clusterBinding.id)
 	}
 	metadata = maps.Clone(metadata)
 	metadata["namespace"] = expression("{{ . | quote }}")
-	there.fields["kind"], there.fields["metadata"] = "RoleBinding", metadata
-	return slices.Insert(templates, slices.Index(templates, everywhere)+1, there), nil
+	binding.fields["kind"], binding.fields["metadata"] = "RoleBinding", metadata
+	return slices.Insert(templates, slices.Index(templates, clusterBinding)+1, binding), nil
 }
 
 // set sets the field at path and returns the changed value. In a path element, "~" represents a dot.

@@ -52,7 +52,7 @@ func run(crdFile, schemasFile string) error {
 	}
 	for _, version := range versionsOf(crd) {
 		for _, child := range []string{"deploymentStatus", "serviceStatus"} {
-			reported(at(version, "schema", "openAPIV3Schema", "properties", "status", "properties", child))
+			acceptChildStatus(at(version, "schema", "openAPIV3Schema", "properties", "status", "properties", child))
 		}
 	}
 	requireKeys(crd)

@@ -41,7 +41,7 @@ func (w *writer) value(v reflect.Value) {
 	case reflect.Struct:
 		w.body.WriteString("{")
 		for i := range v.NumField() {
-			if field := v.Type().Field(i); field.IsExported() && !isNothing(v.Field(i)) {
+			if field := v.Type().Field(i); field.IsExported() && !canOmit(v.Field(i)) {
 				fmt.Fprintf(&w.body, "%s: ", field.Name)
 				w.typed(v.Field(i))
 				w.body.WriteString(", ")
@@ -90,7 +90,7 @@ func nameOf(text reflect.Value) string {
 
 // canOmit reports whether a field can be omitted from the output. Besides zero values, it omits defaults that are
 // objects: only the defaults of list keys matter, and those are scalars.
-func isNothing(v reflect.Value) bool {
+func canOmit(v reflect.Value) bool {
 	if v.Kind() != reflect.Interface || v.IsNil() {
 		return v.IsZero()
 	}

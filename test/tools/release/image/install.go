@@ -101,8 +101,8 @@ func (i *installation) install(ctx context.Context, image string, timeout time.D
 	err := wait.PollUntilContextTimeout(ctx, time.Second, timeout, true, func(ctx context.Context) (bool, error) {
 		d := &appsv1.Deployment{}
 		readErr = i.client.Get(ctx, key, d)
-		wanted, s := ptr.Deref(d.Spec.Replicas, 1), d.Status
-		return readErr == nil && s.ObservedGeneration >= d.Generation && s.Replicas == wanted && s.UpdatedReplicas == wanted && s.AvailableReplicas == wanted, nil
+		replicas, s := ptr.Deref(d.Spec.Replicas, 1), d.Status
+		return readErr == nil && s.ObservedGeneration >= d.Generation && s.Replicas == replicas && s.UpdatedReplicas == replicas && s.AvailableReplicas == replicas, nil
 	})
 	if err != nil {
 		return errors.Join(fmt.Errorf("the operator has not rolled out: see kubectl describe pods --namespace %s: %w", key.Namespace, err), readErr)
