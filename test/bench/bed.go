@@ -26,10 +26,10 @@ import (
 )
 
 // settleTimeout is how long to wait for the operator to reconcile all Applications.
-const patience = 30 * time.Minute
+const settleTimeout = 30 * time.Minute
 
 // testbed is a cluster with the operator, and one namespace for the benchmark's objects.
-type bed struct {
+type testbed struct {
 	*harness.Environment
 
 	namespace   string
@@ -40,7 +40,7 @@ type bed struct {
 }
 
 // shippedContainer returns the operator's container from deploy/manager.
-func shipped() (*corev1.Container, error) {
+func shippedContainer() (*corev1.Container, error) {
 	manifest, err := os.ReadFile(filepath.Join("deploy", "manager", "deployment.yaml"))
 	if err != nil {
 		return nil, fmt.Errorf("run the benchmark from the root of the repository: %w", err)
@@ -61,8 +61,8 @@ func environment(container *corev1.Container) (env []string) {
 }
 
 // withTestbed starts a new testbed, calls do, and stops the testbed.
-func on(ctx context.Context, o harness.Options, do func(ctx context.Context, b *bed) error) (err error) {
-	container, err := shipped()
+func withTestbed(ctx context.Context, o harness.Options, do func(ctx context.Context, b *testbed) error) (err error) {
+	container, err := shippedContainer()
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func on(ctx context.Context, o harness.Options, do func(ctx context.Context, b *
 		return err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	b := &bed{Environment: env, memoryLimit: container.Resources.Limits.Memory().Value()}
+	b := &testbed{Environment: env, memoryLimit: container.Resources.Limits.Memory().Value()}
 	if b.namespace, err = env.CreateNamespace(ctx); err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func on(ctx context.Context, o harness.Options, do func(ctx context.Context, b *
 }
 
 // apply applies n Applications named PREFIX-0, PREFIX-1 and so on. spec is in YAML flow style.
-func (b *bed) apply(ctx context.Context, prefix string, n int, spec string) error {
+func (b *testbed) apply(ctx context.Context, prefix string, n int, spec string) error {
 	applying, ctx := errgroup.WithContext(ctx)
 	applying.SetLimit(8)
 	for i := range n {
@@ -92,13 +92,13 @@ func (b *bed) apply(ctx context.Context, prefix string, n int, spec string) erro
 	return applying.Wait()
 }
 
-func (b *bed) applyOne(ctx context.Context, name, spec string) error {
+func (b *testbed) applyOne(ctx context.Context, name, spec string) error {
 	return b.ApplyYAML(ctx, "user", b.namespace, fmt.Sprintf(
 		"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, spec))
 }
 
 // create is like apply, but sends POST requests, takes spec as JSON, and can set the initial managedFields.
-func (b *bed) create(ctx context.Context, prefix string, n int, spec string, owners ...metav1.ManagedFieldsEntry) error {
+func (b *testbed) create(ctx context.Context, prefix string, n int, spec string, owners ...metav1.ManagedFieldsEntry) error {
 	var content map[string]any
 	if err := json.Unmarshal([]byte(spec), &content); err != nil {
 		return err
@@ -117,7 +117,7 @@ func (b *bed) create(ctx context.Context, prefix string, n int, spec string, own
 }
 
 // createLabelled creates n Deployments that have the operator's label and the given container arguments, but no Application.
-func (b *bed) createLabelled(ctx context.Context, n int, args []string) error {
+func (b *testbed) createLabelled(ctx context.Context, n int, args []string) error {
 	for i := range n {
 		name := fmt.Sprint("other-", i)
 		labels := v1alpha1.SelectorLabels(name)
@@ -135,7 +135,7 @@ func (b *bed) createLabelled(ctx context.Context, n int, args []string) error {
 
 // createAdoptable creates n Deployments with the given managedFields. Each has the consent annotation for the Application
 // of the same name.
-func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.ManagedFieldsEntry) error {
+func (b *testbed) createAdoptable(ctx context.Context, prefix string, n int, owners []metav1.ManagedFieldsEntry) error {
 	for i := range n {
 		deployment := &appsv1.Deployment{}
 		if err := yaml.Unmarshal(fmt.Appendf(nil, `{metadata: {name: &name %s-%d, annotations: {%s: *name}}, spec: {
@@ -153,13 +153,13 @@ func (b *bed) offer(ctx context.Context, prefix string, n int, owners []metav1.M
 
 // waitUntilSettled waits until the work queue is empty, and each Application's status has observed the current generation
 // and matches b.ready.
-func (b *bed) settled(ctx context.Context) error {
-	var rest int
-	err := wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
+func (b *testbed) waitUntilSettled(ctx context.Context) error {
+	var pending int
+	err := wait.PollUntilContextTimeout(ctx, time.Second, settleTimeout, true, func(ctx context.Context) (bool, error) {
 		if queued, err := b.Queued(ctx); err != nil || queued > 0 {
 			return false, nil //nolint:nilerr // a busy operator may not serve its metrics in time
 		}
-		rest = 0
+		pending = 0
 		for list, next := (&v1alpha1.ApplicationList{}), ""; ; list = (&v1alpha1.ApplicationList{}) {
 			if err := b.Client.List(ctx, list, client.InNamespace(b.namespace), client.Limit(20), client.Continue(next)); err != nil {
 				return false, err
@@ -168,23 +168,23 @@ func (b *bed) settled(ctx context.Context) error {
 				status := &list.Items[i].Status
 				if status.ObservedGeneration != list.Items[i].Generation ||
 					b.ready != "" && !apimeta.IsStatusConditionPresentAndEqual(status.Conditions, v1alpha1.ConditionReady, b.ready) {
-					rest++
+					pending++
 				}
 			}
-			if next = list.Continue; next == "" || rest > 0 {
+			if next = list.Continue; next == "" || pending > 0 {
 				break
 			}
 		}
-		return rest == 0, nil
+		return pending == 0, nil
 	})
 	if err != nil {
-		return fmt.Errorf("waiting for at least %d Applications: %w", rest, errors.Join(err, b.OperatorFailure()))
+		return fmt.Errorf("waiting for at least %d Applications: %w", pending, errors.Join(err, b.OperatorFailure()))
 	}
 	return nil
 }
 
 // openWatches counts the operator's watches.
-func (b *bed) openWatches() (open int, err error) {
+func (b *testbed) openWatches() (open int, err error) {
 	watches, err := b.Audit().Since(b.begin, cluster.ByUser(harness.OperatorUser), cluster.WithVerb("watch"))
 	for _, watch := range watches {
 		if watch.Stage == "ResponseStarted" {
@@ -197,13 +197,13 @@ func (b *bed) openWatches() (open int, err error) {
 }
 
 // resident returns the operator's current and peak resident memory, in bytes.
-func (b *bed) resident() (now, peak int64, err error) {
+func (b *testbed) resident() (now, peak int64, err error) {
 	return compare.Resident(b.OperatorPid())
 }
 
 // exhaustQuota creates a quota that allows no Deployments in the namespace. It also sets the quota's status, because the
 // quota controller may not be running.
-func (b *bed) exhaustQuota(ctx context.Context) error {
+func (b *testbed) exhaustQuota(ctx context.Context) error {
 	quota := &corev1.ResourceQuota{}
 	quota.Namespace, quota.Name = b.namespace, "none"
 	quota.Spec.Hard = corev1.ResourceList{"count/deployments.apps": {}}

@@ -21,19 +21,19 @@ import (
 )
 
 // phaseDuration is the duration of each phase of the bystander benchmark.
-var lasting = 2 * time.Minute
+var phaseDuration = 2 * time.Minute
 
 const (
-	contestsOfAKind = 10
-	pause           = time.Second // between two writes of a competing client
-	pauseOfEdits    = 500 * time.Millisecond
+	appsPerContest = 10
+	pause          = time.Second // between two writes of a competing client
+	editInterval   = 500 * time.Millisecond
 )
 
 // measureBystander measures how long an edit of one Application takes to reach its Deployment: first in a quiet cluster,
 // and then while other clients keep changing the children of other Applications. A third phase pauses those Applications,
 // to separate the load of the competing clients from the load that the operator adds.
 func measureBystander(ctx context.Context) error {
-	return on(ctx, harness.Options{}, func(ctx context.Context, b *bed) error {
+	return withTestbed(ctx, harness.Options{}, func(ctx context.Context, b *testbed) error {
 		watching, err := client.NewWithWatch(b.Config(), client.Options{Scheme: b.Client.Scheme()})
 		if err != nil {
 			return err
@@ -51,11 +51,11 @@ func measureBystander(ctx context.Context) error {
 			return err
 		}
 		for _, c := range contests.All {
-			if err := b.apply(ctx, c.Prefix, contestsOfAKind, c.Spec); err != nil {
+			if err := b.apply(ctx, c.Prefix, appsPerContest, c.Spec); err != nil {
 				return err
 			}
 		}
-		if err := b.settled(ctx); err != nil {
+		if err := b.waitUntilSettled(ctx); err != nil {
 			return err
 		}
 		phases := []struct {
@@ -66,7 +66,7 @@ func measureBystander(ctx context.Context) error {
 			{"competing writers", func(ctx context.Context) ([]time.Duration, error) { return b.editsDuring(ctx, watching, arena) }},
 			{"competing writers, Applications paused", func(ctx context.Context) ([]time.Duration, error) {
 				for _, c := range contests.All {
-					if err := b.apply(ctx, c.Prefix, contestsOfAKind, strings.Replace(c.Spec, "{", "{paused: true, ", 1)); err != nil {
+					if err := b.apply(ctx, c.Prefix, appsPerContest, strings.Replace(c.Spec, "{", "{paused: true, ", 1)); err != nil {
 						return nil, err
 					}
 				}
@@ -106,12 +106,12 @@ func quantile(of []time.Duration, percent int) time.Duration {
 	return sorted[(len(sorted)-1)*percent/100]
 }
 
-func (b *bed) editsDuring(ctx context.Context, watching client.WithWatch, arena *contests.Arena) ([]time.Duration, error) {
+func (b *testbed) editsDuring(ctx context.Context, watching client.WithWatch, arena *contests.Arena) ([]time.Duration, error) {
 	fighting, end := context.WithCancel(ctx)
 	defer end()
 	var running errgroup.Group
 	for _, c := range contests.All {
-		for i := range contestsOfAKind {
+		for i := range appsPerContest {
 			running.Go(func() error { return c.Strike(fighting, arena, fmt.Sprintf("%s-%d", c.Prefix, i), pause) })
 		}
 	}
@@ -124,7 +124,7 @@ func (b *bed) editsDuring(ctx context.Context, watching client.WithWatch, arena 
 }
 
 // edits repeatedly edits the bystander Application, and returns how long each edit took to reach its Deployment.
-func (b *bed) edits(ctx context.Context, watching client.WithWatch) ([]time.Duration, error) {
+func (b *testbed) edits(ctx context.Context, watching client.WithWatch) ([]time.Duration, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	deployments, err := watching.Watch(ctx, &appsv1.DeploymentList{}, client.InNamespace(b.namespace), client.MatchingFields{"metadata.name": "bystander-0"})
@@ -133,27 +133,27 @@ func (b *bed) edits(ctx context.Context, watching client.WithWatch) ([]time.Dura
 	}
 	defer deployments.Stop()
 	var took []time.Duration
-	for begun := time.Now(); time.Since(begun) < lasting; {
+	for begun := time.Now(); time.Since(begun) < phaseDuration; {
 		image := fmt.Sprintf("registry.example/web:%d", time.Now().UnixNano())
 		written := time.Now()
 		if err := b.apply(ctx, "bystander", 1, workload.OrdinaryWith(image)); err != nil {
 			return nil, err
 		}
-		if err := arrived(ctx, deployments, image); err != nil {
+		if err := waitForImage(ctx, deployments, image); err != nil {
 			return nil, err
 		}
 		took = append(took, time.Since(written))
 		select {
 		case <-ctx.Done():
 			return nil, ctx.Err()
-		case <-time.After(pauseOfEdits):
+		case <-time.After(editInterval):
 		}
 	}
 	return took, nil
 }
 
 // waitForImage waits until the watched Deployment has the image.
-func arrived(ctx context.Context, deployments watch.Interface, image string) error {
+func waitForImage(ctx context.Context, deployments watch.Interface, image string) error {
 	timeout := time.After(time.Minute)
 	for {
 		select {

@@ -50,7 +50,7 @@ func (c *comparison) runShards(ctx context.Context) error {
 
 // measure returns the figures of each round, and saves them.
 func (c *comparison) measure(ctx context.Context, o compare.Options, sizes string) ([]compare.Figures, error) {
-	container, err := shipped()
+	container, err := shippedContainer()
 	if err != nil {
 		return nil, err
 	}

@@ -29,9 +29,9 @@ const (
 	// has a tenth as many Applications as the healthy one.
 	tenth = 10
 	// hotEditInterval is the interval between edits of the hot Application.
-	pauseOfHot = 50 * time.Millisecond
+	hotEditInterval = 50 * time.Millisecond
 	// idlePeriod is how long the test observes the operator after the last edit.
-	silence = time.Minute
+	idlePeriod = time.Minute
 	// loadPolicy is an audit policy that omits the control plane's many own requests.
 	loadPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
@@ -41,11 +41,11 @@ rules: [{level: Metadata, users: [admin, '` + harness.OperatorUser + `']}, {leve
 
 // load is a testbed with one namespace of healthy Applications, and further namespaces that put stress on the operator.
 type load struct {
-	*bed
+	*testbed
 
 	size     int
-	troubled []*bed // namespaces whose Applications cannot be synced
-	hot      *bed   // a namespace with one Application that is edited constantly
+	troubled []*testbed // namespaces whose Applications cannot be synced
+	hot      *testbed   // a namespace with one Application that is edited constantly
 }
 
 // measureLoad edits Applications on the full control plane while others keep failing. In the second half, it also edits one
@@ -53,9 +53,9 @@ type load struct {
 func measureLoad(ctx context.Context, sizes string) error {
 	counts, err := numbers(sizes)
 	for _, size := range counts {
-		err = errors.Join(err, on(ctx, harness.Options{Controllers: true, AuditPolicy: loadPolicy}, func(ctx context.Context, b *bed) error {
+		err = errors.Join(err, withTestbed(ctx, harness.Options{Controllers: true, AuditPolicy: loadPolicy}, func(ctx context.Context, b *testbed) error {
 			b.ready = metav1.ConditionTrue
-			l := &load{bed: b, size: size}
+			l := &load{testbed: b, size: size}
 			if err := l.populate(ctx); err != nil {
 				return err
 			}
@@ -79,15 +79,15 @@ func measureLoad(ctx context.Context, sizes string) error {
 
 // populate creates all Applications, and waits until the healthy ones are ready and the troubled ones have failed.
 func (l *load) populate(ctx context.Context) (err error) {
-	places := make([]bed, 4)
+	places := make([]testbed, 4)
 	for i := range places {
-		places[i] = *l.bed
+		places[i] = *l.testbed
 		if places[i].namespace, err = l.CreateNamespace(ctx); err != nil {
 			return err
 		}
 	}
 	failing, full, terminating := &places[0], &places[1], &places[2]
-	l.troubled, l.hot = []*bed{failing, full, terminating}, &places[3]
+	l.troubled, l.hot = []*testbed{failing, full, terminating}, &places[3]
 	if _, err := l.ServeValidating(ctx, failing.namespace, func(*admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 		panic(http.ErrAbortHandler)
 	}); err != nil {
@@ -108,13 +108,13 @@ func (l *load) populate(ctx context.Context) (err error) {
 	if err := l.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: terminating.namespace}}); err != nil {
 		return err
 	}
-	return l.rest(ctx)
+	return l.waitUntilIdle(ctx)
 }
 
 // waitUntilIdle waits until the work queue is empty and the Applications in all namespaces have their expected status.
-func (l *load) rest(ctx context.Context) error {
-	for _, place := range append([]*bed{l.hot, l.bed}, l.troubled...) {
-		if err := place.settled(ctx); err != nil {
+func (l *load) waitUntilIdle(ctx context.Context) error {
+	for _, place := range append([]*testbed{l.hot, l.testbed}, l.troubled...) {
+		if err := place.waitUntilSettled(ctx); err != nil {
 			return err
 		}
 	}
@@ -123,8 +123,8 @@ func (l *load) rest(ctx context.Context) error {
 
 // editConstantly edits the hot Application until the end time. It changes only an annotation, so it loads the operator
 // without causing rollouts.
-func (b *bed) heat(ctx context.Context, end time.Time) error {
-	ticks := time.NewTicker(pauseOfHot)
+func (b *testbed) editConstantly(ctx context.Context, end time.Time) error {
+	ticks := time.NewTicker(hotEditInterval)
 	defer ticks.Stop()
 	for i := 0; time.Now().Before(end); i++ {
 		if err := b.applyOne(ctx, "hot", fmt.Sprintf("{image: '%s', deployment: {metadata: {annotations: {edit: '%d'}}}}", workload.Image, i)); err != nil {
@@ -136,7 +136,7 @@ func (b *bed) heat(ctx context.Context, end time.Time) error {
 }
 
 // editStats holds the measurements of one half of the load test.
-type stretch struct {
+type editStats struct {
 	edits    int
 	took     []time.Duration // from an edit to the write of its Deployment
 	requests int             // the operator's requests for the edited Applications
@@ -144,7 +144,7 @@ type stretch struct {
 
 // edit edits the Applications in turn, starting at index first, for half of the test's duration. It then waits until the
 // operator is idle.
-func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err error) {
+func (l *load) edit(ctx context.Context, first int, hot bool) (s editStats, err error) {
 	mark, err := l.Audit().Mark()
 	if err != nil {
 		return s, err
@@ -155,7 +155,7 @@ func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err er
 	writing.SetLimit(8)
 	end := time.Now().Add(time.Duration(minutes) * time.Minute / 2)
 	if hot {
-		writing.Go(func() error { return l.hot.heat(writes, end) })
+		writing.Go(func() error { return l.hot.editConstantly(writes, end) })
 	}
 	for ; time.Now().Before(end) && writes.Err() == nil; s.edits++ {
 		i := (first + s.edits) % l.size
@@ -171,7 +171,7 @@ func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err er
 	if err := writing.Wait(); err != nil {
 		return s, err
 	}
-	if err := l.rest(ctx); err != nil {
+	if err := l.waitUntilIdle(ctx); err != nil {
 		return s, err
 	}
 	users, err := l.Audit().Since(mark, cluster.ByFieldManager("user"), cluster.Complete(), cluster.InNamespace(l.namespace))
@@ -184,7 +184,7 @@ func (l *load) edit(ctx context.Context, first int, hot bool) (s stretch, err er
 }
 
 // conclude observes the idle operator for idlePeriod, and then prints all results.
-func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch) error {
+func (l *load) conclude(ctx context.Context, before usage, calm, beside editStats) error {
 	mark, err := l.Audit().Mark()
 	if err != nil {
 		return err
@@ -192,7 +192,7 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-time.After(silence):
+	case <-time.After(idlePeriod):
 	}
 	after, err := l.usage(ctx)
 	if err != nil {
@@ -217,12 +217,12 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 		return errors.New("no edit reached its Deployment")
 	}
 	edits := calm.edits + beside.edits
-	fmt.Printf("\n%d Applications, %d edits of %d planned. Processor time, in seconds: operator %.0f", l.size, edits, l.size*minutes/tenth, computed(l.OperatorPid()))
+	fmt.Printf("\n%d Applications, %d edits of %d planned. Processor time, in seconds: operator %.0f", l.size, edits, l.size*minutes/tenth, cpuSeconds(l.OperatorPid()))
 	for _, name := range []string{"kube-apiserver", "etcd", "kube-controller-manager", "kube-scheduler", "kwok"} {
-		fmt.Printf(", %s %.0f", name, computed(l.ComponentPid(name)))
+		fmt.Printf(", %s %.0f", name, cpuSeconds(l.ComponentPid(name)))
 	}
 	fmt.Print("\n\n")
-	ms := func(s stretch, percent int) float64 { return float64(quantile(s.took, percent).Milliseconds()) }
+	ms := func(s editStats, percent int) float64 { return float64(quantile(s.took, percent).Milliseconds()) }
 	return conclusions{
 		{"p50 of an edit, ms", ms(calm, 50), 100, false},
 		{"p99 of an edit, ms", ms(calm, 99), 1000, false},
@@ -240,16 +240,16 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside stretch)
 }
 
 // cpuSeconds returns the CPU time of a process. The process that uses the most is the bottleneck of the load test.
-func computed(pid int) float64 {
+func cpuSeconds(pid int) float64 {
 	used, _ := compare.ProcessorTime(pid) // 0 if it is unavailable
 	return used.Seconds()
 }
 
 // conclusion is a measured value of the load test, with its upper limit.
 type conclusion struct {
-	what        string
-	value, most float64
-	firm        bool // the value is machine-independent, so exceeding the limit is an error
+	name         string
+	value, limit float64
+	strict       bool // the value is machine-independent, so exceeding the limit is an error
 }
 
 type conclusions []conclusion
@@ -260,13 +260,13 @@ func (all conclusions) write(to io.Writer) (err error) {
 	fmt.Fprintln(table, "| operator metric\t| measured\t| goal\t|\t|\n| ---\t| ---\t| ---\t| ---\t|")
 	for _, c := range all {
 		verdict := "met"
-		if c.value > c.most {
+		if c.value > c.limit {
 			verdict = "not met"
-			if c.firm {
-				err = errors.Join(err, fmt.Errorf("%s: got %.4g, want at most %.4g", c.what, c.value, c.most))
+			if c.strict {
+				err = errors.Join(err, fmt.Errorf("%s: got %.4g, want at most %.4g", c.name, c.value, c.limit))
 			}
 		}
-		fmt.Fprintf(table, "| %s\t| %.4g\t| ≤ %.4g\t| %s\t|\n", c.what, c.value, c.most, verdict)
+		fmt.Fprintf(table, "| %s\t| %.4g\t| ≤ %.4g\t| %s\t|\n", c.name, c.value, c.limit, verdict)
 	}
 	return errors.Join(table.Flush(), err)
 }

@@ -53,8 +53,8 @@ func run(ctx context.Context, args []string) error {
 	only := flags.String("only", names[0], "Benchmarks to run, separated by commas: "+strings.Join(names, ", ")+".")
 	c.register(flags)
 	flags.IntVar(&many, "many", many, "memory: size of the largest population of ordinary Applications.")
-	flags.StringVar(&among, "among", among, "memory: measure only the populations whose names contain this text.")
-	flags.DurationVar(&lasting, "lasting", lasting, "bystander: how long each phase takes.")
+	flags.StringVar(&nameFilter, "among", nameFilter, "memory: measure only the populations whose names contain this text.")
+	flags.DurationVar(&phaseDuration, "lasting", phaseDuration, "bystander: how long each phase takes.")
 	flags.IntVar(&minutes, "minutes", minutes, "load: how long Applications are edited.")
 	if err := flags.Parse(args); err != nil {
 		return err

@@ -25,7 +25,7 @@ var many = 5000
 const largest = 200
 
 // nameFilter selects the populations whose names contain it.
-var among string
+var nameFilter string
 
 // population is a set of objects with which the operator's memory is measured.
 type population struct {
@@ -39,12 +39,12 @@ type population struct {
 	// owners is the initial managedFields of posted Applications.
 	owners []metav1.ManagedFieldsEntry
 	// before, if not nil, runs before the operator starts.
-	before func(ctx context.Context, b *bed) error
+	before func(ctx context.Context, b *testbed) error
 }
 
-func (p population) write(ctx context.Context, b *bed) error {
+func (p population) write(ctx context.Context, b *testbed) error {
 	if p.foreign {
-		return b.createLabelled(ctx, p.count, make([]string, megabytes/2))
+		return b.createLabelled(ctx, p.count, make([]string, maxObjectBytes/2))
 	}
 	if p.posted {
 		return b.create(ctx, "app", p.count, p.spec(), p.owners...)
@@ -53,9 +53,9 @@ func (p population) write(ctx context.Context, b *bed) error {
 }
 
 // maxObjectBytes is about the most content that a user can fit into one object, given etcd's size limit.
-const megabytes = 1_400_000
+const maxObjectBytes = 1_400_000
 
-var longArguments = strings.Repeat(`"`+strings.Repeat("a", 97)+`",`, megabytes/100)
+var longArguments = strings.Repeat(`"`+strings.Repeat("a", 97)+`",`, maxObjectBytes/100)
 
 func populations() []population {
 	same := func(spec string) func() string { return func() string { return spec } }
@@ -64,13 +64,13 @@ func populations() []population {
 		{name: "ordinary", count: 1000, spec: same(workload.Ordinary)},
 		{name: "ordinary", count: many, spec: same(workload.Ordinary)},
 		{name: "paused", count: 1000, spec: same(`{image: 'registry.example/web:1', paused: true}`)},
-		{name: "under an exhausted quota", count: 1000, spec: same(workload.Ordinary), before: func(ctx context.Context, b *bed) error { return b.exhaustQuota(ctx) }},
+		{name: "under an exhausted quota", count: 1000, spec: same(workload.Ordinary), before: func(ctx context.Context, b *testbed) error { return b.exhaustQuota(ctx) }},
 		{name: "largest: Deployments of others with the operator's label and 700,000 empty arguments", count: largest, foreign: true},
 		{name: "largest: Applications with 460,000 empty arguments", count: 20, posted: true, spec: func() string {
 			return `{"image": "a", "args": [` + strings.Repeat(`"",`, 460_000) + `""]}`
 		}},
 		{name: "largest: Applications with 1.4 MB of arguments, and their Deployments", count: largest, posted: true, spec: func() string {
-			return `{"image": "a", "args": [` + strings.Repeat(`"`+strings.Repeat("a", 997)+`",`, megabytes/1000) + `""]}`
+			return `{"image": "a", "args": [` + strings.Repeat(`"`+strings.Repeat("a", 997)+`",`, maxObjectBytes/1000) + `""]}`
 		}},
 		{name: "of 1.4 MB, arguments", count: 12, spec: func() string {
 			return `{image: a, deployment: {spec: {template: {spec: {containers: [{name: app, args: [` +
@@ -81,27 +81,27 @@ func populations() []population {
 				longArguments + `]}]}}}}}`
 		}},
 		{name: "of 1.4 MB, nothing in them", count: 12, spec: func() string {
-			return `{image: a, deployment: {spec: {template: {spec: {tolerations: [` + strings.Repeat("{},", megabytes/3) + `]}}}}}`
+			return `{image: a, deployment: {spec: {template: {spec: {tolerations: [` + strings.Repeat("{},", maxObjectBytes/3) + `]}}}}}`
 		}},
 		{name: "of 1.4 MB, variables with their owners", count: 12, spec: func() string {
 			var env strings.Builder
-			for i := 0; env.Len() < megabytes/3; i++ {
+			for i := 0; env.Len() < maxObjectBytes/3; i++ {
 				fmt.Fprintf(&env, `{name: V%d, value: "%d"},`, i, i)
 			}
 			return `{image: a, deployment: {spec: {template: {spec: {containers: [{name: app, env: [` + env.String() + `]}]}}}}}`
 		}},
 		{name: "with a name of 1.4 MB", count: 12, posted: true, spec: func() string {
-			return `{"image": "a", "deployment": {"spec": {"` + strings.Repeat("x", megabytes) + `": 1}}}`
+			return `{"image": "a", "deployment": {"spec": {"` + strings.Repeat("x", maxObjectBytes) + `": 1}}}`
 		}},
-		{name: "with 1.4 MB of made-up managedFields", count: 12, posted: true, owners: madeUp(v1alpha1.SchemeGroupVersion, "status", megabytes), spec: same(`{"image": "a", "deletionPolicy": "Orphan"}`)},
-		{name: "whose Deployments have as many made-up managedFields as are read", count: 12, spec: same(`{image: b}`), before: func(ctx context.Context, b *bed) error {
-			return b.offer(ctx, "app", 12, madeUp(appsv1.SchemeGroupVersion, "spec", 500_000))
+		{name: "with 1.4 MB of made-up managedFields", count: 12, posted: true, owners: fakeManagedFields(v1alpha1.SchemeGroupVersion, "status", maxObjectBytes), spec: same(`{"image": "a", "deletionPolicy": "Orphan"}`)},
+		{name: "whose Deployments have as many made-up managedFields as are read", count: 12, spec: same(`{image: b}`), before: func(ctx context.Context, b *testbed) error {
+			return b.createAdoptable(ctx, "app", 12, fakeManagedFields(appsv1.SchemeGroupVersion, "spec", 500_000))
 		}},
 	}
 }
 
 // fakeManagedFields returns a managedFields entry of about size bytes, with deeply nested fields under the top-level field part.
-func madeUp(version schema.GroupVersion, part string, size int) []metav1.ManagedFieldsEntry {
+func fakeManagedFields(version schema.GroupVersion, part string, size int) []metav1.ManagedFieldsEntry {
 	nested := strings.Repeat(`{"f:a":`, 20) + "{}" + strings.Repeat("}", 20)
 	fields := make([]string, size/(len(nested)+len(`"f:0000":,`)))
 	for i := range fields {
@@ -120,7 +120,7 @@ func measureMemory(ctx context.Context) error {
 	defer table.Flush()
 	var empty usage
 	for _, p := range populations() {
-		if !strings.Contains(p.name, among) {
+		if !strings.Contains(p.name, nameFilter) {
 			continue
 		}
 		u, err := measure(ctx, p)
@@ -152,7 +152,7 @@ type usage struct {
 }
 
 func measure(ctx context.Context, p population) (u usage, err error) {
-	err = on(ctx, harness.Options{}, func(ctx context.Context, b *bed) error {
+	err = withTestbed(ctx, harness.Options{}, func(ctx context.Context, b *testbed) error {
 		if p.before != nil {
 			if err := p.before(ctx, b); err != nil {
 				return err
@@ -165,7 +165,7 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 			return err
 		}
 		if p.count > 0 {
-			if err := b.settled(ctx); err != nil {
+			if err := b.waitUntilSettled(ctx); err != nil {
 				return err
 			}
 		}
@@ -198,9 +198,9 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 
 // idle waits until no reconcile has finished for a few seconds. An empty work queue is not enough, because large objects
 // wait outside the queue.
-func (b *bed) idle(ctx context.Context) error {
+func (b *testbed) idle(ctx context.Context) error {
 	last := -1.0
-	return wait.PollUntilContextTimeout(ctx, 3*time.Second, patience, true, func(ctx context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, 3*time.Second, settleTimeout, true, func(ctx context.Context) (bool, error) {
 		before := last
 		last, _ = b.Reconciles(ctx) // there is no such metric before the first reconcile
 		return last-before < 1, nil
@@ -208,7 +208,7 @@ func (b *bed) idle(ctx context.Context) error {
 }
 
 // usage returns the operator's resource usage, except its watches. It takes a few minutes.
-func (b *bed) usage(ctx context.Context) (u usage, err error) {
+func (b *testbed) usage(ctx context.Context) (u usage, err error) {
 	if u.resident, u.peak, err = b.resident(); err != nil {
 		return u, err
 	}
@@ -223,14 +223,14 @@ func (b *bed) usage(ctx context.Context) (u usage, err error) {
 }
 
 // liveHeap waits for two garbage collections and returns the size of the live heap. Go collects at least every two minutes.
-func (b *bed) liveHeap(ctx context.Context) (float64, error) {
+func (b *testbed) liveHeap(ctx context.Context) (float64, error) {
 	const collections = "go_gc_cycles_total_gc_cycles_total"
 	begun, err := b.Metric(ctx, collections)
 	if err != nil {
 		return 0, err
 	}
 	var heap float64
-	err = wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	err = wait.PollUntilContextTimeout(ctx, 200*time.Millisecond, settleTimeout, true, func(ctx context.Context) (bool, error) {
 		now, err := b.Metric(ctx, collections)
 		if err != nil || now < begun+2 {
 			return false, err

@@ -26,7 +26,7 @@ const (
 // measureResync measures how long an edit waits, in time and in the operator's other writes, behind a long queue. The queue
 // comes from starting the operator with many Applications that each need a status write.
 func measureResync(ctx context.Context) error {
-	return on(ctx, harness.Options{}, func(ctx context.Context, b *bed) error {
+	return withTestbed(ctx, harness.Options{}, func(ctx context.Context, b *testbed) error {
 		if err := b.create(ctx, "waiting", resynced, `{"image": "registry.example/web:1", "paused": true}`); err != nil {
 			return err
 		}
@@ -34,7 +34,7 @@ func measureResync(ctx context.Context) error {
 		if err := b.StartOperator(ctx, "--kube-api-qps=50"); err != nil {
 			return err
 		}
-		if err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, patience, true, func(context.Context) (bool, error) {
+		if err := wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, settleTimeout, true, func(context.Context) (bool, error) {
 			writes, err := b.OperatorWrites(b.begin)
 			return len(writes) >= resyncBegins, err
 		}); err != nil {
@@ -73,7 +73,7 @@ func measureResync(ctx context.Context) error {
 
 // editAndWait edits an Application. It returns the time until the status reports the new generation, and the number of the
 // operator's writes for other Applications in that time.
-func (b *bed) editAndWait(ctx context.Context, name string) (time.Duration, int, error) {
+func (b *testbed) editAndWait(ctx context.Context, name string) (time.Duration, int, error) {
 	mark, err := b.Audit().Mark()
 	if err != nil {
 		return 0, 0, err
@@ -84,7 +84,7 @@ func (b *bed) editAndWait(ctx context.Context, name string) (time.Duration, int,
 	if err := b.MergeYAML(ctx, "user", app, "{spec: {image: 'registry.example/web:2'}}"); err != nil {
 		return 0, 0, err
 	}
-	err = wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, patience, true, func(ctx context.Context) (bool, error) {
+	err = wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, settleTimeout, true, func(ctx context.Context) (bool, error) {
 		err := b.Client.Get(ctx, client.ObjectKeyFromObject(app), app)
 		return app.Status.ObservedGeneration == app.Generation, err
 	})

@@ -25,14 +25,14 @@ func (s *schemas) define(ctx context.Context) error {
 		"deployment": {"/openapi/v3/apis/apps/v1", "io.k8s.api.apps.v1.Deployment"},
 		"service":    {"/openapi/v3/api/v1", "io.k8s.api.core.v1.Service"},
 	} {
-		answer, err := s.server.Discovery().RESTClient().Get().AbsPath(where.document).DoRaw(ctx)
+		response, err := s.server.Discovery().RESTClient().Get().AbsPath(where.document).DoRaw(ctx)
 		if err != nil {
 			return err
 		}
 		var document struct {
 			Components struct{ Schemas definitions }
 		}
-		if err := json.Unmarshal(answer, &document); err != nil {
+		if err := json.Unmarshal(response, &document); err != nil {
 			return err
 		}
 		kind, _ := document.Components.Schemas[where.kind].(map[string]any)

@@ -11,7 +11,7 @@ type definitions map[string]any
 // structural converts a schema to the structural form that a CRD requires. It resolves references, and drops descriptions
 // and all defaults except those of list keys. Only list keys are required, because the schema describes partial objects.
 func (d definitions) structural(schema map[string]any, keys ...any) map[string]any {
-	if reference := referred(schema); reference != "" {
+	if reference := referenceOf(schema); reference != "" {
 		switch name := path.Ext(reference); name {
 		case ".ObjectMeta":
 			text := map[string]any{"type": "object", "additionalProperties": map[string]any{"type": "string"}}
@@ -67,7 +67,7 @@ func (d definitions) fields(result, properties map[string]any, keys []any) {
 }
 
 // referenceOf returns a schema's $ref, which may be wrapped in a single allOf, or "" if there is none.
-func referred(schema map[string]any) string {
+func referenceOf(schema map[string]any) string {
 	if all, ok := schema["allOf"].([]any); ok && len(all) == 1 {
 		schema, _ = all[0].(map[string]any)
 	}

@@ -18,8 +18,8 @@ import (
 func (s *schemas) print(ctx context.Context) error {
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 1, ' ', 0)
 	measured := s.variants[1:]
-	row := func(what string, of func(v *variant) string) {
-		cells := []string{"| " + what}
+	row := func(name string, of func(v *variant) string) {
+		cells := []string{"| " + name}
 		for _, v := range measured {
 			cells = append(cells, "| "+of(v))
 		}
@@ -36,9 +36,9 @@ func (s *schemas) print(ctx context.Context) error {
 	for _, trait := range traits {
 		var failed error
 		row(trait.name, func(v *variant) string {
-			answer, err := trait.of(ctx, s, v)
+			describeResult, err := trait.of(ctx, s, v)
 			failed = errors.Join(failed, err)
-			return answer
+			return describeResult
 		})
 		if failed != nil {
 			return fmt.Errorf("%s: %w", trait.name, failed)
@@ -54,7 +54,7 @@ var traits = []struct {
 }{
 	{"`kubectl explain` of a field in `deployment`", func(ctx context.Context, s *schemas, v *variant) (string, error) {
 		_, err := s.Kubectl(ctx, "explain", "applications.spec.deployment.spec.strategy.rollingUpdate", "--api-version="+v.group+"/v1alpha1")
-		return answer(err, "yes", "does not exist")
+		return describeResult(err, "yes", "does not exist")
 	}},
 	{"a misspelt field in `deployment`, by `kubectl apply`", func(ctx context.Context, s *schemas, v *variant) (string, error) {
 		misspelt := strings.Replace(fmt.Sprintf(edited, v.group, "misspelt", 0), "deployment:\n    spec:", "deployment:\n    spec:\n      minReadySecond: 1", 1)
@@ -67,7 +67,7 @@ var traits = []struct {
 			return "", err
 		}
 		_, err = s.Kubectl(ctx, "apply", "--server-side", "--filename="+file.Name())
-		return answer(err, "accepted", "unknown field", "field not declared")
+		return describeResult(err, "accepted", "unknown field", "field not declared")
 	}},
 	{"two managers with a variable each in one container", func(ctx context.Context, s *schemas, v *variant) (string, error) {
 		const another = `{apiVersion: %s/v1alpha1, kind: Application, metadata: {name: web, namespace: default}, spec: {image: "registry.example/web:0",
@@ -101,15 +101,15 @@ var traits = []struct {
 		if err := yaml.Unmarshal(fmt.Appendf(nil, edited, v.group, "web", 0), &app); err != nil {
 			return "", err
 		}
-		return answer(terraform.Plan(schema, app["spec"]), "yes", "unsupported attribute")
+		return describeResult(terraform.Plan(schema, app["spec"]), "yes", "unsupported attribute")
 	}},
 }
 
 // describeResult returns a table cell: onSuccess if err is nil, or else the expected text that err contains. Any other
 // error is returned.
-func answer(err error, without string, expected ...string) (string, error) {
+func describeResult(err error, onSuccess string, expected ...string) (string, error) {
 	if err == nil {
-		return without, nil
+		return onSuccess, nil
 	}
 	for _, text := range expected {
 		if strings.Contains(err.Error(), text) {

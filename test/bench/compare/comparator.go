@@ -66,7 +66,7 @@ func (c *comparator) pids() []int {
 }
 
 // notify implements program. Only the limit side needs notifications, because the controllers have watches.
-func (c *comparator) tell(written limit.Written) error {
+func (c *comparator) notify(written limit.Written) error {
 	if c.side != Limit {
 		return nil
 	}

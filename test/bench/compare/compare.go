@@ -55,15 +55,15 @@ func Run(ctx context.Context, o Options) (all []Figures, err error) {
 	if err != nil {
 		return nil, err
 	}
-	there := 0
+	created := 0
 	for _, foreign := range o.Foreign {
-		if err := addForeign(ctx, env, namespace, there, foreign); err != nil {
+		if err := addForeign(ctx, env, namespace, created, foreign); err != nil {
 			return all, err
 		}
-		there = max(there, foreign)
+		created = max(created, foreign)
 		for _, applications := range o.Sizes {
-			setting := Setting{Applications: applications, Foreign: there, Full: o.Full}
-			figures, err := playRounds(ctx, env, sides, setting, o.Rounds)
+			setting := Setting{Applications: applications, Foreign: created, Full: o.Full}
+			figures, err := runRounds(ctx, env, sides, setting, o.Rounds)
 			all = append(all, figures...)
 			if err != nil {
 				return all, fmt.Errorf("%s: %w", setting, err)
@@ -73,7 +73,7 @@ func Run(ctx context.Context, o Options) (all []Figures, err error) {
 	return all, nil
 }
 
-func playRounds(ctx context.Context, env *harness.Environment, sides []program, setting Setting, rounds int) (all []Figures, err error) {
+func runRounds(ctx context.Context, env *harness.Environment, sides []program, setting Setting, rounds int) (all []Figures, err error) {
 	for round := range rounds {
 		for i := range sides {
 			// Rotate the order in each round, so that no side always gets the freshest API server.

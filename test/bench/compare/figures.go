@@ -38,8 +38,8 @@ func (t *turn) figures(p phase, mark cluster.Mark, before, after sample) (Figure
 		Setting: t.Setting, Side: t.name(), Phase: p.name, Round: t.round, Concerned: t.Applications, Requests: map[string]int{},
 		Wall: after.at.Sub(before.at), Own: after.own, Server: after.server - before.server,
 	}
-	if p.most > 0 {
-		f.Concerned = min(p.most, t.Applications)
+	if p.maxAffected > 0 {
+		f.Concerned = min(p.maxAffected, t.Applications)
 	}
 	if slices.Equal(before.pids, after.pids) {
 		f.Own -= before.own

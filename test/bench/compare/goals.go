@@ -10,10 +10,10 @@ import (
 
 // goal is an upper limit on one of the operator's figures or, if relativeTo names a side, on its ratio to that side's figure.
 type goal struct {
-	phase, what string
-	value       func(f *Figures) float64
-	beside      string
-	most        float64
+	phase, metric string
+	value         func(f *Figures) float64
+	relativeTo    string
+	limit         float64
 }
 
 var goals = []goal{
@@ -76,14 +76,14 @@ func writeGoals(to io.Writer, setting Setting, all []Figures) error {
 		if len(values) == 0 {
 			continue
 		}
-		what, verdict := g.what, "not met"
-		if g.beside != "" {
-			what += " / " + g.beside
+		metric, verdict := g.metric, "not met"
+		if g.relativeTo != "" {
+			metric += " / " + g.relativeTo
 		}
-		if median(values) <= g.most {
+		if median(values) <= g.limit {
 			verdict = "met"
 		}
-		fmt.Fprintf(table, "| %s\t| %s\t| %.2f\t| %.2f\t| %.2f\t| ≤ %g\t| %s\t|\n", g.phase, what, slices.Min(values), median(values), slices.Max(values), g.most, verdict)
+		fmt.Fprintf(table, "| %s\t| %s\t| %.2f\t| %.2f\t| %.2f\t| ≤ %g\t| %s\t|\n", g.phase, metric, slices.Min(values), median(values), slices.Max(values), g.limit, verdict)
 	}
 	fmt.Fprintln(table)
 	return table.Flush()
@@ -96,12 +96,12 @@ func (g *goal) values(all []Figures) (values []float64) {
 		if f.Side != Operator || f.Phase != g.phase {
 			continue
 		}
-		if g.beside == "" {
+		if g.relativeTo == "" {
 			values = append(values, g.value(f))
 			continue
 		}
 		for j := range all {
-			if other := &all[j]; other.Side == g.beside && other.Phase == f.Phase && other.Round == f.Round {
+			if other := &all[j]; other.Side == g.relativeTo && other.Phase == f.Phase && other.Round == f.Round {
 				values = append(values, g.value(f)/g.value(other))
 			}
 		}

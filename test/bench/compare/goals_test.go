@@ -23,12 +23,12 @@ func TestGoalRatiosUseTheSameRoundAndPhase(t *testing.T) {
 		goal goal
 		want []float64
 	}{
-		{goal{phase: "burst", value: own, beside: Limit}, []float64{2, 3}},
+		{goal{phase: "burst", value: own, relativeTo: Limit}, []float64{2, 3}},
 		{goal{phase: "burst", value: own}, []float64{2, 6}},
-		{goal{phase: "edit", value: own, beside: Limit}, nil},
+		{goal{phase: "edit", value: own, relativeTo: Limit}, nil},
 	} {
 		if diff := cmp.Diff(c.want, c.goal.values(all)); diff != "" {
-			t.Errorf("%s relative to %q: (-want +got)\n%s", c.goal.phase, c.goal.beside, diff)
+			t.Errorf("%s relative to %q: (-want +got)\n%s", c.goal.phase, c.goal.relativeTo, diff)
 		}
 	}
 }

@@ -57,7 +57,7 @@ func (t *turn) write(ctx context.Context, i int, image string) error {
 		return err
 	}
 	written.ManagedFields = nil
-	return t.tell(limit.Written{ObjectMeta: written.ObjectMeta, Image: image})
+	return t.notify(limit.Written{ObjectMeta: written.ObjectMeta, Image: image})
 }
 
 // patchChildren sends a merge patch for the children of all Applications, as another field manager.
@@ -121,7 +121,7 @@ func (t *turn) clear(ctx context.Context) error {
 			return fmt.Errorf("deleting all %T: %w", object, err)
 		}
 	}
-	return wait.PollUntilContextTimeout(ctx, time.Second, patience, true, func(ctx context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, time.Second, phaseTimeout, true, func(ctx context.Context) (bool, error) {
 		pods := &metav1.PartialObjectMetadataList{}
 		pods.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
 		err := t.env.Client.List(ctx, pods, client.InNamespace(t.namespace), client.Limit(1))

@@ -7,11 +7,11 @@ import (
 )
 
 // phaseTimeout is the maximum time that a side may take for one phase.
-const patience = 30 * time.Minute
+const phaseTimeout = 30 * time.Minute
 
 // measure runs a phase and returns its figures.
 func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, phaseTimeout)
 	defer cancel()
 	if p.prepare != nil {
 		if err := p.prepare(t); err != nil {
@@ -32,7 +32,7 @@ func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
 	if err := p.act(ctx, t); err != nil {
 		return f, err
 	}
-	after, err := t.done(ctx, p)
+	after, err := t.waitForPhase(ctx, p)
 	if err != nil {
 		return f, err
 	}
@@ -43,9 +43,9 @@ func (t *turn) measure(ctx context.Context, p phase) (f Figures, err error) {
 }
 
 // waitForPhase waits until the side has completed a phase, and returns the CPU usage at that point.
-func (t *turn) done(ctx context.Context, p phase) (sample, error) {
+func (t *turn) waitForPhase(ctx context.Context, p phase) (sample, error) {
 	for {
-		after, err := t.rest(ctx)
+		after, err := t.waitUntilIdle(ctx)
 		if err != nil || p.image == "" {
 			return after, err
 		}

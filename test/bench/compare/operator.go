@@ -14,10 +14,10 @@ type operator struct {
 	profiles profiles
 }
 
-func (*operator) name() string             { return Operator }
-func (*operator) user() string             { return harness.OperatorUser }
-func (o *operator) stop() error            { return o.env.StopOperator() }
-func (*operator) tell(limit.Written) error { return nil }
+func (*operator) name() string               { return Operator }
+func (*operator) user() string               { return harness.OperatorUser }
+func (o *operator) stop() error              { return o.env.StopOperator() }
+func (*operator) notify(limit.Written) error { return nil }
 func (o *operator) start(ctx context.Context) error {
 	if err := o.env.Ship(ctx, true); err != nil {
 		return err

@@ -22,7 +22,7 @@ type phase struct {
 	// written is set if the phase writes Applications, so that each side must write too. The limit side skips other phases.
 	written bool
 	// maxAffected is the maximum number of Applications that the phase affects, or 0 for all.
-	most int
+	maxAffected int
 	// full is set if the phase also runs on the full control plane and with sharded operators.
 	full bool
 }
@@ -49,19 +49,19 @@ var phases = []phase{
 	{name: "edit", written: true, full: true, image: edited, act: func(ctx context.Context, t *turn) error {
 		return t.writeAll(ctx, edited)
 	}},
-	{name: "single", written: true, most: singles, act: writeSome},
+	{name: "single", written: true, maxAffected: singles, act: writeSome},
 	{name: "touch", act: func(ctx context.Context, t *turn) error {
 		return t.patchChildren(ctx, `{"metadata": {"labels": {"touched": "yes"}}}`, deploymentKind, serviceKind)
 	}},
-	{name: "steady", act: nothing},
+	{name: "steady", act: waitWithoutChanges},
 	{name: "restart", prepare: (*turn).stop, act: func(ctx context.Context, t *turn) error { return t.start(ctx) }},
 	{name: "conflict", act: func(ctx context.Context, t *turn) error {
 		return t.patchChildren(ctx, fmt.Sprintf(`{"spec": {"replicas": %d}}`, workload.Replicas+1), deploymentKind)
 	}},
-	{name: "contested", act: nothing},
+	{name: "contested", act: waitWithoutChanges},
 }
 
-func nothing(ctx context.Context, _ *turn) error { return pause(ctx, steady) }
+func waitWithoutChanges(ctx context.Context, _ *turn) error { return pause(ctx, steady) }
 
 // writeSome edits Applications one at a time, with a pause between edits so that they do not overlap.
 func writeSome(ctx context.Context, t *turn) error {

@@ -72,7 +72,7 @@ func (p profiles) keep(ctx context.Context, pid int, name string) error {
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("waiting for a profile: %w", ctx.Err())
-		case <-time.After(glance):
+		case <-time.After(pollInterval):
 		}
 	}
 }

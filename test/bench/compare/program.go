@@ -33,7 +33,7 @@ type program interface {
 	// pids returns the IDs of the side's running processes.
 	pids() []int
 	// notify is called for each Application that the benchmark has written.
-	tell(written limit.Written) error
+	notify(written limit.Written) error
 	// profile saves the CPU profile since the last call under name, or discards it if name is empty.
 	profile(ctx context.Context, name string) error
 }

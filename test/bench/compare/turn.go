@@ -28,11 +28,11 @@ func (t *turn) take(ctx context.Context) (all []Figures, err error) {
 	if err := t.start(ctx); err != nil {
 		return nil, err
 	}
-	if _, err := t.rest(ctx); err != nil {
+	if _, err := t.waitUntilIdle(ctx); err != nil {
 		return nil, err
 	}
 	for _, p := range phases {
-		if (t.Full || t.shared()) && !p.full || t.name() == Limit && !p.written {
+		if (t.Full || t.sharded()) && !p.full || t.name() == Limit && !p.written {
 			continue
 		}
 		f, err := t.measure(ctx, p)
@@ -45,22 +45,22 @@ func (t *turn) take(ctx context.Context) (all []Figures, err error) {
 }
 
 // sharded reports whether the side consists of sharded operators.
-func (t *turn) shared() bool {
-	_, shared := t.program.(*shards)
-	return shared
+func (t *turn) sharded() bool {
+	_, sharded := t.program.(*shards)
+	return sharded
 }
 
 const (
 	// idlePeriod is how long a side must use no CPU and send no requests to count as idle.
-	silence = 1500 * time.Millisecond
-	glance  = 100 * time.Millisecond
+	idlePeriod   = 1500 * time.Millisecond
+	pollInterval = 100 * time.Millisecond
 	// idleCPU is the fraction of a core that an idle program may use for background work.
-	idle = 0.02
+	idleCPU = 0.02
 )
 
 // waitUntilIdle waits until the side is idle, and returns the sample from when it was last busy. It sends no requests to
 // the side or the API server, because that would add to their CPU time.
-func (t *turn) rest(ctx context.Context) (sample, error) {
+func (t *turn) waitUntilIdle(ctx context.Context) (sample, error) {
 	busy, err := t.sample()
 	if err != nil {
 		return busy, err
@@ -70,8 +70,8 @@ func (t *turn) rest(ctx context.Context) (sample, error) {
 	if err != nil {
 		return busy, err
 	}
-	for now := busy; now.at.Sub(busy.at) < silence; last = now {
-		if err := pause(ctx, glance); err != nil {
+	for now := busy; now.at.Sub(busy.at) < idlePeriod; last = now {
+		if err := pause(ctx, pollInterval); err != nil {
 			return busy, err
 		}
 		if now, err = t.sample(); err != nil {
@@ -82,7 +82,7 @@ func (t *turn) rest(ctx context.Context) (sample, error) {
 			return busy, err
 		}
 		// Ignore the CPU time of sharded operators, because renewing their Leases keeps them above the threshold.
-		working := !t.shared() && float64(now.own-last.own) > idle*float64(now.at.Sub(last.at))
+		working := !t.sharded() && float64(now.own-last.own) > idleCPU*float64(now.at.Sub(last.at))
 		if !working {
 			// A side that rate-limits its requests uses little CPU, so check the audit log too.
 			requests, err := t.env.Audit().Since(mark, t.requests()...)

@@ -52,12 +52,12 @@ func Status(app *v1alpha1.Application, deployment *appsv1.Deployment, conflict s
 }
 
 func rolledOut(d *appsv1.Deployment) bool {
-	wanted := int32(1)
+	replicas := int32(1)
 	if d.Spec.Replicas != nil {
-		wanted = *d.Spec.Replicas
+		replicas = *d.Spec.Replicas
 	}
 	s := &d.Status
-	return s.ObservedGeneration == d.Generation && s.UpdatedReplicas == wanted && s.Replicas == wanted && s.AvailableReplicas == wanted
+	return s.ObservedGeneration == d.Generation && s.UpdatedReplicas == replicas && s.Replicas == replicas && s.AvailableReplicas == replicas
 }
 
 // StatusConfiguration returns the status to apply.

@@ -59,7 +59,7 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 
 // sync reads a child, and applies it unless the fields that this manager owns already equal the desired ones.
 func sync[Object client.Object, Config runtime.ApplyConfiguration](
-	ctx context.Context, r *reconciler, request ctrl.Request, live Object, extract func(Object, string) (Config, error), wanted Config,
+	ctx context.Context, r *reconciler, request ctrl.Request, live Object, extract func(Object, string) (Config, error), config Config,
 ) error {
 	err := r.Get(ctx, request.NamespacedName, live)
 	switch {
@@ -71,11 +71,11 @@ func sync[Object client.Object, Config runtime.ApplyConfiguration](
 		if err != nil {
 			return fmt.Errorf("extracting %T %s: %w", live, request, err)
 		}
-		if equality.Semantic.DeepEqual(owned, wanted) {
+		if equality.Semantic.DeepEqual(owned, config) {
 			return nil
 		}
 	}
-	if err := r.Apply(ctx, wanted, client.FieldOwner(manager)); err != nil {
+	if err := r.Apply(ctx, config, client.FieldOwner(manager)); err != nil {
 		return fmt.Errorf("applying %T %s: %w", live, request, err)
 	}
 	return nil
@@ -83,7 +83,7 @@ func sync[Object client.Object, Config runtime.ApplyConfiguration](
 
 // report applies the status unless the status fields that this manager owns already equal it.
 func (r *reconciler) report(ctx context.Context, app *v1alpha1.Application, status v1alpha1.ApplicationStatus) error {
-	wanted, err := desired.StatusConfiguration(app, status)
+	config, err := desired.StatusConfiguration(app, status)
 	if err != nil {
 		return err
 	}
@@ -91,10 +91,10 @@ func (r *reconciler) report(ctx context.Context, app *v1alpha1.Application, stat
 	if err != nil {
 		return fmt.Errorf("extracting the status of %s: %w", app.Name, err)
 	}
-	if equality.Semantic.DeepEqual(owned, wanted) {
+	if equality.Semantic.DeepEqual(owned, config) {
 		return nil
 	}
-	if err := r.Status().Apply(ctx, wanted, client.FieldOwner(manager)); err != nil {
+	if err := r.Status().Apply(ctx, config, client.FieldOwner(manager)); err != nil {
 		return fmt.Errorf("applying the status of %s: %w", app.Name, err)
 	}
 	return nil

@@ -48,9 +48,9 @@ func Run(ctx context.Context, c client.Client, workers int, input io.Reader) err
 	}
 	writing.Go(func() error {
 		defer close(queue)
-		for told := json.NewDecoder(input); ; {
+		for decoder := json.NewDecoder(input); ; {
 			var written Written
-			if err := told.Decode(&written); errors.Is(err, io.EOF) {
+			if err := decoder.Decode(&written); errors.Is(err, io.EOF) {
 				return nil
 			} else if err != nil {
 				return fmt.Errorf("reading the input: %w", err)
