@@ -140,7 +140,8 @@ func (b *testbed) createAdoptable(ctx context.Context, prefix string, n int, own
 		deployment := &appsv1.Deployment{}
 		if err := yaml.Unmarshal(fmt.Appendf(nil, `{metadata: {name: &name %s-%d, annotations: {%s: *name}}, spec: {
 			selector: {matchLabels: &labels {app: *name, owner: application-operator}},
-			template: {metadata: {labels: *labels}, spec: {containers: [{name: app, image: b}]}}}}`, prefix, i, v1alpha1.AnnotationAdopt), deployment); err != nil {
+			template: {metadata: {labels: *labels}, spec: {containers: [{name: app, image: b}]}}}}`,
+			prefix, i, v1alpha1.AnnotationAdopt), deployment); err != nil {
 			return err
 		}
 		deployment.Namespace, deployment.ManagedFields = b.namespace, owners

@@ -217,7 +217,8 @@ func (l *load) conclude(ctx context.Context, before usage, calm, beside editStat
 		return errors.New("no edit reached its Deployment")
 	}
 	edits := calm.edits + beside.edits
-	fmt.Printf("\n%d Applications, %d edits of %d planned. Processor time, in seconds: operator %.0f", l.size, edits, l.size*minutes/tenth, cpuSeconds(l.OperatorPid()))
+	fmt.Printf("\n%d Applications, %d edits of %d planned. Processor time, in seconds: operator %.0f",
+		l.size, edits, l.size*minutes/tenth, cpuSeconds(l.OperatorPid()))
 	for _, name := range []string{"kube-apiserver", "etcd", "kube-controller-manager", "kube-scheduler", "kwok"} {
 		fmt.Printf(", %s %.0f", name, cpuSeconds(l.ComponentPid(name)))
 	}

@@ -41,7 +41,9 @@ func (s *schemas) define(ctx context.Context) error {
 		schema["properties"] = map[string]any{"metadata": properties["metadata"], "spec": properties["spec"]}
 		full[field] = schema
 	}
-	for _, v := range []*variant{{name: "", group: "warm.example"}, {name: "keyed lists", group: "keyed.example"}, {name: "full schema", group: "full.example"}} {
+	for _, v := range []*variant{
+		{name: "", group: "warm.example"}, {name: "keyed lists", group: "keyed.example"}, {name: "full schema", group: "full.example"},
+	} {
 		definition := map[string]any{}
 		if err := yaml.Unmarshal(bytes.ReplaceAll(raw, []byte(v1alpha1.SchemeGroupVersion.Group), []byte(v.group)), &definition); err != nil {
 			return err

@@ -31,7 +31,8 @@ func (s *schemas) print(ctx context.Context) error {
 	row("properties", func(v *variant) string { return fmt.Sprint(v.properties) })
 	row("API server's memory for the CRD, MiB", func(v *variant) string { return fmt.Sprintf("%.1f", v.heap/(1<<20)) })
 	row("API server's CPU for an edit, ms", func(v *variant) string {
-		return fmt.Sprintf("%.2f (%.2f–%.2f)", quantile(v.perEdit, 50).Seconds()*1000, quantile(v.perEdit, 0).Seconds()*1000, quantile(v.perEdit, 100).Seconds()*1000)
+		return fmt.Sprintf("%.2f (%.2f–%.2f)",
+			quantile(v.perEdit, 50).Seconds()*1000, quantile(v.perEdit, 0).Seconds()*1000, quantile(v.perEdit, 100).Seconds()*1000)
 	})
 	for _, trait := range traits {
 		var failed error
@@ -57,7 +58,8 @@ var traits = []struct {
 		return describeResult(err, "yes", "does not exist")
 	}},
 	{"a misspelt field in `deployment`, by `kubectl apply`", func(ctx context.Context, s *schemas, v *variant) (string, error) {
-		misspelt := strings.Replace(fmt.Sprintf(edited, v.group, "misspelt", 0), "deployment:\n    spec:", "deployment:\n    spec:\n      minReadySecond: 1", 1)
+		misspelt := strings.Replace(fmt.Sprintf(edited, v.group, "misspelt", 0),
+			"deployment:\n    spec:", "deployment:\n    spec:\n      minReadySecond: 1", 1)
 		file, err := os.CreateTemp(s.Dir(), "misspelt")
 		if err != nil {
 			return "", err
@@ -81,7 +83,8 @@ var traits = []struct {
 		if err := s.apply(ctx, "user", fmt.Sprintf(edited, v.group, "web", 0)); err != nil {
 			return "", err
 		}
-		names, err := s.Kubectl(ctx, "get", "applications."+v.group, "web", `--output=jsonpath={.spec.deployment.spec.template.spec.containers[?(@.name=="exporter")].env[*].name}`)
+		names, err := s.Kubectl(ctx, "get", "applications."+v.group, "web",
+			`--output=jsonpath={.spec.deployment.spec.template.spec.containers[?(@.name=="exporter")].env[*].name}`)
 		if names != "A B C" {
 			return "one variable is lost", err
 		}

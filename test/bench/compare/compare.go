@@ -42,7 +42,9 @@ func Run(ctx context.Context, o Options) (all []Figures, err error) {
 	if err := (profiles{o.Profiles}).prepare(); err != nil {
 		return nil, err
 	}
-	env, err := harness.Start(ctx, harness.Options{Shipped: true, Controllers: o.Full, OperatorEnv: append(o.OperatorEnv, profiles{o.Profiles}.env()...), AuditPolicy: auditPolicy})
+	env, err := harness.Start(ctx, harness.Options{
+		Shipped: true, Controllers: o.Full, OperatorEnv: append(o.OperatorEnv, profiles{o.Profiles}.env()...), AuditPolicy: auditPolicy,
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -83,7 +83,8 @@ func writeGoals(to io.Writer, setting Setting, all []Figures) error {
 		if median(values) <= g.limit {
 			verdict = "met"
 		}
-		fmt.Fprintf(table, "| %s\t| %s\t| %.2f\t| %.2f\t| %.2f\t| ≤ %g\t| %s\t|\n", g.phase, metric, slices.Min(values), median(values), slices.Max(values), g.limit, verdict)
+		fmt.Fprintf(table, "| %s\t| %s\t| %.2f\t| %.2f\t| %.2f\t| ≤ %g\t| %s\t|\n",
+			g.phase, metric, slices.Min(values), median(values), slices.Max(values), g.limit, verdict)
 	}
 	fmt.Fprintln(table)
 	return table.Flush()

@@ -73,7 +73,9 @@ func (t *turn) patchChildren(ctx context.Context, content string, kinds ...schem
 }
 
 // patch sends a patch and requests only metadata in the response, to save CPU time, which is shared with the measured side.
-func (t *turn) patch(ctx context.Context, kind schema.GroupVersionKind, name string, patch client.Patch, manager string) (*metav1.PartialObjectMetadata, error) {
+func (t *turn) patch(
+	ctx context.Context, kind schema.GroupVersionKind, name string, patch client.Patch, manager string,
+) (*metav1.PartialObjectMetadata, error) {
 	object := &metav1.PartialObjectMetadata{}
 	object.SetGroupVersionKind(kind)
 	object.Namespace, object.Name = t.namespace, name

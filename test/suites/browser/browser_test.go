@@ -68,7 +68,8 @@ func TestPages(t *testing.T) {
 func filters(t *testing.T, w *world, tab context.Context, address string) {
 	t.Helper()
 	apply := func(name, spec string) {
-		if err := w.ApplyYAML(t.Context(), "author", namespace, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
+		if err := w.ApplyYAML(t.Context(), "author", namespace,
+			"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: "+spec+"}"); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -97,7 +97,8 @@ func TestGitOps(t *testing.T) {
 				now := live(ctx, g, env.Client, manifests[s.name])
 				for _, serverSide := range []bool{false, true} {
 					difference, err := diff.Diff(manifests[s.name].DeepCopy(), now, diff.WithLogr(logr.Discard()),
-						diff.WithServerSideDiff(serverSide), diff.WithIgnoreMutationWebhook(false), diff.WithManager("argocd-controller"), diff.WithServerSideDryRunner(dryRunner{env}))
+						diff.WithServerSideDiff(serverSide), diff.WithIgnoreMutationWebhook(false),
+						diff.WithManager("argocd-controller"), diff.WithServerSideDryRunner(dryRunner{env}))
 					g.Expect(err).NotTo(HaveOccurred())
 					g.Expect(difference.Modified).To(BeFalse(), "%s instead of %s", difference.PredictedLive, difference.NormalizedLive)
 				}
@@ -149,7 +150,8 @@ func TestGitOps(t *testing.T) {
 				g.Expect(env.Client.Delete(ctx, app.DeepCopy())).To(Succeed())
 			}
 		}
-		g.Expect(seen).To(HaveExactElements(status.InProgressStatus, status.CurrentStatus, status.InProgressStatus, status.CurrentStatus, status.TerminatingStatus))
+		g.Expect(seen).To(HaveExactElements(
+			status.InProgressStatus, status.CurrentStatus, status.InProgressStatus, status.CurrentStatus, status.TerminatingStatus))
 	})
 	t.Run("Flux does not prune the CRD", func(t *testing.T) {
 		g := NewWithT(t)
@@ -182,7 +184,8 @@ func (r dryRunner) Run(ctx context.Context, object *unstructured.Unstructured, m
 func manifest(t *testing.T, namespace, name, spec string) *unstructured.Unstructured {
 	t.Helper()
 	object := &unstructured.Unstructured{}
-	text := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: %s}, spec: %s}", name, namespace, spec)
+	text := fmt.Sprintf("{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s, namespace: %s}, spec: %s}",
+		name, namespace, spec)
 	if err := yaml.Unmarshal([]byte(text), &object.Object); err != nil {
 		t.Fatal(err)
 	}

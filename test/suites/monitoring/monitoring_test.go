@@ -81,7 +81,8 @@ func TestEachAlertHasASeveritySummaryCommandAndRunbook(t *testing.T) {
 			t.Errorf("%s: runbook %q, and the README has it: %t", rule.Alert, rule.Annotations["runbook_url"], headings[anchor])
 		}
 	}
-	addresses := regexp.MustCompile(`(?m)^- sourceValue: https://\S+/deploy/components/monitoring/README\.md$`).FindAll(read(t, component+"/kustomization.yaml"), -1)
+	addresses := regexp.MustCompile(`(?m)^- sourceValue: https://\S+/deploy/components/monitoring/README\.md$`).
+		FindAll(read(t, component+"/kustomization.yaml"), -1)
 	if len(addresses) != 1 {
 		t.Errorf("the kustomization has %d runbook URLs, want 1", len(addresses))
 	}

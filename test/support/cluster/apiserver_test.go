@@ -74,7 +74,9 @@ func testAuditLog(t *testing.T, c *Cluster) {
 
 	before, err := c.Audit().Mark()
 	g.Expect(err).NotTo(HaveOccurred())
-	_, err = configMaps.Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "audited"}, Data: map[string]string{"k": "created"}}, metav1.CreateOptions{})
+	_, err = configMaps.Create(t.Context(), &corev1.ConfigMap{
+		ObjectMeta: metav1.ObjectMeta{Name: "audited"}, Data: map[string]string{"k": "created"},
+	}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	mark, err := c.Audit().Mark()
 	g.Expect(err).NotTo(HaveOccurred())

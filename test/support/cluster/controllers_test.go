@@ -45,7 +45,8 @@ func testRollout(t *testing.T, client kubernetes.Interface) {
 	expectReady(t, client, "rollout", "example/app:2")
 
 	g.Expect(deployments.Delete(t.Context(), "rollout", metav1.DeleteOptions{})).To(Succeed())
-	g.Eventually(func() ([]corev1.Pod, error) { return pods(t, client, "rollout") }).Should(BeEmpty(), "the garbage collector removes Pods of a deleted Deployment")
+	g.Eventually(func() ([]corev1.Pod, error) { return pods(t, client, "rollout") }).
+		Should(BeEmpty(), "the garbage collector removes Pods of a deleted Deployment")
 }
 
 func testBrokenImage(t *testing.T, client kubernetes.Interface) {
@@ -106,7 +107,8 @@ func testNamespaceDeletion(t *testing.T, client kubernetes.Interface) {
 	namespaces := client.CoreV1().Namespaces()
 	_, err := namespaces.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "leaving"}}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
-	_, err = client.CoreV1().ConfigMaps("leaving").Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "content"}}, metav1.CreateOptions{})
+	_, err = client.CoreV1().ConfigMaps("leaving").
+		Create(t.Context(), &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "content"}}, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(namespaces.Delete(t.Context(), "leaving", metav1.DeleteOptions{})).To(Succeed())
 	g.Eventually(func() error {

@@ -155,7 +155,9 @@ func TestStartedProcess(t *testing.T) {
 	t.Run("the output of a process is logged and copied to Output", func(t *testing.T) {
 		g := NewWithT(t)
 		var output strings.Builder
-		p, err := c.StartProcess(ProcessOptions{Name: "echo", Path: "/bin/sh", Args: []string{"-c", "echo $GREETING; exit 3"}, Env: []string{"GREETING=hello"}, Output: &output})
+		p, err := c.StartProcess(ProcessOptions{
+			Name: "echo", Path: "/bin/sh", Args: []string{"-c", "echo $GREETING; exit 3"}, Env: []string{"GREETING=hello"}, Output: &output,
+		})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(p.Err()).To(MatchError("exit status 3"))
 		g.Expect(output.String()).To(Equal("hello\n"))
@@ -166,7 +168,9 @@ func TestStartedProcess(t *testing.T) {
 
 	t.Run("Stop terminates a process gracefully", func(t *testing.T) {
 		g := NewWithT(t)
-		p, err := c.StartProcess(ProcessOptions{Name: "wait", Path: "/bin/sh", Args: []string{"-c", "trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.05; done"}})
+		p, err := c.StartProcess(ProcessOptions{
+			Name: "wait", Path: "/bin/sh", Args: []string{"-c", "trap 'echo bye; exit 0' TERM; echo ready; while :; do sleep 0.05; done"},
+		})
 		g.Expect(err).NotTo(HaveOccurred())
 		log := func() (string, error) {
 			content, err := os.ReadFile(p.Log())

@@ -69,7 +69,8 @@ func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 		response := &admissionv1.AdmissionResponse{Allowed: true}
 		if strings.HasPrefix(request.Name, flipped) {
 			response.PatchType = ptr.To(admissionv1.PatchTypeJSONPatch)
-			response.Patch = fmt.Appendf(nil, `[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "registry.example/flip:%d"}]`, n.Add(1))
+			response.Patch = fmt.Appendf(nil,
+				`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "registry.example/flip:%d"}]`, n.Add(1))
 		}
 		return response
 	})
@@ -98,7 +99,8 @@ func applyAsOperator(ctx context.Context, a *Arena, name string) error {
 	if err := a.Client.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, app); err != nil {
 		return err
 	}
-	owner := fmt.Sprintf("{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true, blockOwnerDeletion: true}", v1alpha1.SchemeGroupVersion, v1alpha1.Kind, name, app.UID)
+	owner := fmt.Sprintf("{apiVersion: %s, kind: %s, name: %s, uid: %s, controller: true, blockOwnerDeletion: true}",
+		v1alpha1.SchemeGroupVersion, v1alpha1.Kind, name, app.UID)
 	labels := fmt.Sprintf("{app: %s, owner: application-operator}", name)
 	return a.ApplyYAML(ctx, v1alpha1.FieldManager, a.Namespace, fmt.Sprintf(`
 apiVersion: apps/v1

@@ -39,7 +39,8 @@ func statusFor(code int, r Request) metav1.Status {
 	case http.StatusNotFound:
 		err = apierrors.NewNotFound(resource, r.Name)
 	case http.StatusConflict:
-		err = apierrors.NewConflict(resource, r.Name, errors.New("the object has been modified; please apply your changes to the latest version and try again"))
+		err = apierrors.NewConflict(resource, r.Name,
+			errors.New("the object has been modified; please apply your changes to the latest version and try again"))
 	case http.StatusGone:
 		err = apierrors.NewResourceExpired("The provided resource version is too old")
 	case http.StatusRequestEntityTooLarge:

@@ -29,7 +29,9 @@ type Webhook struct {
 
 // ServeMutating registers a mutating webhook for the Deployments in a namespace. It takes effect after a short delay.
 func (e *Environment) ServeMutating(ctx context.Context, namespace string, review Review) (*Webhook, error) {
-	return e.serve(ctx, namespace, review, func(config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector) client.Object {
+	return e.serve(ctx, namespace, review, func(
+		config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector,
+	) client.Object {
 		return &admissionregistrationv1.MutatingWebhookConfiguration{Webhooks: []admissionregistrationv1.MutatingWebhook{{
 			Name: "mutating.example.com", ClientConfig: config, Rules: rules, NamespaceSelector: in,
 			SideEffects: ptr.To(admissionregistrationv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},
@@ -40,7 +42,9 @@ func (e *Environment) ServeMutating(ctx context.Context, namespace string, revie
 // ServeValidating registers a validating webhook for the Deployments in a namespace. It takes effect after a short delay,
 // and has the maximum timeout of 30 seconds.
 func (e *Environment) ServeValidating(ctx context.Context, namespace string, review Review) (*Webhook, error) {
-	return e.serve(ctx, namespace, review, func(config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector) client.Object {
+	return e.serve(ctx, namespace, review, func(
+		config admissionregistrationv1.WebhookClientConfig, rules []admissionregistrationv1.RuleWithOperations, in *metav1.LabelSelector,
+	) client.Object {
 		return &admissionregistrationv1.ValidatingWebhookConfiguration{Webhooks: []admissionregistrationv1.ValidatingWebhook{{
 			Name: "validating.example.com", ClientConfig: config, Rules: rules, NamespaceSelector: in, TimeoutSeconds: new(int32(30)),
 			SideEffects: ptr.To(admissionregistrationv1.SideEffectClassNone), AdmissionReviewVersions: []string{"v1"},

@@ -71,7 +71,7 @@ func write(ctx context.Context, c client.Client, app *v1alpha1.Application) erro
 	if err := c.Apply(ctx, desired.Deployment(app), manager); err != nil {
 		return err
 	}
-	if app.Generation == 1 { // nothing in the Service depends on what the benchmark edits
+	if app.Generation == 1 { // edits change only the image, which does not affect the Service
 		if err := c.Apply(ctx, desired.Service(app), manager); err != nil {
 			return err
 		}

@@ -106,7 +106,8 @@ func testRunInBackground(t *testing.T, s *state) {
 		g := NewWithT(t)
 		t.Setenv(cluster.EnvExisting, "true")
 		t.Setenv(clientcmd.RecommendedConfigPathEnvVar, "no-such-file")
-		g.Expect(run(t.Context(), t.Output(), s, fakeOperator(t, "exit 4"))).To(MatchError(And(ContainSubstring("KUBECONFIG"), ContainSubstring("no-such-file"))))
+		g.Expect(run(t.Context(), t.Output(), s, fakeOperator(t, "exit 4"))).
+			To(MatchError(And(ContainSubstring("KUBECONFIG"), ContainSubstring("no-such-file"))))
 
 		t.Setenv(clientcmd.RecommendedConfigPathEnvVar, s.kubeconfig())
 		out := &output{}

@@ -99,7 +99,11 @@ func (t *template) write(out *bytes.Buffer) error {
 	if err := emit(&document, t.fields, 0); err != nil {
 		return err
 	}
-	text := strings.NewReplacer(": "+namespace+"\n", ": {{ $.Release.Namespace | quote }}\n", namespace, "{{ $.Release.Namespace }}", runbooks, "{{ .Values.monitoring.runbooks }}").Replace(document.String())
+	text := strings.NewReplacer(
+		": "+namespace+"\n", ": {{ $.Release.Namespace | quote }}\n",
+		namespace, "{{ $.Release.Namespace }}",
+		runbooks, "{{ .Values.monitoring.runbooks }}",
+	).Replace(document.String())
 	fmt.Fprintf(out, "%s---\n%s%s", open, text, end)
 	return nil
 }

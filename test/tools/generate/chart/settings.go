@@ -99,7 +99,9 @@ func configure(templates []*template) ([]*template, error) {
 // is set.
 func grantByNamespace(templates []*template) ([]*template, error) {
 	clusterBinding := find(templates, "ClusterRoleBinding/application-operator")
-	binding := &template{id: "RoleBinding/application-operator", file: clusterBinding.file, each: ".Values.watchNamespaces", fields: maps.Clone(clusterBinding.fields)}
+	binding := &template{
+		id: "RoleBinding/application-operator", file: clusterBinding.file, each: ".Values.watchNamespaces", fields: maps.Clone(clusterBinding.fields),
+	}
 	metadata, ok := clusterBinding.fields["metadata"].(map[string]any)
 	if !ok {
 		return nil, fmt.Errorf("%s has no metadata", clusterBinding.id)

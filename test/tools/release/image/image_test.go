@@ -119,8 +119,10 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 
 	// Compiling for a second architecture takes minutes, so the first installation has stand-ins for the binaries.
 	o := &options{
-		image: repository, version: "v1", platforms: "linux/amd64,linux/arm64", kubeconfig: c.Kubeconfig(), overlay: filepath.Join(root, "deploy", "default"),
-		timeout: harness.Patience, out: t.Output(), compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },
+		image: repository, version: "v1", platforms: "linux/amd64,linux/arm64",
+		kubeconfig: c.Kubeconfig(), overlay: filepath.Join(root, "deploy", "default"),
+		timeout: harness.Patience, out: t.Output(),
+		compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },
 	}
 	g.Expect(o.run(ctx, "deploy")).To(Succeed())
 	for _, architecture := range []string{"amd64", "arm64"} {
@@ -139,11 +141,15 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	probes, probesErr := c.ReserveAddress()
 	profiles, profilesErr := c.ReserveAddress()
 	g.Expect(errors.Join(kubeconfigErr, metricsErr, probesErr, profilesErr)).To(Succeed())
-	args = slices.Concat(args, []string{"--kubeconfig=" + kubeconfig, "--metrics-bind-address=" + metrics, "--health-probe-bind-address=" + probes, "--pprof-bind-address=" + profiles})
+	args = slices.Concat(args, []string{
+		"--kubeconfig=" + kubeconfig, "--metrics-bind-address=" + metrics,
+		"--health-probe-bind-address=" + probes, "--pprof-bind-address=" + profiles,
+	})
 	operator, err := c.StartProcess(cluster.ProcessOptions{Name: binaryName, Path: path, Args: args, Output: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(c.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(root, "deploy", "samples"))).Error().NotTo(HaveOccurred())
-	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Patience.String())).Error().NotTo(HaveOccurred())
+	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Patience.String())).
+		Error().NotTo(HaveOccurred())
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+profiles+"/debug/pprof/heap", nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	response, err := http.DefaultClient.Do(request)

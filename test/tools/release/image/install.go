@@ -79,7 +79,8 @@ func (i *installation) connect(kubeconfig string) error {
 
 // install applies the objects without force, and waits for the rollout of the operator.
 func (i *installation) install(ctx context.Context, image string, timeout time.Duration, out io.Writer) error {
-	if err := i.operator.PipeE(yaml.Lookup("spec", "template", "spec", "containers", "[name=manager]"), yaml.SetField("image", yaml.NewStringRNode(image))); err != nil {
+	if err := i.operator.PipeE(yaml.Lookup("spec", "template", "spec", "containers", "[name=manager]"),
+		yaml.SetField("image", yaml.NewStringRNode(image))); err != nil {
 		return err
 	}
 	for _, r := range i.objects {
@@ -102,7 +103,8 @@ func (i *installation) install(ctx context.Context, image string, timeout time.D
 		d := &appsv1.Deployment{}
 		readErr = i.client.Get(ctx, key, d)
 		replicas, s := ptr.Deref(d.Spec.Replicas, 1), d.Status
-		return readErr == nil && s.ObservedGeneration >= d.Generation && s.Replicas == replicas && s.UpdatedReplicas == replicas && s.AvailableReplicas == replicas, nil
+		return readErr == nil && s.ObservedGeneration >= d.Generation &&
+			s.Replicas == replicas && s.UpdatedReplicas == replicas && s.AvailableReplicas == replicas, nil
 	})
 	if err != nil {
 		return errors.Join(fmt.Errorf("the operator has not rolled out: see kubectl describe pods --namespace %s: %w", key.Namespace, err), readErr)

@@ -33,7 +33,8 @@ func compile(ctx context.Context, module, folder string) error {
 	}
 	defer os.RemoveAll(unfinished)
 
-	build := exec.CommandContext(ctx, "go", append([]string{"build", "-v", "-buildvcs=false", "-ldflags", release.linkerFlags(), "-o", unfinished}, packages...)...)
+	build := exec.CommandContext(ctx, "go",
+		append([]string{"build", "-v", "-buildvcs=false", "-ldflags", release.linkerFlags(), "-o", unfinished}, packages...)...)
 	build.Dir = module
 	build.Stdout = os.Stdout
 	progress := newProgress(os.Stderr, packageCount(ctx, module))
