@@ -125,10 +125,10 @@ func testForced(t *testing.T, c *Cluster) {
 	g := NewWithT(t)
 	client := kubernetes.NewForConfigOrDie(c.Config()).CoreV1().RESTClient()
 	apply := func(manager, force string) error {
-		return client.Patch(types.ApplyYAMLPatchType).Namespace("default").Resource("configmaps").Name("contested").
+		return client.Patch(types.ApplyYAMLPatchType).Namespace("default").Resource("configmaps").Name("conflicting").
 			Param("fieldManager", manager).Param("force", force).
 			// The body is JSON, because the API server does not record a patch whose body is YAML but not valid JSON.
-			Body(fmt.Appendf(nil, `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "contested"}, "data": {"owner": %q}}`, manager)).
+			Body(fmt.Appendf(nil, `{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "conflicting"}, "data": {"owner": %q}}`, manager)).
 			Do(t.Context()).Error()
 	}
 	g.Expect(apply("first", "false")).To(Succeed())
