@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// ValueAt returns what content has at a path, or nil. It does not copy.
+// ValueAt returns the value at a path in unstructured content, or nil. The value is not copied.
 func ValueAt(content any, path fieldpath.Path) any {
 	for _, element := range path {
 		switch in := content.(type) {
@@ -29,8 +29,8 @@ func ValueAt(content any, path fieldpath.Path) any {
 	return content
 }
 
-// IndexOf returns the index of the item that a path's element means, or -1. An item may leave out a key that has a default, such as
-// a port's protocol: it is meant if no other item has all keys.
+// IndexOf returns the index of the list item that a path element selects, or -1. An item may omit a key that has a
+// default, such as a port's protocol. Such an item matches only if no other item matches with all keys.
 func IndexOf(items []any, element fieldpath.PathElement) int {
 	switch {
 	case element.Index != nil && *element.Index >= 0 && *element.Index < len(items):
@@ -62,7 +62,8 @@ func IndexOf(items []any, element fieldpath.PathElement) int {
 	return lacking
 }
 
-// equals compares without an allocation what nearly all keys are: a list may be searched for each of its items.
+// equals compares a value with a list key. It avoids allocations for strings and integers, the usual keys, because a
+// list may be searched once for each of its items.
 func equals(v any, key value.Value) bool {
 	switch v := v.(type) {
 	case string:

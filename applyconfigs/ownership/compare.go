@@ -10,14 +10,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Compare tells what an apply of the intent would change for its manager: the set of fields it owns, and their values
-// and order. An empty difference means that the apply is a no-op, which needs no request: at most the API server would
-// date the manager's entry anew. Live is all it looks at, so
-// the answer is the same after a restart. A live that is nil or has lost its managedFields is never up to date.
+// Compare returns the changes that applying the intent would make to the fields that its manager owns, to their values,
+// and to the order of lists. An empty difference means that the apply is a no-op and need not be sent: at most, the API
+// server would update the timestamp of the manager's entry. The result depends only on the intent and the live object,
+// so it is the same after a restart. An object that is nil or has no managedFields is never up to date.
 //
-// Preconditions that the intent may hold (metadata.uid, metadata.resourceVersion) are not compared.
+// Preconditions in the intent (metadata.uid, metadata.resourceVersion) are not compared.
 //
-// The error says that live does not fit the intent's kind.
+// It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) Compare(live Object) (Difference, error) {
 	none := fieldpath.NewSet()
 	if isNil(live) {
@@ -43,8 +43,8 @@ func (i *Intent) Compare(live Object) (Difference, error) {
 	return diff, nil
 }
 
-// compareValues adds to a difference the desired fields that an apply would change in live and, if there are none, the lists
-// that it would put into another order.
+// compareValues adds to diff the desired fields whose live values an apply would change. If there are none, it adds the
+// lists that the apply would reorder.
 func (i *Intent) compareValues(diff *Difference, live Object, object *typed.TypedValue, owned *fieldpath.Set) error {
 	merged, err := object.Merge(i.config)
 	if err != nil {
@@ -59,14 +59,15 @@ func (i *Intent) compareValues(diff *Difference, live Object, object *typed.Type
 	}
 	differing := comparison.Modified.Union(comparison.Added)
 	desired, lists := differing.Intersection(i.fields), i.emptyLists(differing.Difference(i.fields))
-	// Whoever removes or changes a field takes it from all its owners, so only an owned field can still be as it was applied.
+	// A write that removes or changes a field takes it from its owners, so only an owned field can still be as it was
+	// applied.
 	omitted := i.omitted(desired.Intersection(owned).Union(lists), live, object, merged)
 	diff.Omitted, diff.Changed = omitted.Difference(lists), desired.Union(lists).Difference(omitted)
 	if diff.Changed.Empty() {
 		diff.Reordered = i.reorderedLists(object, merged)
 	}
 	if differing.Empty() && diff.Reordered.Empty() {
-		diff.Reordered.Insert(fieldpath.MakePathOrDie("spec")) // of a list that others own
+		diff.Reordered.Insert(fieldpath.MakePathOrDie("spec")) // the reordered list belongs to other managers
 	}
 	return nil
 }
@@ -75,7 +76,7 @@ func (i *Intent) compareValues(diff *Difference, live Object, object *typed.Type
 func filled(object *typed.TypedValue) *fieldpath.Set {
 	content := value.NewValueInterface(Omit(object.AsValue().Unstructured(), IsEmpty))
 	rest, err := typed.AsTyped(content, object.Schema(), object.TypeRef(), typed.AllowDuplicates)
-	if err != nil { // an empty key, which only what is invalid has
+	if err != nil { // a list key was empty, which happens only in an invalid object
 		rest = object
 	}
 	fields, err := rest.ToFieldSet()
@@ -85,8 +86,8 @@ func filled(object *typed.TypedValue) *fieldpath.Set {
 	return fields
 }
 
-// Omit returns a copy of content without the fields that drop says yes to. The items of lists stay, and so does an object of
-// which no field is left.
+// Omit returns a copy of content without the fields for whose values drop returns true. It keeps all list items, and
+// also the objects that become empty.
 func Omit(content any, drop func(any) bool) any {
 	switch content := content.(type) {
 	case map[string]any:
@@ -108,7 +109,7 @@ func Omit(content any, drop func(any) bool) any {
 	}
 }
 
-// IsEmpty reports whether v is what a variable in Go holds before anything is assigned to it.
+// IsEmpty reports whether an unstructured value is nil, "", false, 0, or an empty map or list.
 func IsEmpty(v any) bool {
 	switch v := v.(type) {
 	case map[string]any:

@@ -12,29 +12,31 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Conflict is one field that another manager owns with another value, or that must not be there. It never holds the value.
+// Conflict is a live field that blocks an intent: another manager owns it with a different value, or it cannot coexist
+// with a desired field. A Conflict never contains the field's value.
 type Conflict struct {
 	// Field is the path as the API server writes it, for instance .spec.template.spec.containers[name="app"].image.
 	Field string
-	// Path is Field as it is compared.
+	// Path is the parsed form of Field.
 	Path fieldpath.Path `json:"-"`
 	// Manager is the owner's name.
 	Manager string
-	// Operation and Subresource complete the owner's identity, which may be ScaledToZero.
+	// Operation and Subresource complete the owner's identity. The owner may be [managedfields.ScaledToZero].
 	Operation   metav1.ManagedFieldsOperationType
 	Subresource string
-	// APIVersion at which the owner wrote the field.
+	// APIVersion is the version in which the owner wrote the field.
 	APIVersion string
-	// Against is the desired field that cannot be as desired while this one stands, if that is another one: the other
-	// member of a union, a list item of the same name. It is empty if the intent wants another value in Field itself.
+	// Against is the desired field that cannot coexist with Field, such as another member of a union or a list item
+	// with the same name. It is empty if the intent has a different value for Field itself.
 	Against string
-	// AgainstPath is Against as it is compared.
+	// AgainstPath is the parsed form of Against.
 	AgainstPath fieldpath.Path `json:"-"`
-	// Refused: that the two cannot stand beside each other is the API server's word. The value of one may not fit the other.
+	// Refused is true if the conflict was found only because the API server rejected the apply. The two fields may then
+	// be incompatible only with their current values.
 	Refused bool `json:"-"`
 }
 
-// NewConflict returns the conflict about a field with one of its owners.
+// NewConflict returns a conflict on a field with one of its owners.
 func NewConflict(field fieldpath.Path, owner managedfields.Entry) Conflict {
 	return Conflict{
 		Field:       field.String(),
@@ -46,13 +48,13 @@ func NewConflict(field fieldpath.Path, owner managedfields.Entry) Conflict {
 	}
 }
 
-// Owner returns the identity of the manager that holds the field.
+// Owner returns the identity of the manager that owns the field.
 func (c Conflict) Owner() managedfields.Manager {
 	return managedfields.Manager{Name: c.Manager, Operation: c.Operation, Subresource: c.Subresource}
 }
 
-// IsFirm reports whether no policy gives way to the conflict: one container would have to stay in place of another. What ran before would
-// run on, and no later change of the spec would reach it.
+// IsFirm reports whether the conflict must not be yielded under any policy, because a live container would stay in
+// place of a desired one. The old container would keep running, and no later change of the spec would reach it.
 func (c Conflict) IsFirm() bool {
 	n := len(c.AgainstPath)
 	if n < 2 || c.AgainstPath[n-1].Key == nil || !managedfields.IsWithin(c.Path, c.AgainstPath[:n-1]) {
@@ -62,13 +64,13 @@ func (c Conflict) IsFirm() bool {
 	return list == "containers" || list == "initContainers"
 }
 
-// IsRepeated reports whether a list item is contested as such, since the live list has it twice. To the API server, a single item differs
-// from the two, whatever its value.
+// IsRepeated reports whether the conflict is on a whole list item whose key occurs twice in the live list. The API
+// server treats a single applied item as a change to such duplicates, whatever its value.
 func (c Conflict) IsRepeated() bool {
 	return c.Against == "" && len(c.Path) > 0 && c.Path[len(c.Path)-1].Key != nil
 }
 
-// String renders the conflict for logs and condition messages. It holds nothing that changes with time.
+// String formats the conflict for logs and condition messages. The text is stable: it contains no timestamp.
 func (c Conflict) String() string {
 	if c.Operation == "" {
 		return c.Field + " (owner unknown)"
@@ -92,13 +94,13 @@ func compareConflicts(a, b Conflict) int {
 	)
 }
 
-// FieldConflict is one contested field with all its other owners.
+// FieldConflict is one conflicting field, with a Conflict for each of its other owners.
 type FieldConflict struct {
 	Field     string
 	Conflicts []Conflict
 }
 
-// GroupByField returns one element for each contested field, sorted as SortConflicts sorts.
+// GroupByField returns one element for each conflicting field, in the order of [SortConflicts].
 func GroupByField(conflicts []Conflict) []FieldConflict {
 	var groups []FieldConflict
 	for _, c := range SortConflicts(conflicts) {

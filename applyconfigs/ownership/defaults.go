@@ -6,14 +6,15 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// WithDefaults returns the intent with these of its fields, which are all text, as defaults: see YieldDefaults.
+// WithDefaults returns a copy of the intent in which the given fields are marked as defaults, which give way to other
+// managers; see [Intent.YieldDefaults]. The fields must have string values.
 func (i *Intent) WithDefaults(fields *fieldpath.Set) *Intent {
 	with := *i
 	with.defaults = fields.Intersection(i.fields)
 	return &with
 }
 
-// WithoutDefaults returns the fields that are none of the intent's defaults.
+// WithoutDefaults returns those of the given fields that are not marked as defaults of the intent.
 func (i *Intent) WithoutDefaults(fields *fieldpath.Set) *fieldpath.Set {
 	if i.defaults == nil {
 		return fields
@@ -21,21 +22,22 @@ func (i *Intent) WithoutDefaults(fields *fieldpath.Set) *fieldpath.Set {
 	return fields.Difference(i.defaults)
 }
 
-// podLabels are part of the pods: to add one, or to change it, replaces them all.
+// podLabels is the path of the pod template's labels. Adding or changing one of them restarts all pods.
 var podLabels = fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "template", "metadata", "labels"))
 
-// YieldDefaults returns the intent without the defaults that other managers own in live with another value. That is no
-// conflict: nobody asked for these fields. They are taken once they are released.
+// YieldDefaults returns the intent without the defaults that other managers own with a different live value. These are
+// not conflicts, because no user asked for the fields. The intent includes them again once their owners release them.
 //
-// Labels of pods come with the pods or never: the intent keeps only those that the manager owns, or that live has with the same value.
+// To avoid a restart, default pod labels are never added to an existing object: the intent keeps only those that its
+// manager owns, or that already have the desired value.
 //
-// The error says that live does not fit the intent's kind.
+// It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) YieldDefaults(live Object) (*Intent, error) {
 	if i.defaults == nil || isNil(live) {
 		return i, nil
 	}
 	owned, ofPods := i.defaults, within(i.defaults, podLabels)
-	if managed := managedfields.Recorded(live); len(managed) > 0 { // of a record that is lost the API server makes one that has everything
+	if managed := managedfields.Recorded(live); len(managed) > 0 { // otherwise before-first-apply will own every field
 		owned, ofPods = owned.Intersection(managed.OtherFields(i.manager)), ofPods.Difference(managed.Fields(i.manager))
 	}
 	if owned.Empty() && ofPods.Empty() {

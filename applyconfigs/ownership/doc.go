@@ -1,9 +1,10 @@
-// Package ownership answers who owns which field of an object: what its managedFields say, what an unforced
-// Server-Side Apply would do to it, and with whom that apply would conflict.
+// Package ownership predicts the result of an unforced Server-Side Apply: whether it would change a live object, and
+// with which field managers it would conflict.
 //
-// It is pure. Nothing here talks to an API server; everything follows from a live object, its managedFields and an
-// apply configuration, by the same merge code (sigs.k8s.io/structured-merge-diff) that the API server runs.
+// The package is pure and never contacts an API server. It computes every result from a live object, its managedFields
+// and an apply configuration, with the merge code that the API server runs (sigs.k8s.io/structured-merge-diff).
 //
-// An [Intent] is one apply configuration together with the manager that applies it. [Intent.Compare] decides whether
-// applying it would change anything, [Intent.Conflicts] foretells the conflicts, [Intent.Without] gives fields up.
+// An [Intent] is an apply configuration together with the manager that applies it. [Intent.Compare] reports whether
+// applying it would change anything, [Intent.Conflicts] predicts its conflicts, and [Intent.Without] removes the
+// conflicting fields from it.
 package ownership

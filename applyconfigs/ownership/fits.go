@@ -14,17 +14,18 @@ import (
 
 var allocators = sync.Pool{New: func() any { return value.NewFreelistAllocator() }}
 
-// Fits reports whether live is what the intent wants, and nothing more: the manager owns exactly the desired fields, each has
-// its value, and the spec has no item of a keyed list beside the desired ones. An apply would change nothing then, and there
-// is nothing about the object that anybody needs to be told.
+// Fits reports whether live matches the intent exactly: the manager owns just the desired fields, each has its desired
+// value, and the keyed lists in the spec have no other items. If so, an apply would change nothing, and there are no
+// foreign list items to report.
 //
-// It takes a small part of what Compare does, and is meant to spare it: an answer of false says nothing.
+// Fits is a fast path that is much cheaper than [Intent.Compare]. A result of false is inconclusive: call Compare then.
 func (i *Intent) Fits(live Object) bool {
 	changed, fits := i.FitsBut(live)
 	return fits && changed.Empty()
 }
 
-// FitsBut returns the desired fields that have another value in live, and whether that is all by which it does not fit.
+// FitsBut is like [Intent.Fits], but tolerates different values. It returns the desired fields that have a different
+// live value, and whether the object fits apart from them.
 func (i *Intent) FitsBut(live Object) (changed *fieldpath.Set, fits bool) {
 	if isNil(live) || !i.isRecorded(live) {
 		return fieldpath.NewSet(), false
@@ -32,7 +33,7 @@ func (i *Intent) FitsBut(live Object) (changed *fieldpath.Set, fits bool) {
 	return i.ChangedValues(live)
 }
 
-// ChangedValues is FitsBut without the check of ownership. Live must not be nil.
+// ChangedValues is like [Intent.FitsBut], but does not check ownership. The live object must not be nil.
 func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) {
 	changed = fieldpath.NewSet()
 	object, err := value.NewValueReflect(live)
@@ -72,14 +73,14 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 	return changed, fits
 }
 
-// isRecorded reports whether managedFields say that the manager owns what the intent wants, by the letter.
+// isRecorded reports whether the manager's entry in managedFields equals the intent's encoded field set, byte for byte.
 func (i *Intent) isRecorded(live Object) bool {
 	found := false
 	entries := live.GetManagedFields()
 	for n := range entries {
 		entry := &entries[n]
 		if entry.Manager == managedfields.BeforeFirstApply {
-			return false // whose fields these are is not known
+			return false // the real owners of its fields are unknown
 		}
 		if managedfields.ManagerOf(entry) != i.manager {
 			continue
@@ -92,13 +93,13 @@ func (i *Intent) isRecorded(live Object) bool {
 	return found
 }
 
-// fit compares values as they are with those of an intent.
+// fit compares a live object with an intent's content, without converting the object.
 type fit struct {
 	schema *smdschema.Schema
 	values value.Allocator
-	// exact: no keyed list has more items than the desired ones.
+	// exact is true while keyed lists must not have items besides the desired ones.
 	exact bool
-	// changed are the paths of the fields that have another value, each from its end to where the comparison is.
+	// changed are the paths of the fields whose values differ. Each path is reversed, and grows as the recursion returns.
 	changed []fieldpath.Path
 }
 
@@ -119,7 +120,7 @@ func (f *fit) clears(wanted any, live value.Value, ref smdschema.TypeRef) bool {
 	}
 }
 
-// field is value for a field of an object.
+// field calls value for a named field, and adds the name to the changed paths found inside it.
 func (f *fit) field(name string, wanted any, live value.Value, ref smdschema.TypeRef) bool {
 	known := len(f.changed)
 	fits := f.value(wanted, live, ref)
@@ -129,8 +130,8 @@ func (f *fit) field(name string, wanted any, live value.Value, ref smdschema.Typ
 	return fits
 }
 
-// value reports whether a live value is the wanted one, but for what it notes as changed. Nothing in particular is wanted if that
-// is nil.
+// value reports whether a live value has the desired structure, and records the values that differ in f.changed. A nil
+// desired value matches any scalar or atomic value.
 func (f *fit) value(wanted any, live value.Value, ref smdschema.TypeRef) bool {
 	atom, _ := f.schema.Resolve(ref)
 	switch {
@@ -150,7 +151,7 @@ func (f *fit) value(wanted any, live value.Value, ref smdschema.TypeRef) bool {
 }
 
 func (f *fit) equal(wanted any, live value.Value) bool {
-	if text, isText := wanted.(string); isText { // as most values are
+	if text, isText := wanted.(string); isText { // fast path: most values are strings
 		return live.IsString() && live.AsString() == text
 	}
 	return value.EqualsUsing(f.values, live, value.NewValueInterface(wanted))
@@ -176,7 +177,7 @@ func (f *fit) fields(wanted map[string]any, live value.Value, t *smdschema.Map) 
 	return fits && matched == len(wanted)
 }
 
-// items compares lists by position: whether another order matters is for Compare to say.
+// items compares two lists by position. Compare decides whether a different order matters.
 func (f *fit) items(wanted []any, live value.Value, t *smdschema.List) bool {
 	items := live.AsListUsing(f.values)
 	defer f.values.Free(items)
@@ -197,7 +198,7 @@ func (f *fit) items(wanted []any, live value.Value, t *smdschema.List) bool {
 		for n := known; n < len(f.changed); n++ {
 			path := f.changed[n]
 			if len(path) == 0 || len(path) == 1 && slices.Contains(t.Keys, *path[0].FieldName) {
-				return false // it is another item
+				return false // the keys differ, so this is a different item
 			}
 			f.changed[n] = append(path, f.element(want, t))
 		}
@@ -205,7 +206,7 @@ func (f *fit) items(wanted []any, live value.Value, t *smdschema.List) bool {
 	return true
 }
 
-// hasDefaultKeys reports whether the keys that the wanted item leaves to their defaults have these.
+// hasDefaultKeys reports whether the live item has the default value for each key that the desired item omits.
 func (f *fit) hasDefaultKeys(wanted any, live value.Value, t *smdschema.List) bool {
 	for _, name := range t.Keys {
 		key, isWritten := f.key(wanted, name, t)
@@ -223,7 +224,7 @@ func (f *fit) hasDefaultKeys(wanted any, live value.Value, t *smdschema.List) bo
 	return true
 }
 
-// element returns what stands for a wanted item in paths.
+// element returns the path element that selects a desired list item.
 func (f *fit) element(wanted any, t *smdschema.List) fieldpath.PathElement {
 	var keys []any
 	for _, name := range t.Keys {
@@ -233,7 +234,7 @@ func (f *fit) element(wanted any, t *smdschema.List) fieldpath.PathElement {
 	return fieldpath.PathElement{Key: fieldpath.KeyByFields(keys...)}
 }
 
-// key returns a key of a wanted item, and whether it is written there: else, it is the default.
+// key returns the value of a key of a desired item, and whether the item sets it. If not, the value is the key's default.
 func (f *fit) key(wanted any, name string, t *smdschema.List) (key any, isWritten bool) {
 	written, _ := wanted.(map[string]any)
 	if key, isWritten = written[name]; isWritten {

@@ -9,11 +9,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Foreign returns what other managers own of a live object beside what the intent holds: their entries, each with the
-// innermost fields of that kind that have a value. What is empty says nothing, and neither does what defaulted, unless it
-// is nil, has as well: the object that the API server makes of the intent alone. There is nothing if live is nil.
+// Foreign returns the entries of the other managers, each reduced to the leaf fields that are not in the intent and
+// have a non-empty live value. It returns nil if live is nil.
 //
-// The error says that live, or defaulted, does not fit the intent's kind.
+// The optional argument defaulted is the object that the API server would create from the intent alone. Fields that
+// have the same value there are left out as well.
+//
+// It returns an error if live or defaulted does not match the schema of the intent's kind.
 func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) {
 	if isNil(live) {
 		return nil, nil
@@ -26,7 +28,7 @@ func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) 
 	if err != nil {
 		return nil, err
 	}
-	managed, _ := managedfields.Parse(live.GetManagedFields()) // an entry that cannot be read names nobody
+	managed, _ := managedfields.Parse(live.GetManagedFields()) // skip the entries that cannot be decoded
 	var foreign managedfields.Entries
 	for _, entry := range managed {
 		if entry.Manager == i.manager {
@@ -40,8 +42,8 @@ func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) 
 	return foreign, nil
 }
 
-// beyond returns the fields that a live object has, with a value that is not empty, and defaulted, if there is one, has not, or with
-// another value.
+// beyond returns the non-empty fields of a live object. If defaulted is not nil, it omits those that have the same
+// value there.
 func (i *Intent) beyond(object *typed.TypedValue, defaulted Object) (*fieldpath.Set, error) {
 	if isNil(defaulted) {
 		return filled(object), nil
@@ -57,13 +59,15 @@ func (i *Intent) beyond(object *typed.TypedValue, defaulted Object) (*fieldpath.
 	return comparison.Added.Union(comparison.Modified).Intersection(filled(object)), nil
 }
 
-// Unowned returns the parts of a live object that nobody owns, not even a field inside, and of which the intent holds nothing; of nested
-// ones the outermost. Their managers have let go of them, or admission added them. A list is named by its items. Other fields without an
-// owner may be defaults of the API server, so they are only among them if defaulted is not nil, the object that it makes of the intent
-// alone, and differs there. What that object has no place for is a default of what others own. There are none if nothing tells who owns
-// the object's fields, or if live is nil.
+// Unowned returns the outermost parts of a live object in which no manager owns a field and the intent sets none. Their
+// managers have released them, or admission added them. For a keyed list, it returns the items rather than the list.
+// The result is empty if live is nil or has no managedFields.
 //
-// The error says that live, or defaulted, does not fit the intent's kind.
+// An unowned field that is not a list item may be a default of the API server. It is therefore returned only if it
+// differs from defaulted, the optional object that the API server would create from the intent alone. If defaulted
+// lacks even the field's parent, the field counts as a default inside another manager's fields, and is not returned.
+//
+// It returns an error if live or defaulted does not match the schema of the intent's kind.
 func (i *Intent) Unowned(live, defaulted Object) (*fieldpath.Set, error) {
 	unowned := fieldpath.NewSet()
 	if isNil(live) {

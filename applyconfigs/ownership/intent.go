@@ -18,8 +18,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// ErrInvalid says that an apply configuration does not fit the schema of its kind: a field that does not exist, a list
-// key that occurs twice. The API server refuses such a patch however often it is sent.
+// ErrInvalid reports that an apply configuration does not match the schema of its kind, for example because of an
+// unknown field or a duplicate list key. The API server rejects such a patch, so a retry does not help.
 var ErrInvalid = errors.New("invalid apply configuration")
 
 // Intent is an apply configuration together with the manager that applies it. It is immutable and safe for concurrent
@@ -29,18 +29,18 @@ type Intent struct {
 	manager managedfields.Manager
 	config  *typed.TypedValue
 	fields  *fieldpath.Set
-	// recorded returns the fields as managedFields have them. It is a pointer so that Intent is a comparable type.
+	// recorded returns the fields encoded as FieldsV1. It is a pointer so that Intent is a comparable type.
 	recorded *func() []byte
-	// defaults are those of the fields that the intent has only as long as nobody else wants another value there, or nil.
+	// defaults are the fields that give way if another manager sets a different value. It may be nil.
 	defaults *fieldpath.Set
 }
 
-// NewIntent makes an intent of an apply configuration, a typed one or an *unstructured.Unstructured, with quantities
-// brought to the API server's own form. The manager's Subresource is the one that the configuration is applied to.
-// Neither the configuration nor types is changed or kept.
+// NewIntent returns the intent for an apply configuration, which is either typed or an *unstructured.Unstructured.
+// Quantities are converted to the API server's canonical form. The manager's Subresource is the subresource to which
+// the configuration is applied. Neither the configuration nor types is modified or retained.
 //
-// The error wraps ErrInvalid if the configuration does not fit its schema. Any other error means that types does not
-// know the kind, or that it is no apply configuration at all.
+// The error wraps [ErrInvalid] if the configuration does not match its schema. Any other error means that types does
+// not know the kind, or that the argument is not an apply configuration.
 func NewIntent(types apimanagedfields.TypeConverter, manager managedfields.Manager, applyConfiguration any) (*Intent, error) {
 	content, err := ToContent(applyConfiguration)
 	if err != nil {
@@ -65,14 +65,14 @@ func newIntent(kind kind, manager managedfields.Manager, config *typed.TypedValu
 	}
 	fields = resetFilter(manager).Filter(fields).Difference(unownedFields)
 	recorded := sync.OnceValue(func() []byte {
-		encoded, _ := fields.ToJSON() // it fails only where writing to memory does
+		encoded, _ := fields.ToJSON() // writing to memory cannot fail
 		return encoded
 	})
 	return &Intent{kind: kind, manager: manager, config: config, fields: fields, recorded: &recorded}, nil
 }
 
-// ToContent returns an apply configuration, a typed one or an *unstructured.Unstructured, as what reaches the API server. All but typed
-// ones go through JSON.
+// ToContent converts an apply configuration, typed or *unstructured.Unstructured, to the unstructured content that the
+// API server would receive. Any value other than a typed apply configuration is converted through JSON.
 func ToContent(config any) (map[string]any, error) {
 	switch given := config.(type) {
 	case runtime.Unstructured: // also client.ApplyConfigurationFromUnstructured, whose content the converter would not copy
@@ -104,10 +104,10 @@ func (i *Intent) Kind() string { return i.kind.gvk.Kind }
 // GroupVersionKind returns the API version and kind of the object.
 func (i *Intent) GroupVersionKind() schema.GroupVersionKind { return i.kind.gvk }
 
-// Fields returns the set that the manager owns once the intent is applied. It must not be changed.
+// Fields returns the fields that the manager owns once the intent is applied. The set must not be modified.
 func (i *Intent) Fields() *fieldpath.Set { return i.fields }
 
-// Object returns the intent in the form to be sent to the API server: a fresh copy at each call.
+// Object returns the object to send to the API server. Each call returns a new copy.
 func (i *Intent) Object() *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: runtime.DeepCopyJSON(i.content())}
 }

@@ -14,7 +14,7 @@ import (
 // kind is the type of an object as structured-merge-diff sees it: which lists and maps are atomic, which lists have keys.
 type kind struct {
 	gvk schema.GroupVersionKind
-	// empty is an object of the kind with nothing in it.
+	// empty is an empty object of the kind, which carries the schema.
 	empty *typed.TypedValue
 	// afterNulls is set by Intent.AfterNulls. It is kept here so that every derived intent inherits it.
 	afterNulls bool
@@ -25,8 +25,8 @@ func resolveKind(types apimanagedfields.TypeConverter, gvk schema.GroupVersionKi
 	return kind{gvk: gvk, empty: empty}, err
 }
 
-// Empty returns an object of a kind with nothing in it, for its schema. There is no other way to ask the converter for that.
-// Everything that is compared must have one and the same schema, as structured-merge-diff demands.
+// Empty returns an empty typed value of a kind, which is the only way to get the kind's schema from a TypeConverter.
+// structured-merge-diff requires all values that it compares to use the same schema instance.
 func Empty(types apimanagedfields.TypeConverter, gvk schema.GroupVersionKind) (*typed.TypedValue, error) {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(gvk)
@@ -41,8 +41,8 @@ func (k kind) schema() *smdschema.Schema { return k.empty.Schema() }
 
 func (k kind) ref() smdschema.TypeRef { return k.empty.TypeRef() }
 
-// typed gives content the type of the kind, and an error if it does not fit. Unless duplicates are allowed, a list key
-// that occurs twice does not fit either.
+// typed validates content against the kind's schema, and returns it as a typed value. A duplicate list key is an error
+// unless the options allow it.
 func (k kind) typed(content value.Value, options ...typed.ValidationOptions) (*typed.TypedValue, error) {
 	return typed.AsTyped(content, k.schema(), k.ref(), options...)
 }

@@ -15,14 +15,16 @@ import (
 
 // Object is a live object, as its Go type or unstructured. Every client.Object of controller-runtime is one.
 //
-// For built-in kinds both forms are as good. Of a custom resource the API server stores empty values too (replicas: 0),
-// which a Go type with omitempty does not show: where managers contend for those, only the unstructured form is exact.
+// For built-in kinds, both forms give the same results. For a custom resource, the API server also stores empty values,
+// such as replicas: 0, which a Go type with omitempty hides. Conflicts on such values are exact only with the
+// unstructured form.
 type Object interface {
 	metav1.Object
 	runtime.Object
 }
 
-// live types a live object. The object is not changed, not even for a moment: it may stem from a cache.
+// live converts a live object to a typed value. It never modifies the object, even temporarily, since it may belong to
+// a cache.
 func (k kind) live(obj Object) (*typed.TypedValue, error) {
 	// Typed clients leave out apiVersion and kind.
 	if gvk := obj.GetObjectKind().GroupVersionKind(); !gvk.Empty() && gvk != k.gvk {
@@ -32,7 +34,7 @@ func (k kind) live(obj Object) (*typed.TypedValue, error) {
 	if err != nil {
 		return nil, fmt.Errorf("live %s: %w", k.gvk.Kind, err)
 	}
-	// Live objects may hold repeated list keys, which validation lets pass for some lists.
+	// Live objects may have duplicate list keys, because the API server accepts them in some lists.
 	live, err := k.typed(content, typed.AllowDuplicates)
 	if err != nil {
 		return nil, fmt.Errorf("live %s does not fit its schema: %w", k.gvk.Kind, err)
@@ -40,7 +42,7 @@ func (k kind) live(obj Object) (*typed.TypedValue, error) {
 	return live, nil
 }
 
-// liveFields types a live object and returns all its fields as well.
+// liveFields is like live, but also returns the set of all fields of the object.
 func (k kind) liveFields(obj Object) (*typed.TypedValue, *fieldpath.Set, error) {
 	object, err := k.live(obj)
 	if err != nil {
@@ -53,7 +55,7 @@ func (k kind) liveFields(obj Object) (*typed.TypedValue, *fieldpath.Set, error) 
 	return object, fields, nil
 }
 
-// liveValue returns the object's content without managedFields, which are no part of what is merged.
+// liveValue returns the object's content without managedFields, which take no part in a merge.
 func (k kind) liveValue(obj Object) (value.Value, error) {
 	if u, ok := obj.(*unstructured.Unstructured); ok {
 		content := map[string]any{}

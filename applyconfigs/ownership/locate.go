@@ -9,15 +9,15 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Locate reads a field's path as the API server's validation writes it, with the indexes of list items and the keys of maps in
-// brackets: spec.template.spec.containers[0].image. It is that of this very object. What the object does not have is read
-// as names of fields, and what lies inside an atomic list or map as that list or map.
+// Locate converts a path from a validation error about this object to a field path. Validation errors put list indexes
+// and map keys in brackets: spec.template.spec.containers[0].image. Parts that the object lacks are treated as field
+// names. A path inside an atomic list or map resolves to that list or map.
 func (m *Merged) Locate(written string) fieldpath.Path {
 	var path fieldpath.Path
 	content := m.content
 	for _, part := range splitWritten(written) {
 		if m.fields.Has(path) && m.isAtomic(path, content) {
-			return path // atomic
+			return path
 		}
 		switch container := content.(type) {
 		case []any:
@@ -40,7 +40,7 @@ func (m *Merged) Locate(written string) fieldpath.Path {
 	return path
 }
 
-// nameIn returns the name that a written field has in an object. The API server writes a few as Go does: HostPID.
+// nameIn returns the JSON name of a field that a validation error names. Some errors use the Go name, such as HostPID.
 func nameIn(object map[string]any, written string) string {
 	if _, found := object[written]; !found && written != "" {
 		name := strings.ToLower(written[:1]) + written[1:]
@@ -51,11 +51,11 @@ func nameIn(object map[string]any, written string) string {
 	return written
 }
 
-// maxDepth bounds the parts of a written path that are read. No field is nested that deeply, but a webhook may name any path, and the
-// search for its owners grows with the square of its length.
+// maxDepth limits how many parts of a path are read. No field is nested that deeply, but a webhook may name any path,
+// and the search for its owners takes quadratic time.
 const maxDepth = 32
 
-// splitWritten splits a path into names, and what stands in brackets.
+// splitWritten splits the path of a validation error into field names and bracketed indexes or keys.
 func splitWritten(written string) (parts []string) {
 	for written != "" && len(parts) < maxDepth {
 		switch end := strings.IndexAny(written, ".["); {
@@ -71,7 +71,7 @@ func splitWritten(written string) (parts []string) {
 	return parts
 }
 
-// itemOf returns the element by which the item of a list is known.
+// itemOf returns the path element that selects an item of the list, and false if there is none.
 func (m *Merged) itemOf(list fieldpath.Path, item any) (fieldpath.PathElement, bool) {
 	var found *fieldpath.PathElement
 	items := []any{item}
@@ -86,7 +86,7 @@ func (m *Merged) itemOf(list fieldpath.Path, item any) (fieldpath.PathElement, b
 	return *found, true
 }
 
-// isAtomic reports whether a list or map is one field, whatever it holds.
+// isAtomic reports whether content is a non-empty list or map that is owned as a single field.
 func (m *Merged) isAtomic(path fieldpath.Path, content any) bool {
 	switch content.(type) {
 	case []any, map[string]any:

@@ -10,18 +10,18 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Merged is what comes of a live object by an unforced apply, before the API server sets defaults and validates. It tells
-// whether what others own can stand beside what the apply sets.
+// Merged is the result of an unforced apply to a live object, before the API server defaults and validates it. Use it
+// to check whether other managers' fields can coexist with the applied ones.
 type Merged struct {
 	content any
 	fields  *fieldpath.Set
 	owners  managedfields.Entries
 }
 
-// Merge foretells what an unforced apply of the intent leads to, by the API server's own merge code: an object or, as Conflicts
-// has them, conflicts.
+// Merge predicts the result of an unforced apply of the intent, with the API server's own merge code. It returns either
+// the merged object, or the same conflicts as [Intent.Conflicts].
 //
-// The error says that live is nil or does not fit the intent's kind.
+// It returns an error if live is nil or does not match the schema of the intent's kind.
 func (i *Intent) Merge(live Object) (*Merged, []Conflict, error) {
 	if isNil(live) {
 		return nil, nil, errors.New("merging: there is no live object")
@@ -37,19 +37,19 @@ func (i *Intent) Merge(live Object) (*Merged, []Conflict, error) {
 	return &Merged{content: object.AsValue().Unstructured(), fields: fields, owners: owners}, nil, nil
 }
 
-// Alone returns what comes of the intent where there is no live object.
+// Alone returns the result of applying the intent when no live object exists.
 func (i *Intent) Alone() *Merged { return &Merged{content: i.content(), fields: i.fields} }
 
-// Fields returns every field of the object, whoever owns it. It must not be changed.
+// Fields returns every field of the object, regardless of its owner. The set must not be modified.
 func (m *Merged) Fields() *fieldpath.Set { return m.fields }
 
 // Object returns a copy of the object, without managedFields.
 func (m *Merged) Object() *unstructured.Unstructured {
-	content, _ := m.content.(map[string]any) // it has been an object
+	content, _ := m.content.(map[string]any) // the root is always a map
 	return (&unstructured.Unstructured{Object: content}).DeepCopy()
 }
 
-// Owners returns the entries that the apply meets: the live ones or, if there are none, the one that the API server makes up.
+// Owners returns the managedFields entries before the apply, like [Intent.Owners].
 func (m *Merged) Owners() managedfields.Entries { return m.owners }
 
 // Value returns the value at a path, or nil if there is none.

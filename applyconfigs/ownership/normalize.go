@@ -9,9 +9,9 @@ import (
 
 const quantityType = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 
-// atomicDefaults are the defaults of the API server inside what is atomic: owned, and compared, as a whole. Without them
-// the live value would differ from the wanted one for ever. All other defaults stay out: to own one is to conflict with
-// whoever sets the field later.
+// atomicDefaults are the API server's defaults inside atomic values, which are owned and compared as a whole. Without
+// them, the live value would never equal the desired one. No other default is added, because owning a default causes a
+// conflict with any manager that sets the field later.
 var atomicDefaults = map[string]struct {
 	field string
 	value any
@@ -23,22 +23,22 @@ var atomicDefaults = map[string]struct {
 	"io.k8s.api.core.v1.ServiceAccountTokenProjection": {"expirationSeconds", int64(3600)},
 }
 
-// normalize adds atomicDefaults, and rewrites quantities to the form in which the API server stores them. The server merges
-// an apply before it normalises, so that "1000m" over a live "1" is a change to it, and a conflict if somebody else owns the
-// "1"; an intent in normal form is neither. The content itself is rewritten.
+// normalize adds atomicDefaults to content and converts its quantities to canonical form, in place. The API server
+// merges an apply before it normalises quantities. It therefore treats "1000m" over a live "1" as a change, and as a
+// conflict if another manager owns the field.
 func (k kind) normalize(content map[string]any) map[string]any {
 	return normalizer{schema: k.schema()}.object(content, k.ref())
 }
 
-// normalizeLive also leaves out what the schema does not declare. A live object may come from an API server of a later
-// version, and what no intent can name needs no comparison.
+// normalizeLive returns a copy of a live object with canonical quantities, and without the fields that the schema does
+// not declare. A newer API server may return such fields; no intent can set them, so they need no comparison.
 func (k kind) normalizeLive(content map[string]any) map[string]any {
 	return normalizer{schema: k.schema(), declaredOnly: true}.object(content, k.ref())
 }
 
 type normalizer struct {
 	schema *smdschema.Schema
-	// declaredOnly leaves out what is not declared, in a copy.
+	// declaredOnly makes the normalizer work on a copy, and drop the fields that the schema does not declare.
 	declaredOnly bool
 }
 
@@ -108,7 +108,7 @@ func isQuantity(ref smdschema.TypeRef) bool {
 	return ref.NamedType != nil && *ref.NamedType == quantityType
 }
 
-// normalQuantity returns v as it is if it is no quantity, for the API server to refuse.
+// normalQuantity returns a quantity in canonical form. It returns an invalid one unchanged, for the API server to reject.
 func normalQuantity(v any, inResourceList bool) any {
 	var text string
 	switch v := v.(type) {

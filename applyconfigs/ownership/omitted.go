@@ -13,17 +13,19 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// AfterNulls returns the intent for a manager that may have applied nulls. An optional string, such as storageClassName, that the manager
-// owns and the live object lacks then differs from "". Otherwise it is up to date: the API server has dropped the "", as it does with the
-// fields of a disabled feature.
+// AfterNulls returns a copy of the intent for a manager that may have applied nulls before. It affects an owned
+// optional string, such as storageClassName, whose desired value is "" and that the live object lacks. After this call,
+// the field counts as changed. Otherwise it counts as up to date, because the API server may have dropped the "", as it
+// does with the fields of a disabled feature.
 func (i *Intent) AfterNulls() *Intent {
 	after := *i
 	after.kind.afterNulls = true
 	return &after
 }
 
-// omitted returns the candidates whose null or empty value changes the merged object, but not the stored one. The API server stores
-// neither args: [] nor value: "", but it does store emptyDir: {} and storageClassName: "". Object is the typed value of live.
+// omitted returns the candidates whose null or empty value changes the merged object, but not the stored one. The API
+// server stores neither args: [] nor value: "", but it does store emptyDir: {} and storageClassName: "". The argument
+// object is the typed value of live.
 func (i *Intent) omitted(candidates *fieldpath.Set, live Object, object, merged *typed.TypedValue) *fieldpath.Set {
 	omitted, empty := fieldpath.NewSet(), i.fieldsWith(candidates, IsEmpty)
 	if !i.kind.afterNulls && !empty.Empty() {
@@ -58,8 +60,9 @@ func (i *Intent) omitted(candidates *fieldpath.Set, live Object, object, merged 
 	return omitted
 }
 
-// stored returns a merged object as a read in the form of live would show it, without defaults. The result is exact only for built-in
-// kinds: the Go type of a custom resource may hide an empty value that the API server stores.
+// stored returns a merged object as a client would read it back, in the same Go type as live but without defaults. The
+// result is exact only for built-in kinds: the Go type of a custom resource may hide an empty value that the API server
+// stores.
 func (k kind) stored(merged *typed.TypedValue, live Object) (stored *typed.TypedValue, exact bool, err error) {
 	content, _ := merged.AsValue().Unstructured().(map[string]any)
 	goType := reflect.TypeOf(live).Elem()
@@ -89,7 +92,8 @@ func isBuiltIn(goType reflect.Type) bool {
 	return goType != nil && strings.HasPrefix(goType.PkgPath(), "k8s.io/api/")
 }
 
-// emptyLists returns the paths at which the intent applies an empty list. Nobody owns an empty granular list, but a custom resource stores it.
+// emptyLists returns the paths at which the intent applies an empty list. No manager owns an empty granular list, but a
+// custom resource stores it.
 func (i *Intent) emptyLists(paths *fieldpath.Set) *fieldpath.Set {
 	return i.fieldsWith(resetFilter(i.manager).Filter(paths).Difference(unownedFields), func(wanted any) bool {
 		items, isList := wanted.([]any)
@@ -97,7 +101,7 @@ func (i *Intent) emptyLists(paths *fieldpath.Set) *fieldpath.Set {
 	})
 }
 
-// fieldsWith returns the paths at which the intent's value matches.
+// fieldsWith returns the paths for whose desired value matches returns true.
 func (i *Intent) fieldsWith(paths *fieldpath.Set, matches func(wanted any) bool) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	paths.Iterate(func(path fieldpath.Path) {

@@ -8,8 +8,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
-// reorderedLists returns those of the intent's lists whose items stand in another order in the two objects, which have the
-// same values otherwise.
+// reorderedLists returns the intent's lists whose items are in a different order in the two objects. The objects must
+// otherwise be equal.
 func (i *Intent) reorderedLists(live, merged *typed.TypedValue) *fieldpath.Set {
 	before, after := live.AsValue().Unstructured(), merged.AsValue().Unstructured()
 	lists, seen := fieldpath.NewSet(), map[string]bool{}
@@ -26,7 +26,7 @@ func (i *Intent) reorderedLists(live, merged *typed.TypedValue) *fieldpath.Set {
 	return lists
 }
 
-// itemNames returns what identifies the items of a list, in their order. One of the items tells by which keys.
+// itemNames returns an identifier for each item of a list, in order. The path element of any one item supplies the key names.
 func itemNames(object any, list fieldpath.Path, item fieldpath.PathElement) []string {
 	items, _ := ValueAt(object, list).([]any)
 	names := make([]string, 0, len(items))

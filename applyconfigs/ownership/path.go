@@ -16,7 +16,7 @@ import (
 // ParsePath parses a field path in the API server's notation; it is the inverse of fieldpath.Path.String. That notation does not quote
 // names, so only the schema of the kind can distinguish the annotation "a.b" from a field b inside a field a.
 //
-// The error says where the path leaves the schema.
+// The error names the first part of the path that does not match the schema.
 func ParsePath(types apimanagedfields.TypeConverter, gvk runtimeschema.GroupVersionKind, path string) (fieldpath.Path, error) {
 	kind, err := resolveKind(types, gvk)
 	if err != nil {
@@ -68,7 +68,7 @@ func (p *pathParser) parse(ref schema.TypeRef) (fieldpath.Path, error) {
 	return path, nil
 }
 
-// field reads ".NAME". Declared names are plain words; free keys of a map may hold anything.
+// field reads ".NAME". A declared field name is a plain word, whereas a map key may contain any character.
 func (p *pathParser) field(t *schema.Map) (fieldpath.PathElement, schema.TypeRef, error) {
 	name, rest := p.rest[1:], ""
 	if end := strings.IndexAny(name, ".["); end >= 0 {
@@ -83,7 +83,7 @@ func (p *pathParser) field(t *schema.Map) (fieldpath.PathElement, schema.TypeRef
 		return fieldpath.PathElement{}, schema.TypeRef{}, fmt.Errorf("no field %q", name)
 	}
 	if element.Map == nil && element.List == nil {
-		// Nothing can follow a scalar: all of it is the key.
+		// No path continues below a scalar, so the whole remainder is the map key.
 		name, rest = p.rest[1:], ""
 	}
 	p.rest = rest
@@ -129,7 +129,7 @@ func (p *pathParser) item(ref schema.TypeRef) (fieldpath.PathElement, error) {
 	}
 }
 
-// isText reports whether a key of a list's items, or an item itself if the key is empty, is text.
+// isText reports whether the named key of a list item is a string. If key is empty, it checks the item itself.
 func (p *pathParser) isText(item schema.TypeRef, key string) bool {
 	atom, _ := p.schema.Resolve(item)
 	if key != "" && atom.Map != nil {
@@ -139,7 +139,7 @@ func (p *pathParser) isText(item schema.TypeRef, key string) bool {
 	return atom.Scalar != nil && *atom.Scalar == schema.String
 }
 
-// scalar reads a value up to, but not including, the "," or "]" after it. Text needs no quotes: a shell takes them away.
+// scalar reads a value up to, but not including, the next "," or "]". Strings may be unquoted, since a shell strips quotes.
 func (p *pathParser) scalar(isText bool) (value.Value, error) {
 	if strings.HasPrefix(p.rest, `"`) {
 		quoted, err := strconv.QuotedPrefix(p.rest)

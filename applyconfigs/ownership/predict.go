@@ -13,17 +13,16 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Conflicts foretells the conflicts of an unforced apply of the intent: every field that the apply would set or change
-// while another manager owns it, with each of its owners, sorted. There are none if live is nil. Fields that already
-// have the desired value are shared, and fields that the intent no longer holds are left to their other owners; neither
-// is a conflict.
+// Conflicts predicts the conflicts of an unforced apply of the intent. It returns, sorted, one Conflict for each other
+// owner of each field that the apply would set or change. There are none if live is nil. A field that already has the
+// desired value becomes shared, and a field that has left the intent stays with its other owners; neither is a
+// conflict.
 //
-// It does not guess but runs the API server's own merge code on the live object, so the result is what the server
-// answers as long as live is current. What the server does for a manager called "kubectl" in order to take over from
-// client-side apply is not modelled. Entries at another API version than the intent's are skipped, which is exact for
-// kinds with one served version.
+// Conflicts runs the API server's own merge code, so the result equals the server's response as long as live is
+// current. It does not model the migration from client-side apply that the server performs for the manager "kubectl".
+// Entries of other API versions than the intent's are skipped, which is exact for kinds with one served version.
 //
-// The error says that live does not fit the intent's kind.
+// It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) Conflicts(live Object) ([]Conflict, error) {
 	if isNil(live) {
 		return nil, nil
@@ -32,8 +31,9 @@ func (i *Intent) Conflicts(live Object) ([]Conflict, error) {
 	return conflicts, err
 }
 
-// Owners returns the entries that an apply of the intent meets: the live ones or, if there are none that can be read, the one that
-// the API server makes up.
+// Owners returns the managedFields entries against which the API server checks an apply of the intent. These are the
+// live entries or, if they are missing or cannot be decoded, the before-first-apply entry that the API server would
+// create.
 func (i *Intent) Owners(live Object) (managedfields.Entries, error) {
 	object, err := i.kind.live(live)
 	if err != nil {
@@ -42,7 +42,7 @@ func (i *Intent) Owners(live Object) (managedfields.Entries, error) {
 	return i.ownersForApply(live, object)
 }
 
-// merge runs the API server's merge code. It returns the owners that the apply meets and the object that comes of it, or the
+// merge runs the API server's merge code. It returns the owners before the apply, and either the merged object or the
 // conflicts.
 func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, []Conflict, error) {
 	object, err := i.kind.live(live)
@@ -72,13 +72,14 @@ func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, [
 	case err != nil:
 		return nil, nil, nil, fmt.Errorf("merging %s: %w", i.kind.gvk.Kind, err)
 	case merged == nil:
-		merged = object // it changes nothing
+		merged = object // the apply is a no-op
 	}
 	return merged, owners, nil, nil
 }
 
-// placed returns what an entry has of the existing fields. Of the others, of which there may be any number at any depth, one is left in
-// each place: what is around it has an owner by that. The merge code takes memory for their number times their depth.
+// placed reduces the recorded fields of an entry to the existing ones. An entry may list any number of nonexistent
+// fields at any depth, and the merge code needs memory for their number times their depth. One of them is kept in each
+// parent, so that the parent still has this owner.
 func placed(recorded, existing *fieldpath.Set) *fieldpath.Set {
 	kept, others := fieldpath.NewSet(), false
 	exists := func(field fieldpath.PathElement) bool {
@@ -102,7 +103,7 @@ func placed(recorded, existing *fieldpath.Set) *fieldpath.Set {
 	return kept
 }
 
-// conflicts returns what was found with the owners, whose indexes stand for their names.
+// conflicts converts the conflicts of the merge code, which names each manager by its index in owners.
 func (i *Intent) conflicts(found merge.Conflicts, owners managedfields.Entries) ([]Conflict, error) {
 	conflicts := make([]Conflict, 0, len(found))
 	for _, conflict := range found {
@@ -115,8 +116,8 @@ func (i *Intent) conflicts(found merge.Conflicts, owners managedfields.Entries) 
 	return SortConflicts(conflicts), nil
 }
 
-// ownersForApply returns the entries that an apply meets. Where there are none (or none that can be decoded, which is
-// the same to the API server), an apply first gives all existing fields to a manager of its own making.
+// ownersForApply returns the entries against which an apply is checked. If the live entries are missing or cannot be
+// decoded, the API server first assigns all existing fields to the manager before-first-apply.
 func (i *Intent) ownersForApply(live Object, object *typed.TypedValue) (managedfields.Entries, error) {
 	if managed := managedfields.Recorded(live); len(managed) > 0 {
 		return managed, nil
@@ -136,7 +137,7 @@ func (i *Intent) ownersForApply(live Object, object *typed.TypedValue) (managedf
 	return managedfields.Entries{entry}, nil
 }
 
-// applierKey is the intent's own manager in the updater's map; all others go by their index.
+// applierKey is the key of the intent's own manager in the updater's map. All other managers are keyed by their index.
 const applierKey = "applier"
 
 func (i *Intent) key(n int, owner managedfields.Entry) string {
@@ -166,7 +167,7 @@ var errMissingVersion = errors.New("version is not served")
 
 func (v singleVersion) Convert(object *typed.TypedValue, version fieldpath.APIVersion) (*typed.TypedValue, error) {
 	if version != fieldpath.APIVersion(v) {
-		// As from the API server's converter, the object comes back nevertheless: the updater may go on with it.
+		// Like the API server's converter, return the object with the error, because the updater may still use it.
 		return object, errMissingVersion
 	}
 	return object, nil

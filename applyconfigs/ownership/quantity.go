@@ -6,14 +6,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// The limits of quantities, as the CustomResourceDefinition has them for the fields of its own (test/tools/generate/crdpartial).
+// These limits match those that the CRD sets on its own quantity fields (see test/tools/generate/crdpartial).
 const (
 	maxQuantity = 400
 	maxExponent = len("e-999")
 )
 
-// ParseQuantity is resource.ParseQuantity for text that no API server has read yet. That one computes what it is told: for
-// "1e-999999999" a number of a billion digits.
+// ParseQuantity is like resource.ParseQuantity, but is safe for untrusted text: it rejects very long numbers and
+// exponents. For "1e-999999999", resource.ParseQuantity would compute a number with a billion digits
+// (https://github.com/kubernetes/kubernetes/pull/141306).
 func ParseQuantity(text string) (resource.Quantity, error) {
 	exponent := strings.LastIndexAny(text, "eE")
 	if len(text) > maxQuantity || exponent >= 0 && len(text)-exponent > maxExponent {

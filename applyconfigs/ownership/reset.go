@@ -31,8 +31,8 @@ var (
 	resetByNone = fieldpath.NewExcludeSetFilter(fieldpath.NewSet())
 )
 
-// resetFilter leaves out what a write of the manager cannot touch, since the endpoint it goes to resets it: status
-// outside the status subresource, and everything else within.
+// resetFilter returns a filter that drops the fields that the manager's endpoint ignores. The main resource ignores the
+// status, and the status subresource ignores the metadata and the spec.
 func resetFilter(manager managedfields.Manager) fieldpath.Filter {
 	switch manager.Subresource {
 	case "":

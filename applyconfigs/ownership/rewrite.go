@@ -11,12 +11,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// ErrNoRecord says that an object has no managedFields that could be rewritten. The API server would at the next apply
-// take all of it for owned by "before-first-apply".
+// ErrNoRecord reports that an object has no managedFields to rewrite. At the next apply, the API server would assign
+// all its fields to "before-first-apply".
 var ErrNoRecord = errors.New("nothing records who owns the fields of the object")
 
-// Rewrite is a change of the record of who owns which field of an object, and of no value: entries of managedFields lose
-// fields or get more, one by one, and all others stay as they are. The zero value begins a new record.
+// Rewrite edits the managedFields of an object without changing any value. It removes fields from, or adds fields to,
+// individual entries, and leaves the other entries untouched. The zero value starts with no entries.
 type Rewrite struct {
 	entries []rewrittenEntry
 	// original and resourceVersion are those of the live object. The original entries come first in entries, at the same indexes.
@@ -31,8 +31,8 @@ type rewrittenEntry struct {
 	changed bool
 }
 
-// NewRewrite begins a rewrite of the record of a live object. The error wraps ErrNoRecord if there are no entries, or
-// if one cannot be decoded: the API server then knows none of them.
+// NewRewrite starts a rewrite of the managedFields of a live object. The error wraps [ErrNoRecord] if there are no
+// entries, or if one cannot be decoded, since the API server then ignores them all.
 func NewRewrite(live metav1.Object) (*Rewrite, error) {
 	encoded := live.GetManagedFields()
 	if len(encoded) == 0 {
@@ -43,15 +43,15 @@ func NewRewrite(live metav1.Object) (*Rewrite, error) {
 	}
 	r := &Rewrite{original: slices.Clone(encoded), resourceVersion: live.GetResourceVersion()}
 	for i := range encoded {
-		// One by one, since several may have the same identity.
+		// Parse each entry separately, because Parse drops entries with the same identity.
 		parsed, _ := managedfields.Parse(encoded[i : i+1])
 		r.entries = append(r.entries, rewrittenEntry{encoded: encoded[i], manager: parsed[0].Manager, fields: parsed[0].Fields})
 	}
 	return r, nil
 }
 
-// Drop takes exactly these fields from all managers that are selected. Keys of list items, and what else lies beside the
-// fields, stay. It returns the managers that lose something, sorted.
+// Drop removes exactly the given fields from the entries of the selected managers. It keeps list keys and sibling
+// fields. It returns the managers that lost a field, sorted.
 func (r *Rewrite) Drop(fields *fieldpath.Set, selected func(managedfields.Manager) bool) []managedfields.Manager {
 	var losers []managedfields.Manager
 	for i := range r.entries {
@@ -67,7 +67,8 @@ func (r *Rewrite) Drop(fields *fieldpath.Set, selected func(managedfields.Manage
 	return slices.Compact(losers)
 }
 
-// Add makes a manager an owner of these fields, in the entry that it has for this version or in a new one of that time.
+// Add makes a manager an owner of the given fields. It extends the manager's entry for this API version, or creates an
+// entry with the timestamp now.
 func (r *Rewrite) Add(fields *fieldpath.Set, manager managedfields.Manager, apiVersion string, now metav1.Time) {
 	for i := range r.entries {
 		entry := &r.entries[i]
@@ -90,7 +91,7 @@ func (r *Rewrite) Add(fields *fieldpath.Set, manager managedfields.Manager, apiV
 	})
 }
 
-// Entries returns the record as it is after the rewrite. Entries that have lost all their fields are gone.
+// Entries returns the rewritten managedFields. Entries that have lost all their fields are omitted.
 func (r *Rewrite) Entries() ([]metav1.ManagedFieldsEntry, error) {
 	entries := make([]metav1.ManagedFieldsEntry, 0, len(r.entries))
 	for _, entry := range r.entries {

@@ -2,8 +2,7 @@ package ownership
 
 import "sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
-// Value returns what the intent wants at a path that can be owned, and false if it wants nothing there. The value must not
-// be changed.
+// Value returns the desired value at a path, and false if the path is not in [Intent.Fields]. The value must not be modified.
 func (i *Intent) Value(path fieldpath.Path) (any, bool) {
 	if !i.fields.Has(path) {
 		return nil, false
@@ -11,10 +10,10 @@ func (i *Intent) Value(path fieldpath.Path) (any, bool) {
 	return ValueAt(i.content(), path), true
 }
 
-// LiveValue returns what a live object of the intent's kind has at a path that can be owned, in the form in which values
-// are compared: quantities are brought to the API server's own form. The value must not be changed.
+// LiveValue returns the value of a field of a live object, and false if the object lacks the field. The path must be
+// one that a manager can own. Quantities are in canonical form, as in the intent. The value must not be modified.
 //
-// The error says that live does not fit the intent's kind.
+// It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) LiveValue(live Object, path fieldpath.Path) (any, bool, error) {
 	valueAt, err := i.LiveValues(live)
 	if err != nil {
@@ -24,7 +23,7 @@ func (i *Intent) LiveValue(live Object, path fieldpath.Path) (any, bool, error) 
 	return value, exists, nil
 }
 
-// LiveValues returns LiveValue for many paths of one object.
+// LiveValues returns a lookup function that works like [Intent.LiveValue], but converts the object only once.
 func (i *Intent) LiveValues(live Object) (func(fieldpath.Path) (any, bool), error) {
 	if isNil(live) {
 		return func(fieldpath.Path) (any, bool) { return nil, false }, nil

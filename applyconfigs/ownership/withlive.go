@@ -7,11 +7,11 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
-// WithLive returns the intent with the given fields, and all they contain, added at their live values; those that live
-// does not have are left out. Applied unforced it makes the manager a co-owner of these fields without changing one value, which is how
-// ownership is handed over before another manager, or a later intent of the same one, lets go of it.
+// WithLive returns the intent extended by the given fields, and all fields inside them, with their live values. Fields
+// that live lacks are skipped. An unforced apply of the result shares these fields without changing any value. Use it
+// to hand fields over before their current owner releases them.
 //
-// The error says that live is nil or does not fit the intent's kind.
+// It returns an error if live is nil or does not match the schema of the intent's kind.
 func (i *Intent) WithLive(live Object, fields *fieldpath.Set) (*Intent, error) {
 	if isNil(live) {
 		return nil, fmt.Errorf("no live %s", i.kind.gvk.Kind)

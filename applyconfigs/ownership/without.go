@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Without returns the intent without the contested fields, as WithoutFields does. A conflict without a Path is identified by its
-// Field, which must then be a field of the intent's kind.
+// Without returns the intent without the conflicting fields; see [Intent.WithoutFields]. A conflict without a Path is
+// identified by its Field, which must then be a field of the intent's kind.
 func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
 	contested := fieldpath.NewSet()
 	for _, conflict := range conflicts {
@@ -27,13 +27,13 @@ func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
 	return i.WithoutFields(contested)
 }
 
-// WithoutFields returns the intent without the given fields and all they contain. Maps and lists that thereby become
-// empty go as well, since to apply an empty map is to own it. Fields that the intent does not have are ignored, as is
-// what lies within an atomic list or map: that is one field. Two kinds of fields stay in any case: the object's identity,
-// and the keys of list items, without which no item is valid; an item goes as a whole, by its own path.
+// WithoutFields returns the intent without the given fields and all fields inside them. Maps and lists that become
+// empty are removed too, because applying an empty map claims it. Paths that the intent lacks are ignored, and so are
+// paths inside an atomic list or map, which is a single field. The object's identity and the keys of list items are
+// always kept; to remove a whole item, pass the item's own path.
 //
-// The error wraps ErrInvalid if what is left is not valid: an item had no field but the removed ones, since it leaves
-// all its keys to their defaults.
+// The error wraps [ErrInvalid] if the remainder is invalid. That happens if a list item omits all its keys, relying on
+// their defaults, and loses its last field.
 func (i *Intent) WithoutFields(fields *fieldpath.Set) (*Intent, error) {
 	if fields.Empty() {
 		return i, nil
@@ -56,17 +56,17 @@ func (i *Intent) WithoutFields(fields *fieldpath.Set) (*Intent, error) {
 		if err != nil {
 			return nil, fmt.Errorf("fields of %s: %w", i.kind.gvk.Kind, err)
 		}
-		// A map or list that lost all its content is left as a null, which counts as a field that was none before.
-		// Unlike this, an empty map that the intent holds from the start (emptyDir: {}) has its meaning.
+		// RemoveItems turns an emptied map or list into a null, which appears as a new field and is removed in the next
+		// round. A map that was empty from the start, such as emptyDir: {}, is meaningful and stays.
 		remove = after.Difference(before)
 	}
 	return newIntent(i.kind, i.manager, config)
 }
 
-// WithoutOmitted returns the intent without the empty texts that other managers own and live does not show, as it stores
-// none. All want the same there, and yet to the API server an apply of such a value is a change, and so a conflict.
+// WithoutOmitted returns the intent without the empty strings that other managers own and that the API server does not
+// store. All managers agree on such a value, but the API server treats applying it as a change, and so as a conflict.
 //
-// The error says that live does not fit the intent's kind.
+// It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
 	if !holdsEmpty(i.content()) {
 		return i, nil
@@ -87,7 +87,7 @@ func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
 	return i.WithoutFields(i.omitted(texts, live, object, merged))
 }
 
-// holdsEmpty reports whether there is an empty value somewhere.
+// holdsEmpty reports whether v is empty, or contains an empty value at any depth.
 func holdsEmpty(v any) bool {
 	switch v := v.(type) {
 	case map[string]any:
@@ -99,7 +99,7 @@ func holdsEmpty(v any) bool {
 	}
 }
 
-// within returns those of all paths that are among the roots or below one of them.
+// within returns the paths in all that equal one of the roots or lie below one.
 func within(all, roots *fieldpath.Set) *fieldpath.Set {
 	selected := fieldpath.NewSet()
 	all.Iterate(func(path fieldpath.Path) {
@@ -123,7 +123,8 @@ func withoutKeyFields(fields *fieldpath.Set) *fieldpath.Set {
 	return rest
 }
 
-// IsKey reports whether a path is that of a key of a list item. Who has a part in an item owns its keys.
+// IsKey reports whether a path names a key field of a list item. Every applier of a field in an item also owns the
+// item's keys.
 func IsKey(path fieldpath.Path) bool {
 	if len(path) < 2 {
 		return false
