@@ -11,7 +11,7 @@ func (m Manager) IsAutoscaler() bool {
 	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople()
 }
 
-// peoplesTools are parts of the names of managers that write on a person's request. The last two are dashboards.
+// peoplesTools are substrings of the names of managers that write on a person's request. The last two match dashboards.
 var peoplesTools = []string{"kubectl", "helm", "argocd", AncientChanges, "mozilla", "node-fetch"}
 
 // ActsForPeople reports whether a manager's name is that of a well-known command, deployment tool or dashboard, and not of a controller

@@ -1,2 +1,2 @@
-// Package managedfields reads the record of who owns which field of an object: entries, managers and owners.
+// Package managedfields decodes metadata.managedFields, and looks up which field managers own which fields of an object.
 package managedfields

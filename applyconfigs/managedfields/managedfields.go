@@ -18,9 +18,9 @@ type Entry struct {
 	Manager
 	// APIVersion is the version in which the paths of Fields are written.
 	APIVersion string
-	// Time of the last change of the entry. It may be nil.
+	// Time is when the entry last changed. It may be nil.
 	Time *metav1.Time
-	// Fields is what the manager owns. It is never nil and must not be changed.
+	// Fields are the fields that the manager owns. The set is never nil and must not be modified.
 	Fields *fieldpath.Set
 }
 
@@ -46,11 +46,12 @@ func (e *EntryError) Unwrap() error { return e.Err }
 
 // Parse decodes managedFields, as the API server does before each write.
 //
-// Of several entries with one identity the last one counts, and the others are left out: the server drops them with the
-// next write. They do occur. An unchanged replica count that is written through the scale subresource splits the entry
-// of the manager that owns it.
+// If several entries have the same identity, only the last one is kept, because the API server drops the others at the
+// next write. Such duplicates do occur: writing an unchanged replica count through the scale subresource splits the
+// entry of the manager that owns the count.
 //
-// An entry that the API server would not decode either is left out and reported as an *EntryError, and all others are still returned.
+// An entry that the API server could not decode either is skipped and reported as an *EntryError. All other entries are
+// still returned.
 func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	var (
 		managed Entries
@@ -74,7 +75,8 @@ func Parse(entries []metav1.ManagedFieldsEntry) (Entries, error) {
 	return managed, errors.Join(errs...)
 }
 
-// Recorded returns the entries of a live object as the API server heeds them: none if one of them cannot be decoded.
+// Recorded returns the decoded managedFields of a live object. Like the API server, it discards all entries if one of
+// them cannot be decoded.
 func Recorded(live metav1.Object) Entries {
 	managed, err := Parse(live.GetManagedFields())
 	if err != nil {
@@ -110,7 +112,7 @@ func parseEntry(encoded *metav1.ManagedFieldsEntry) (Entry, error) {
 	return entry, nil
 }
 
-// entryIdentity is what no two entries have in common. An applier has one entry, at whatever version.
+// entryIdentity is the unique key of an entry. An Update manager has one entry per API version; an applier has only one.
 type entryIdentity struct {
 	manager          Manager
 	updatedAtVersion string

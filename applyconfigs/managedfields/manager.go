@@ -10,31 +10,31 @@ import (
 
 // Managers that the API server itself puts into managedFields.
 const (
-	// BeforeFirstApply owns, as of the first apply, every field of an object that had no managedFields.
+	// BeforeFirstApply becomes the owner of all existing fields when an object without managedFields is first applied.
 	BeforeFirstApply = "before-first-apply"
-	// AncientChanges owns what the oldest Update managers owned, once there are more than ten of them.
+	// AncientChanges takes over the fields of the oldest Update managers when an object has more than ten of them.
 	AncientChanges = "ancient-changes"
 )
 
-// Manager identifies a field manager as the API server does. The same name with another operation or another
-// subresource is another manager, which is why an apply can conflict with an earlier update under its own name.
+// Manager identifies a field manager as the API server does. The same name with another operation or subresource is a
+// different manager, so an apply can conflict with an earlier update under its own name.
 type Manager struct {
-	// Name is what the client sent as fieldManager. The API server accepts any printable text up to 128 bytes.
+	// Name is the fieldManager that the client sent. The API server accepts any printable text of up to 128 bytes.
 	Name string
 	// Operation is Apply for Server-Side Apply and Update for every other write.
 	Operation metav1.ManagedFieldsOperationType
-	// Subresource is empty for the main resource, else for instance "status" or "scale".
+	// Subresource is empty for the main resource. Other values include "status" and "scale".
 	Subresource string
 }
 
-// ScaledToZero stands for whoever set a count to 0 through the scale subresource: the API server then takes the field from
-// its owners and gives it to nobody, since a Scale leaves out a count of 0.
+// ScaledToZero represents the unknown client that set the replicas to 0 through the scale subresource. A Scale object
+// omits a count of 0, so the API server removes the field from its owners and records no new owner.
 var ScaledToZero = Manager{Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
 
-// Autoscaler is who scales for a HorizontalPodAutoscaler.
+// Autoscaler is the manager under which the HorizontalPodAutoscaler controller sets the replicas.
 var Autoscaler = Manager{Name: "kube-controller-manager", Operation: metav1.ManagedFieldsOperationUpdate, Subresource: "scale"}
 
-// Applier returns the manager of that name which applies to the main resource.
+// Applier returns the named manager that applies to the main resource.
 func Applier(name string) Manager {
 	return Manager{Name: name, Operation: metav1.ManagedFieldsOperationApply}
 }
@@ -44,7 +44,7 @@ func ManagerOf(entry *metav1.ManagedFieldsEntry) Manager {
 	return Manager{Name: entry.Manager, Operation: entry.Operation, Subresource: entry.Subresource}
 }
 
-// String renders the manager for people: the name quoted, since it may hold anything, then the rest.
+// String formats the manager for messages. The name is quoted, because it may contain any text.
 func (m Manager) String() string {
 	var b strings.Builder
 	b.WriteString(strconv.Quote(m.Name))

@@ -6,17 +6,17 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Fields returns what the manager owns, at whatever API version. The result is never nil.
+// Fields returns the fields that the manager owns, in all API versions. The result is never nil.
 func (m Entries) Fields(manager Manager) *fieldpath.Set {
 	return m.union(func(e Entry) bool { return e.Manager == manager })
 }
 
-// OtherFields returns what all managers but the given one own. The result is never nil.
+// OtherFields returns the fields that any manager except the given one owns. The result is never nil.
 func (m Entries) OtherFields(manager Manager) *fieldpath.Set {
 	return m.union(func(e Entry) bool { return e.Manager != manager })
 }
 
-// AllFields returns what all managers own together. The result is never nil.
+// AllFields returns the fields that any manager owns. The result is never nil.
 func (m Entries) AllFields() *fieldpath.Set {
 	return m.union(func(Entry) bool { return true })
 }
@@ -25,7 +25,8 @@ func (m Entries) union(selected func(Entry) bool) *fieldpath.Set {
 	return fieldpath.NewSet().Union(unite(m.Filter(selected)))
 }
 
-// unite merges by halves: each union copies both sets, and there may be thousands of managers.
+// unite returns the union of the entries' fields. It divides and conquers, because each union copies both sets and
+// there may be thousands of managers.
 func unite(m Entries) *fieldpath.Set {
 	switch len(m) {
 	case 0:
@@ -37,8 +38,8 @@ func unite(m Entries) *fieldpath.Set {
 	return unite(m[:half]).Union(unite(m[half:]))
 }
 
-// Owners returns every entry that holds exactly this path, in the order of m. What lies inside an atomic list or map
-// has no owners of its own: ask for the path of the list or map, which is where the object's own field set stops too.
+// Owners returns the entries that contain exactly this path, in the order of m. A field inside an atomic list or map
+// has no owners of its own: pass the path of the list or map instead.
 func (m Entries) Owners(path fieldpath.Path) Entries {
 	if len(path) == 0 {
 		return nil
@@ -46,7 +47,7 @@ func (m Entries) Owners(path fieldpath.Path) Entries {
 	return m.Filter(func(e Entry) bool { return e.Fields.Has(path) })
 }
 
-// Holds reports whether a field, or anything inside it, is in the set.
+// Holds reports whether a field, or any field inside it, is in the set.
 func Holds(fields *fieldpath.Set, path fieldpath.Path) bool {
 	if len(path) == 0 {
 		return !fields.Empty()
@@ -55,7 +56,7 @@ func Holds(fields *fieldpath.Set, path fieldpath.Path) bool {
 	return parent.Members.Has(last) || !parent.WithPrefix(last).Empty()
 }
 
-// Inside returns what a set has inside a field, as paths that begin there.
+// Inside returns the members of a set that lie inside the field at path, as paths relative to that field.
 func Inside(fields *fieldpath.Set, path fieldpath.Path) *fieldpath.Set {
 	for _, element := range path {
 		fields = fields.WithPrefix(element)
@@ -63,17 +64,17 @@ func Inside(fields *fieldpath.Set, path fieldpath.Path) *fieldpath.Set {
 	return fields
 }
 
-// Filter never hands out m's own array, so that callers may keep and append to the result.
+// Filter returns the entries for which keep returns true. The result is a new slice, which the caller may modify.
 func (m Entries) Filter(keep func(Entry) bool) Entries {
 	return slices.DeleteFunc(slices.Clone(m), func(e Entry) bool { return !keep(e) })
 }
 
-// IsWithin reports whether a path is that of a part of an object, or of something inside it.
+// IsWithin reports whether path equals part or lies inside it.
 func IsWithin(path, part fieldpath.Path) bool {
 	return len(path) >= len(part) && path[:len(part)].Equals(part)
 }
 
-// LeavesWithin returns the leaves of a set that are a part of the object, or lie in it.
+// LeavesWithin returns the full paths of the leaves of a set that equal part or lie inside it.
 func LeavesWithin(fields *fieldpath.Set, part fieldpath.Path) (leaves []fieldpath.Path) {
 	for n, element := range part {
 		below := fields.WithPrefix(element)

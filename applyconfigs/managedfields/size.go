@@ -7,21 +7,22 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// maxParts bounds the nested sets and the values of keys in the managedFields of an object, each of which takes some 200 bytes once it is
-// decoded. A list item has one of each, and a Deployment with 30,000 items does not fit into the 1.5 MiB that etcd allows by default.
+// maxParts limits the number of parts, that is nested sets and key values, in the managedFields of an object. Each part
+// takes about 200 bytes once it is decoded. A list item has two parts, and a Deployment with 30,000 items already
+// exceeds etcd's default limit of 1.5 MiB.
 const maxParts = 60_000
 
-// Fields are also listed by their whole paths, in which each element takes elementBytes and its name. Paths of pathBytesPerPart count as one
-// part: those of a variable take about twice that.
+// Callers also list fields by their full paths, in which each element takes elementBytes plus the length of its name.
+// Every pathBytesPerPart bytes of paths count as one part. The paths of an environment variable take about twice that.
 const (
 	elementBytes     = 32
 	pathBytesPerPart = 512
 )
 
-// TooLargeError says that managedFields would take too much memory to decode. The API server stores any entry that is well-formed, whether
-// or not the object has its fields.
+// TooLargeError reports that managedFields would take too much memory to decode. This is possible even for a small
+// object, because the API server stores any well-formed entry, whether or not the object has its fields.
 type TooLargeError struct {
-	// Manager has the largest entry.
+	// Manager is the manager with the largest entry.
 	Manager Manager
 }
 
@@ -29,7 +30,8 @@ func (e *TooLargeError) Error() string {
 	return fmt.Sprintf("its managedFields are too large to be read, above all the entry of %s", e.Manager)
 }
 
-// CheckSize returns a *TooLargeError if the managedFields of an object should not be decoded by a process that also serves others.
+// CheckSize returns a *TooLargeError if the managedFields of an object are too large to decode safely. Call it in a
+// process, such as an operator, that one object must not be able to run out of memory.
 func CheckSize(live metav1.Object) error {
 	entries := live.GetManagedFields()
 	total, most, largest := 0, 0, 0
@@ -45,9 +47,9 @@ func CheckSize(live metav1.Object) error {
 	return nil
 }
 
-// countParts reads a set of fields as the API server writes it, without white space.
+// countParts counts the parts of a FieldsV1 set without decoding it. It expects compact JSON, as the API server writes it.
 func countParts(fields []byte) (count int) {
-	// open has the sizes of the paths to the sets that are being read, and listed is the sum for all members.
+	// open is a stack with the path size of each enclosing set. listed is the total path size of all members so far.
 	open, listed := make([]int, 1, 16), 0
 	for len(fields) > 0 {
 		var structure, element []byte
@@ -67,7 +69,7 @@ func countParts(fields []byte) (count int) {
 	return max(count, listed/pathBytesPerPart)
 }
 
-// cutString returns what comes before the first string in JSON, the string with its escapes, and what comes after it.
+// cutString splits JSON around its first string. The string is returned without quotes, but is not unescaped.
 func cutString(encoded []byte) (before, text, after []byte) {
 	before, rest, _ := bytes.Cut(encoded, []byte(`"`))
 	for i := 0; i < len(rest); i++ {
@@ -81,7 +83,7 @@ func cutString(encoded []byte) (before, text, after []byte) {
 	return before, rest, nil
 }
 
-// countValues counts the values in the objects and lists of a key, which is JSON inside a string of JSON.
+// countValues counts the values in the objects and lists of a list key. The key is JSON that is embedded in a JSON string.
 func countValues(key []byte) (count int) {
 	var escapedInString, escaped, quoted bool
 	for _, c := range key {
