@@ -10,24 +10,23 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// MaxEntries bounds how many entries there may be in one map, or in one list that tells its entries apart by keys. Merging
-// takes time with the square of that, here and in the API server: with 150,000 entries, minutes.
+// MaxEntries is the maximum number of entries in one map or keyed list. Merging takes quadratic time, both here and in
+// the API server: minutes for 150,000 entries.
 const MaxEntries = 5000
 
-// TooMany says that there are more.
+// TooMany returns the problem message for a map or list with more than [MaxEntries] entries.
 func TooMany(entries int) string {
 	return fmt.Sprintf("it has %d entries, and must not have more than %d", entries, MaxEntries)
 }
 
 const (
-	// maxName bounds how much of a name is shown, in bytes.
+	// maxName is the maximum length of a name in a message, in bytes.
 	maxName = 128
-	// maxMessage bounds how much is shown of what others say, in bytes.
+	// maxMessage is the maximum length of a quoted error from another library, in bytes.
 	maxMessage = 512
 )
 
-// PathString writes a path as the API server does, but for long names, which are cut, and what is not printable, which is
-// escaped.
+// PathString formats a path as the API server does, but truncates long names and escapes unprintable characters.
 func PathString(path fieldpath.Path) string {
 	short := make(fieldpath.Path, len(path))
 	for i, element := range path {

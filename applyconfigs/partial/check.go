@@ -16,14 +16,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Scalars whose schema does not say what they hold.
+// These scalar types are untyped in the schema, so they are recognised by name.
 const (
 	quantityType    = "io.k8s.apimachinery.pkg.api.resource.Quantity"
 	intOrStringType = "io.k8s.apimachinery.pkg.util.intstr.IntOrString"
 )
 
-// check returns everything about content that does not fit a type of the schema, and the content without that. The content is
-// changed.
+// check validates content against a type of the schema. It returns the content without its invalid parts, and an error
+// that lists them. It modifies content.
 func check(schema *smdschema.Schema, ref smdschema.TypeRef, root string, content any) (fitting any, problems error) {
 	c := checker{schema: schema, ref: ref, root: root}
 	fitting, _ = c.value(make(fieldpath.Path, 0, maxDepth+1), content, ref)
@@ -37,7 +37,7 @@ type checker struct {
 	problems InvalidError
 }
 
-// report reports something that does not fit. It returns false, for its callers to say so.
+// report records a problem at a path. It always returns false, so that callers can return its result.
 func (c *checker) report(path fieldpath.Path, format string, args ...any) (fits bool) {
 	if c.problems.Full() {
 		c.problems.More++
@@ -47,10 +47,10 @@ func (c *checker) report(path fieldpath.Path, format string, args ...any) (fits 
 	return false
 }
 
-// value returns what of a value fits, and false if nothing does.
+// value returns v without its invalid parts, and false if v is invalid as a whole.
 func (c *checker) value(path fieldpath.Path, v any, ref smdschema.TypeRef) (any, bool) {
 	atom, ok := c.schema.Resolve(ref)
-	if v == nil || !ok || isUntyped(atom) { // null is as if it were not there
+	if v == nil || !ok || isUntyped(atom) { // null counts as absent
 		return v, true
 	}
 	switch v := v.(type) {
@@ -70,14 +70,14 @@ func (c *checker) value(path fieldpath.Path, v any, ref smdschema.TypeRef) (any,
 	return nil, c.report(path, "it must be %s, not %s", nameAtom(atom), nameValue(v))
 }
 
-// fields removes what does not fit, and returns false if nothing does.
+// fields deletes the invalid fields from content. It returns false if the map is invalid as a whole.
 func (c *checker) fields(path fieldpath.Path, content map[string]any, t *smdschema.Map) bool {
 	if len(t.Fields) == 0 && t.ElementRelationship != smdschema.Atomic && len(content) > MaxEntries {
 		return c.report(path, "%s", TooMany(len(content)))
 	}
 	for _, name := range slices.Sorted(maps.Keys(content)) {
 		at, v, ref := child(path, fieldpath.FieldNameElement(name)), content[name], t.ElementType
-		delete(content, name) // until it is known to fit
+		delete(content, name) // added again below if it is valid
 		if field, declared := t.FindField(name); declared {
 			ref = field.Type
 		} else if element, ok := c.schema.Resolve(ref); !ok || element == (smdschema.Atom{}) {
@@ -129,7 +129,8 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 	return fitting, true
 }
 
-// key returns the element of the path that names an entry of a list with keys. It reports an entry that cannot be named.
+// key returns the path element that selects an entry of a keyed list. If a key is missing or invalid, it reports a
+// problem and returns false.
 func (c *checker) key(path fieldpath.Path, item any, t *smdschema.List) (fieldpath.PathElement, bool) {
 	fields, ok := item.(map[string]any)
 	if !ok {
@@ -144,7 +145,7 @@ func (c *checker) key(path fieldpath.Path, item any, t *smdschema.List) (fieldpa
 			key = usual
 		}
 		if key == "" {
-			// Of imagePullSecrets the API server would take it, and show an entry without the key.
+			// In imagePullSecrets, the API server would accept an empty key, and then return the entry without it.
 			c.report(path, "%s is empty: each entry of this list needs one", name)
 			return fieldpath.PathElement{}, false
 		}
@@ -189,12 +190,13 @@ func (c *checker) scalar(path fieldpath.Path, v any, ref smdschema.TypeRef, t sm
 	return true
 }
 
-// isUntyped reports whether anything goes, as in managedFields.
+// isUntyped reports whether a type accepts any value, as fieldsV1 in managedFields does.
 func isUntyped(atom smdschema.Atom) bool {
 	return atom.Scalar != nil && atom.Map != nil && atom.List != nil
 }
 
-// child returns the path of what is in path. It shares memory with those of its siblings, of which only one is in use at a time.
+// child returns path extended by an element. Siblings share one backing array, which is safe because only one of them
+// is in use at a time.
 func child(path fieldpath.Path, element fieldpath.PathElement) fieldpath.Path {
 	return append(path, element)
 }

@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// decode returns the content as the API server would store it, but for what it defaults: it goes through the kind's Go
-// type. It reports what the Go type cannot hold, which the schema does not know: a number that is too great.
+// decode round-trips content through the kind's Go type, which gives the form that the API server would store, without
+// defaults. It reports the values that match the schema but not the Go type, such as a number that overflows.
 func decode(kind Kind, root string, content any) (any, error) {
 	raw, err := json.Marshal(content)
 	if err != nil {

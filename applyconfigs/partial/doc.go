@@ -1,10 +1,11 @@
-// Package partial reads partial objects, which hold some fields of a kind, and merges them over apply configurations as
-// Server-Side Apply would.
+// Package partial parses partial objects, which contain some fields of a kind, and merges them over apply
+// configurations by the rules of Server-Side Apply.
 //
-// What a user writes into such an object may be anything. [Parse] is strict: it finds every field that the kind does not
-// have, every value of a wrong type, and every list entry that could not be told from another, and says where each is.
-// [Object.MergeOver] merges by the API server's own code (sigs.k8s.io/structured-merge-diff) under the API server's
-// schema: maps by their keys, lists by their keys where they have some, all else as a whole.
+// Partial objects are unvalidated user input, so [Parse] is strict. It reports every unknown field, every value of the
+// wrong type, and every list entry with a missing or duplicate key, each with its path.
+//
+// [Object.MergeOver] uses the API server's merge code (sigs.k8s.io/structured-merge-diff) and schema. Maps and keyed
+// lists are merged by key; all other values are replaced as a whole.
 //
 // The package is pure.
 package partial

@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// isNothing reports whether v is null, or an object of nulls.
+// isNothing reports whether v is null, or a non-empty object that contains only nulls at any depth.
 func isNothing(v any) bool {
 	fields, ok := v.(map[string]any)
 	if !ok || len(fields) == 0 {
@@ -20,7 +20,7 @@ func isNothing(v any) bool {
 	return true
 }
 
-// keyDefault returns the value that a key of list entries has where it is missing, or nil.
+// keyDefault returns the default value of a key of list entries, or nil if the key has no non-empty default.
 func keyDefault(entry smdschema.Atom, name string) any {
 	if entry.Map == nil {
 		return nil

@@ -3,15 +3,15 @@ package partial
 import "fmt"
 
 const (
-	// maxDepth bounds the nesting of objects and lists. A Deployment has at most about half as much.
+	// maxDepth limits the nesting of objects and lists. A Deployment is at most about half as deep.
 	maxDepth = 32
-	// maxValues bounds how many objects, lists and scalars there may be. Each takes up some hundred bytes while it is worked
-	// on, however short it is. The largest Deployments that people write have some thousands.
+	// maxValues limits the total number of objects, lists and scalars. Each takes a few hundred bytes of memory during
+	// processing, however short it is. The largest real Deployments have a few thousand.
 	maxValues = 50_000
 )
 
-// checkExtent returns a problem if JSON nests too deep, or has too many values. It looks at the text alone, since to decode
-// such JSON is what costs. What is no JSON may pass.
+// checkExtent returns a problem if JSON is nested too deeply or has too many values. It only scans the text, because
+// decoding is the expensive step. It does not detect invalid JSON.
 func checkExtent(root string, raw []byte) error {
 	depth, values, inString := 0, 1, false
 	for i := 0; i < len(raw); i++ {

@@ -8,31 +8,31 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// emptyValues are the fields whose empty value is one like others, although the kind's Go type does not tell it from none,
-// each with the field beside which it counts as none.
+// emptyValues lists, by type, the fields whose empty value is kept although the Go type cannot distinguish it from an
+// unset field. The empty value is dropped only if the sibling field named by unless is set.
 var emptyValues = map[string]struct{ field, unless string }{
 	"io.k8s.api.core.v1.EnvVar": {field: "value", unless: "valueFrom"},
 }
 
-// normalizer brings a partial object to the form in which it can be compared with a live one.
+// normalizer converts a partial object to a form that can be compared with a live object.
 //
-// What is atomic gets the form in which the API server stores it: without empty values, with quantities in normal form. All
-// else stays as the user wrote it, but for what is as good as nothing.
+// Atomic values get the form that the API server stores: without empty values, and with canonical quantities. All other
+// values stay as the user wrote them, except that the following are dropped.
 //
-// A null goes, with the object that held nothing else. To an apply, a null is a field that is owned and has no value, so
-// that the API server gives it the default. Without the null it gets the default as well, unless somebody else wants
-// another value. As the live object does not tell a value that was defaulted from one that was applied, an owned null
-// could not be told from a value that is still to be removed.
+// A null is dropped, and so is an object that contains only nulls. An applied null is an owned field without a value,
+// which the API server then defaults. An omitted field gets the default too, unless another manager sets it. The live
+// object does not distinguish defaulted from applied values, so an owned null would look like a value that still has to
+// be removed.
 //
-// The same goes for an empty value that the kind's Go type does not tell from none: dnsPolicy "", nodePort 0, ipFamilies [].
-// Where it does, for instance by a pointer, the empty value is one like others, and owned: terminationGracePeriodSeconds 0,
-// emptyDir {}. So are emptyValues.
+// An empty value is dropped for the same reason if the Go type cannot distinguish it from an unset field: dnsPolicy "",
+// nodePort 0, ipFamilies []. If the type can, for example through a pointer, the empty value is kept and owned:
+// terminationGracePeriodSeconds 0, emptyDir {}. The fields in emptyValues are kept as well.
 type normalizer struct {
 	schema *smdschema.Schema
 }
 
-// value returns v in normal form. Stored is what the API server would make of it, and bare what it would make of the
-// object without any empty value; either is nil where it would drop it.
+// value returns v in normal form. The argument stored is v as the API server would store it, and bare is the same after
+// all empty values were removed from the object. Either is nil if the API server would drop the value.
 func (n normalizer) value(v, stored, bare any, ref smdschema.TypeRef) any {
 	atom, ok := n.schema.Resolve(ref)
 	if !ok {
@@ -84,13 +84,13 @@ func (n normalizer) fields(v, stored, bare map[string]any, t *smdschema.Map, ref
 	return normal
 }
 
-// isTold reports whether the Go type tells an empty value of a field from none.
+// isTold reports whether the Go type distinguishes an empty value of the named field from an unset field.
 func isTold(stored, bare map[string]any, name string) bool {
 	without, always := bare[name]
 	return (!always || !ownership.IsEmpty(without)) && !reflect.DeepEqual(stored[name], without)
 }
 
-// isEmptyValue reports whether a field, which is empty, is one of emptyValues.
+// isEmptyValue reports whether the named field, which is empty, must be kept according to emptyValues.
 func isEmptyValue(ref smdschema.TypeRef, fields map[string]any, name string) bool {
 	if ref.NamedType == nil {
 		return false
@@ -99,7 +99,7 @@ func isEmptyValue(ref smdschema.TypeRef, fields map[string]any, name string) boo
 	return exists && name == known.field && isNothing(fields[known.unless])
 }
 
-// item keeps the keys, which say what entry it is.
+// item normalizes a list entry, but keeps the keys that identify it.
 func (n normalizer) item(v, stored, bare any, t *smdschema.List) any {
 	normal := n.value(v, stored, bare, t.ElementType)
 	fields, ok := normal.(map[string]any)

@@ -19,14 +19,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// Kind is the kind that partial objects are parts of.
+// Kind is the Kubernetes kind of a partial object.
 type Kind struct {
 	schema.GroupVersionKind
 	// New returns an empty object of the kind's Go type.
 	New func() ownership.Object
 }
 
-// Metadata returns an object to read the metadata of one of the kind into.
+// Metadata returns an empty PartialObjectMetadata of the kind, for reading only the metadata of an object.
 func (k *Kind) Metadata() *metav1.PartialObjectMetadata {
 	object := &metav1.PartialObjectMetadata{}
 	object.SetGroupVersionKind(k.GroupVersionKind)
@@ -39,11 +39,11 @@ type Object struct {
 	fields *fieldpath.Set
 }
 
-// Parse reads a partial object from JSON. The root names it in messages, for instance spec.deployment. The result is nil
-// if there is nothing in the object.
+// Parse reads a partial object from JSON. The root is its path in error messages, such as "spec.deployment". The result
+// is nil if the object is empty.
 //
-// The error is an *InvalidError if the object does not fit the kind. The result holds then what does fit, unless that is
-// hard to tell, so that more can be said of it. Any other error means that types does not know the kind.
+// The error is an *InvalidError if the object does not match the kind's schema. Where possible, the valid part is still
+// returned, so that the caller can look for further problems. Any other error means that types does not know the kind.
 func Parse(types apimanagedfields.TypeConverter, kind Kind, root string, raw []byte) (*Object, error) {
 	empty, err := ownership.Empty(types, kind.GroupVersionKind)
 	if err != nil {
@@ -98,20 +98,22 @@ func normalize(empty *typed.TypedValue, kind Kind, root string, content any) (an
 		if reflect.DeepEqual(normal, content) {
 			return normal, nil
 		}
-		content = normal // an object that has become empty may be as good as nothing, too
+		content = normal // an object that has become empty may have to be dropped too
 	}
 }
 
-// Fields returns all fields that the object has, identity included, but for what is as good as nothing. It must not be changed.
+// Fields returns all fields of the object, including its identity, except for the nulls and empty values that count as
+// unset. The set must not be modified.
 func (o *Object) Fields() *fieldpath.Set { return o.fields }
 
-// Value returns what the object has at a path, or nil.
+// Value returns the object's value at a path, or nil.
 func (o *Object) Value(path fieldpath.Path) any {
 	return ownership.ValueAt(o.config.AsValue().Unstructured(), path)
 }
 
-// MergeOver returns the apply configuration base with the object merged over it. Base is of the object's kind, typed or
-// *unstructured.Unstructured, and is not changed. What both set is the object's in the result: see Overlap.
+// MergeOver returns the apply configuration base with the object merged over it. The base must be of the same kind,
+// typed or *unstructured.Unstructured, and is not modified. If both set a field, the partial object wins; see
+// [Object.Overlap].
 func (o *Object) MergeOver(base any) (*unstructured.Unstructured, error) {
 	typedBase, err := o.typed(base)
 	if err != nil {
@@ -125,8 +127,8 @@ func (o *Object) MergeOver(base any) (*unstructured.Unstructured, error) {
 	return &unstructured.Unstructured{Object: runtime.DeepCopyJSON(content)}, nil
 }
 
-// Overlap returns the fields that both base and the object set, whether or not to one value. Keys of list entries are no
-// such fields: by them an entry is said to be the same.
+// Overlap returns the fields that both base and the object set, whether or not the values are equal. The keys of list
+// entries are excluded, because they only identify the entry.
 func (o *Object) Overlap(base any) (*fieldpath.Set, error) {
 	typedBase, err := o.typed(base)
 	if err != nil {

@@ -7,31 +7,31 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// What a user writes must not make an error that is much larger than a screen.
+// These limits keep an error about the size of a screen, however large the user's input is.
 const (
 	// maxProblems bounds how many problems are kept.
 	maxProblems = 64
 	// maxListedProblems bounds how many problems a message names.
 	maxListedProblems = 8
-	// maxShown bounds how much of a problem's path, and of its message, an error shows, in bytes.
+	// maxShown is the maximum length, in bytes, of a problem's path and of its message in an error.
 	maxShown = 256
 )
 
-// Problem is one thing that is wrong with a partial object. It shows no value: that may be a secret.
+// Problem is one error in a partial object. It never quotes a value, which may be a secret.
 type Problem struct {
-	// Path is where it is, for instance spec.deployment.spec.strategy, for people to read: see PathString.
+	// Path is the location of the problem, such as spec.deployment.spec.strategy, formatted by [PathString].
 	Path string
-	// Message says what is wrong there and what to do.
+	// Message describes the problem and its remedy.
 	Message string
 }
 
 func (p Problem) String() string { return p.Path + ": " + p.Message }
 
-// InvalidError says that a partial object cannot be a part of its kind, however often it is tried.
+// InvalidError reports that a partial object is invalid for its kind. A retry does not help.
 type InvalidError struct {
 	// Problems has at least one element, in the order of the object's fields. There are at most a few dozen.
 	Problems []Problem
-	// More is how many further problems there are.
+	// More is the number of further problems that are not listed.
 	More int
 }
 
@@ -49,7 +49,7 @@ func (e *InvalidError) Error() string {
 	return strings.Join(parts, "; ")
 }
 
-// Add adds a problem, or counts it if there are enough.
+// Add appends a problem, or only counts it in More if the list is full.
 func (e *InvalidError) Add(problem Problem) {
 	if e.Full() {
 		e.More++

@@ -8,14 +8,15 @@ import (
 	smdschema "sigs.k8s.io/structured-merge-diff/v6/schema"
 )
 
-// maxSuggested bounds the names that something is suggested for. No field of Kubernetes has a longer one.
+// maxSuggested is the length of the longest field name that gets a suggestion. No Kubernetes field has a longer name.
 const maxSuggested = 64
 
-// maxNesting bounds how far below, or from the top, a misplaced field is looked for.
+// maxNesting is how many levels deep the search for a misplaced field goes.
 const maxNesting = 3
 
-// suggest says what was probably meant by a field that an object of the type does not have: a field that is spelt almost
-// like it, or one of this name inside another field, or where such a field is. It is empty where nothing is near.
+// suggest returns a "did you mean" hint for an unknown field of a type, or "" if it finds none. It looks for a field
+// with a similar spelling, then for the same name nested in this type, and then for the same name from the root of the
+// object.
 func (c *checker) suggest(name string, t *smdschema.Map) string {
 	if len(name) > maxSuggested {
 		return ""
@@ -34,7 +35,7 @@ func (c *checker) suggest(name string, t *smdschema.Map) string {
 	return ""
 }
 
-// find looks for a field inside the other fields of a type, but not in lists. The fewer fields it is within the better.
+// find returns the shortest path to a field of this name that is nested in the fields of a type. It does not search lists.
 func (c *checker) find(name string, t *smdschema.Map) (string, bool) {
 	type place struct {
 		path string
@@ -47,7 +48,7 @@ func (c *checker) find(name string, t *smdschema.Map) (string, bool) {
 			for i := range p.t.Fields {
 				field := &p.t.Fields[i]
 				if p.path == "" && field.Name == "status" {
-					continue // nobody writes it
+					continue // users do not set the status
 				}
 				atom, ok := c.schema.Resolve(field.Type)
 				if !ok || atom.Map == nil {
@@ -74,7 +75,8 @@ func fieldNames(t *smdschema.Map) []string {
 	return names
 }
 
-// Nearest returns the name that takes the fewest edits, if they are few for a name of that length.
+// Nearest returns the candidate in names with the smallest edit distance from name, ignoring case. It returns false if
+// even that distance is too large for a name of this length.
 func Nearest(name string, names []string) (string, bool) {
 	best, fewest := "", max(1, len(name)/4)+1
 	for _, candidate := range names {
@@ -85,13 +87,13 @@ func Nearest(name string, names []string) (string, bool) {
 	return best, best != ""
 }
 
-// distance is how many letters have to be inserted, removed, replaced or swapped with their neighbour to make b of a: the
-// optimal string alignment. It is not worked out if it is at least enough, by the lengths alone.
+// distance returns the optimal string alignment distance: the number of insertions, deletions, replacements and swaps
+// of adjacent letters that turn a into b. It returns enough at once if the lengths alone differ by that much.
 func distance(a, b string, enough int) int {
 	if max(len(a)-len(b), len(b)-len(a)) >= enough {
 		return enough
 	}
-	// Rows of the usual matrix: the one in work and the two before it.
+	// Only three rows of the matrix are needed: the current row and the two before it.
 	before, last, row := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j
