@@ -58,7 +58,7 @@ func cpuMetrics(percentage *int32) []autoscalingv2.MetricSpec {
 	}}}
 }
 
-// observeAutoscaler names the reason of a failing condition, but not its message, which has pod names.
+// observeAutoscaler reports the reason of a failing condition. It omits the message, which contains changing pod names.
 func observeAutoscaler(live *autoscalingv2.HorizontalPodAutoscaler, _ *appsv1.Deployment) Observation {
 	o := Observation{Summary: fmt.Sprintf("%d to %d replicas", ptr.Deref(live.Spec.MinReplicas, 1), live.Spec.MaxReplicas)}
 	for _, c := range live.Status.Conditions {

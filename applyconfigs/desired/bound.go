@@ -7,9 +7,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// beyondApply reports what the CustomResourceDefinition allows in a spec, outside of the partial objects, and no apply can
-// carry, or no Deployment can have: a selector that is none or too large, a probe that leaves no time to terminate, too many
-// resources, or more requested than the limit. More arguments than that are not worth their memory.
+// beyondApply reports the problems outside the partial objects that the CRD's validation lets through: an invalid or
+// oversized selector, a probe without a positive grace period, a request above its limit, and too many resources or
+// arguments. Long argument lists are rejected only to limit memory use.
 func beyondApply(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	for path, list := range map[string][]string{"spec.args": spec.Args, "spec.command": spec.Command} {
@@ -39,7 +39,7 @@ func beyondApply(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 			problems.Add(partial.Problem{Path: list.path, Message: partial.TooMany(n)})
 		}
 	}
-	// The definition cannot compare quantities, which it lets be numbers as well as strings.
+	// The CRD cannot compare quantities, because it accepts them both as numbers and as strings.
 	limits := withoutNulls(spec.Resources.Limits)
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
 		request := spec.Resources.Requests[name]

@@ -19,28 +19,29 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// Children are the apply configurations of all children of an Application.
+// Children holds the apply configurations of all children of an Application.
 type Children struct {
 	// Deployment is never nil.
 	Deployment any
-	// Service is nil if none is wanted.
+	// Service is nil if the spec asks for no Service.
 	Service any
 
 	built *builtChildren
 }
 
-// builtChildren has an entry for each wanted child.
+// builtChildren has an entry for each child that the spec asks for.
 type builtChildren map[ID]builtChild
 
 // builtChild is the apply configuration of a child, with its partial object merged over it.
 type builtChild struct {
 	config any
-	// defaults are the fields that give way to other managers, and stated are those of the partial object.
+	// defaults are the fields that give way to other managers. stated are the fields that the partial object sets.
 	defaults, stated *fieldpath.Set
 }
 
-// ForApplication returns the children that app asks for, with spec.deployment and spec.service merged over them. Types has their schemas.
-// The Application must come from the API server, because its UID goes into the owner references.
+// ForApplication returns the children that app asks for, with spec.deployment and spec.service merged over them. The
+// type converter must know their schemas. The Application must come from the API server, because its UID goes into the
+// owner references.
 //
 // If the spec is invalid, the error is a *partial.InvalidError with every problem.
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
@@ -77,7 +78,7 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 	return &Children{Deployment: built[DeploymentID].config, Service: built[ServiceID].config, built: &built}, nil
 }
 
-// isPortless reports whether a Service has neither a port nor leave to be without.
+// isPortless reports whether a Service has no ports and is not headless.
 func isPortless(service any) bool {
 	if merged, isMerged := service.(*unstructured.Unstructured); isMerged {
 		return ownership.ValueAt(merged.Object, fieldpath.MakePathOrDie("spec", "ports")) == nil &&
@@ -87,8 +88,8 @@ func isPortless(service any) bool {
 	return isConfig && len(config.Spec.Ports) == 0
 }
 
-// Intent returns the intent for the child of a kind, or nil if none is wanted. Types knows the schema of the kind. The error
-// wraps ownership.ErrInvalid if the child does not fit it.
+// Intent returns the intent for the child of the given kind, or nil if the spec asks for no such child. The error wraps
+// [ownership.ErrInvalid] if the child does not match the schema that the type converter has for the kind.
 func (c *Children) Intent(types apimanagedfields.TypeConverter, kind string) (*ownership.Intent, error) {
 	config, isField := map[string]any{DeploymentKind.Kind: c.Deployment, ServiceKind.Kind: c.Service}[kind]
 	if row := RowOf(kind); !isField && row != nil && c.built != nil {
@@ -108,7 +109,7 @@ func intentOf(types apimanagedfields.TypeConverter, config any, defaults *fieldp
 	return intent.WithDefaults(defaults.Difference(portsInUse(intent, defaults))), nil
 }
 
-// portsInUse returns those of some fields that are the name of a container's port by which a probe or hook of the container knows it.
+// portsInUse returns those of the given fields that name a container port to which a probe or hook refers by that name.
 func portsInUse(intent *ownership.Intent, fields *fieldpath.Set) *fieldpath.Set {
 	inUse := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {
@@ -133,7 +134,8 @@ func portsInUse(intent *ownership.Intent, fields *fieldpath.Set) *fieldpath.Set 
 // probedPort is the field of a probe's or hook's handler that holds the port.
 var probedPort = fieldpath.FieldNameElement("port")
 
-// Build returns an intent for each child that app asks for. The error is that of ForApplication, or wraps ownership.ErrInvalid.
+// Build returns an intent for each child that app asks for. The error is a *partial.InvalidError if the spec is
+// invalid, and wraps [ownership.ErrInvalid] if a child does not match its schema.
 func Build(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map[ID]*ownership.Intent, error) {
 	children, err := ForApplication(types, app)
 	if err != nil {
@@ -156,7 +158,7 @@ func Build(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map
 	return intents, nil
 }
 
-// Intents is Build, keyed by kind.
+// Intents is like [Build], but its result is keyed by kind.
 func Intents(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (map[string]*ownership.Intent, error) {
 	byID, err := Build(types, app)
 	if err != nil {
@@ -169,7 +171,7 @@ func Intents(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (m
 	return byKind, nil
 }
 
-// contradictions reports what of a partial object excludes what other fields of the spec set.
+// contradictions adds a problem for each field of a partial object that cannot be combined with another field of the spec.
 func contradictions(app *v1alpha1.Application, intent *ownership.Intent, stated *fieldpath.Set, problems *partial.InvalidError) {
 	if stated.Empty() {
 		return

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// container returns the main container. Only fields that the spec sets are in it.
+// container returns the main container, with only the fields that the spec sets.
 func container(app *v1alpha1.Application) (*corev1ac.ContainerApplyConfiguration, error) {
 	spec := &app.Spec
 	resources := ptr.Deref(spec.Resources, corev1.ResourceRequirements{})
@@ -53,14 +53,15 @@ func container(app *v1alpha1.Application) (*corev1ac.ContainerApplyConfiguration
 	return c, nil
 }
 
-// withoutNulls returns a copy that lacks the resources whose quantity is null. In Go that is the zero value, which 0 is not.
+// withoutNulls returns a copy of list without the resources whose quantity is null. A null decodes to the zero
+// Quantity, whereas "0" does not.
 func withoutNulls(list corev1.ResourceList) corev1.ResourceList {
 	rest := list.DeepCopy()
 	maps.DeleteFunc(rest, func(_ corev1.ResourceName, q resource.Quantity) bool { return q == resource.Quantity{} })
 	return rest
 }
 
-// dropProbeDefaults removes the empty gRPC service, which the CustomResourceDefinition adds, and the API server as well.
+// dropProbeDefaults removes an empty gRPC service name. The CRD adds it as a default, so the operator must not own it.
 func dropProbeDefaults(probe *corev1ac.ProbeApplyConfiguration) {
 	if probe != nil && probe.GRPC != nil && probe.GRPC.Service != nil && *probe.GRPC.Service == "" {
 		probe.GRPC.Service = nil

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// convert turns an API object into its apply configuration by way of JSON. The API types' omitempty drops what is not
-// set, and quantities come out in their canonical form: 1000m as 1, as the API server will store it.
+// convert turns an API object into its apply configuration through JSON. The omitempty tags drop the unset fields, and
+// quantities get the canonical form that the API server stores: 1000m becomes 1.
 func convert[To any](from any) (*To, error) {
 	raw, err := json.Marshal(from)
 	if err != nil {

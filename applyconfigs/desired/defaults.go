@@ -6,11 +6,11 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// byDefault returns the fields of a child that the operator sets by itself, since a child needs them or tools like them, and
-// not since the spec says so. They give way to what spec.deployment and spec.service say.
+// byDefault returns the fields of a child that the operator sets although the spec does not ask for them, because the
+// child needs them or tools expect them. spec.deployment and spec.service may override all of these fields.
 //
-// Decoration are those of them that nothing depends on, unless a probe or hook refers to the port by its name. They give way to other
-// field managers as well.
+// The second result is the subset that also gives way to other field managers, because nothing depends on it. The
+// caller must still exclude a port name to which a probe or hook refers.
 func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpath.Set) {
 	all, decoration = fieldpath.NewSet(), fieldpath.NewSet()
 	for _, name := range []string{v1alpha1.LabelApp, v1alpha1.LabelOwner, v1alpha1.LabelName, v1alpha1.LabelInstance, v1alpha1.LabelManagedBy} {
@@ -21,7 +21,7 @@ func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpa
 	}
 	switch {
 	case kind == ServiceKind.Kind:
-		// Others must not lead the Service elsewhere unseen.
+		// The selector does not give way: a manager that redirects the Service must cause a visible conflict.
 		all.Insert(fieldpath.MakePathOrDie("spec", "selector"))
 		if app.Spec.Port != nil {
 			port := append(fieldpath.MakePathOrDie("spec", "ports"), portItem("port", *app.ServicePort()))
@@ -35,17 +35,17 @@ func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpa
 		if app.Spec.Expose == "" {
 			decoration.Insert(portNamePath(app))
 		}
-		all.Insert(portNamePath(app)) // the Service leads to it
+		all.Insert(portNamePath(app)) // the Service's targetPort refers to this name
 	}
 	return all.Union(decoration), decoration
 }
 
-// portNamePath returns where the name of spec.port is in the Deployment.
+// portNamePath returns the path of the name of spec.port in the Deployment.
 func portNamePath(app *v1alpha1.Application) fieldpath.Path {
 	return append(mainContainer(app), fieldpath.MakePathOrDie("ports")[0], portItem("containerPort", *app.Spec.Port), nameField)
 }
 
-// portItem returns the element of a path that names a TCP port in a list.
+// portItem returns the path element that selects a TCP port in a list of ports.
 func portItem(key string, number int32) fieldpath.PathElement {
 	return fieldpath.PathElement{Key: fieldpath.KeyByFields(key, int64(number), "protocol", "TCP")}
 }

@@ -10,10 +10,11 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// Deployment returns the Deployment that app wants, but for what spec.deployment adds: see ForApplication. The
-// Application must come from the API server: its UID goes into the owner reference.
+// Deployment returns the Deployment that is generated from the short fields of app. [ForApplication] also merges
+// spec.deployment over it. The Application must come from the API server, because its UID goes into the owner
+// reference.
 //
-// An error means that a part of the spec has no JSON form, which no object that the API server accepted can cause.
+// It fails only if the spec cannot be encoded as JSON, which cannot happen for an object from the API server.
 func Deployment(app *v1alpha1.Application) (*appsv1ac.DeploymentApplyConfiguration, error) {
 	main, err := container(app)
 	if err != nil {

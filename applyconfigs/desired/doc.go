@@ -1,7 +1,9 @@
 // Package desired turns an Application into the apply configurations of its children.
 //
-// Its functions are pure. Each call builds a fresh configuration that holds only what the operator owns: nothing
-// empty (an empty list or map in an intent can bump the resourceVersion at each apply) and nothing that the API server
-// would default (an owned default would conflict with whoever sets the field later). The exception are the defaults inside
-// atomic structs, which are owned as a whole anyway.
+// Its functions are pure. Each call builds a new configuration that contains only the fields that the operator owns.
+//
+// A configuration has no empty lists or maps, because they can bump the resourceVersion at each apply
+// (https://github.com/kubernetes/kubernetes/issues/124050). It also omits the API server's defaults, because an owned
+// default would conflict with a manager that sets the field later. Only the defaults inside atomic structs are
+// included, since such a struct is owned as a whole anyway.
 package desired

@@ -13,20 +13,21 @@ import (
 
 // Observation describes a live child for the status and the plugin.
 type Observation struct {
-	// Summary is a few words for a table.
+	// Summary describes the child in a few words, for a table cell.
 	Summary string
-	// Warning says why the child does not do its job. It continues a sentence that begins with the child.
+	// Warning says why the child does not work, or is empty. It continues a sentence that begins with the child's name.
 	Warning string
-	// Address and Unreachable are for an entrance: where clients reach it, and the reason for Reachable=False.
+	// Address is where clients reach the child, and Unreachable is the reason for Reachable=False. Both are set only
+	// for an entrance; see [Child.IsEntrance].
 	Address, Unreachable string
-	// ServicePorts are the ports that an entrance leads to.
+	// ServicePorts are the ports of the Service to which an entrance sends traffic.
 	ServicePorts []int32
 }
 
-// maxReason bounds a quoted reason of a child's condition, in bytes.
+// maxReason is the maximum length, in bytes, of a condition's reason that a warning quotes.
 const maxReason = 128
 
-// observer and importer adapt the functions of a row to objects of any kind.
+// observer adapts a function for one Go type to the signature of Child.Observe. importer does the same for Child.Import.
 func observer[T ownership.Object](observe func(T, *appsv1.Deployment) Observation) func(ownership.Object, *appsv1.Deployment) Observation {
 	return func(live ownership.Object, deployment *appsv1.Deployment) Observation {
 		typed, _ := live.(T)
@@ -45,17 +46,17 @@ func importer[T ownership.Object](adopt importFunc[T]) importFunc[ownership.Obje
 
 // Scaler describes a child whose controller sets the replicas of the Deployment.
 type Scaler struct {
-	// Minimum returns the count with which a new Deployment starts.
+	// Minimum returns the replica count with which a new Deployment starts.
 	Minimum func(*v1alpha1.Application) int32
 
-	// pin changes a spec so that the child keeps one count.
+	// pin changes a spec so that the scaler keeps the Deployment at a fixed replica count.
 	pin func(spec *v1alpha1.ApplicationSpec, replicas int32)
 }
 
 // ReplicasPath is the path of the replica count in a Deployment.
 var ReplicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
-// Pinned returns the intent for a scaler that keeps one count.
+// Pinned returns an intent for the child that keeps the Deployment at a fixed replica count. The child must have a Scaler.
 func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Application, replicas int32) (*ownership.Intent, error) {
 	pinned := &v1alpha1.Application{ObjectMeta: app.ObjectMeta}
 	c.Scaler.pin(&pinned.Spec, replicas)
@@ -67,7 +68,8 @@ func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Appli
 	return intentOf(types, config, defaults)
 }
 
-// HasRetiredScaler reports whether the status names a scaler that the spec no longer asks for. The operator drops its claim on the replicas.
+// HasRetiredScaler reports whether the status lists an autoscaler that the spec no longer asks for. The operator then
+// drops that autoscaler's claim on the replicas.
 func HasRetiredScaler(app *v1alpha1.Application) bool {
 	return slices.ContainsFunc(Table, func(c *Child) bool { return c.Scaler != nil && c.InUse(app) && !c.Wanted(app) })
 }

@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// labelsOf are those of every child. They depend on the Application's name alone, not on the operator's version or the
-// Application's own labels.
+// labelsOf returns the labels that every child gets. They depend only on the Application's name, not on the operator's
+// version or the Application's own labels.
 func labelsOf(app *v1alpha1.Application) map[string]string {
 	labels := v1alpha1.SelectorLabels(app.Name)
 	labels[v1alpha1.LabelName] = app.Name
@@ -20,8 +20,8 @@ func labelsOf(app *v1alpha1.Application) map[string]string {
 	return labels
 }
 
-// podLabels are those of the pods. With a selector of the spec they are just what it selects: the pods that it was taken
-// from have no others of the operator's, and one more would replace them.
+// podLabels returns the labels of the pod template. If spec.selector is set, they are only its matchLabels: the pods of
+// an adopted Deployment lack the operator's labels, and adding one would restart them.
 func podLabels(app *v1alpha1.Application) map[string]string {
 	if app.Spec.Selector != nil {
 		return app.Selector().MatchLabels
@@ -29,7 +29,7 @@ func podLabels(app *v1alpha1.Application) map[string]string {
 	return labelsOf(app)
 }
 
-// OwnLabels returns the labels that a child has by the operator alone: neither the spec nor a selector asks for them.
+// OwnLabels returns the labels that the operator adds to a child although neither the spec nor the selector asks for them.
 func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
 	own, partial := labelsOf(app), RowOf(kind.Kind).partial.of(app)
 	content, _ := ownership.ToContent(partial) // empty if it is not valid JSON
@@ -40,7 +40,7 @@ func OwnLabels(app *v1alpha1.Application, kind *Kind) map[string]string {
 	return own
 }
 
-// controllerReference makes app the controller of a child: the garbage collector removes the child after it.
+// controllerReference makes app the controller of a child, so that the garbage collector deletes the child with app.
 func controllerReference(app *v1alpha1.Application) *metav1ac.OwnerReferenceApplyConfiguration {
 	return metav1ac.OwnerReference().
 		WithAPIVersion(v1alpha1.SchemeGroupVersion.String()).

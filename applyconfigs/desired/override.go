@@ -16,20 +16,20 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// override is a field of the spec that holds a partial child.
+// override describes a field of the spec that holds a partial object.
 type override struct {
 	kind *Kind
-	// field is the path in the Application.
+	// field is the path of the field in the Application, such as "spec.service".
 	field string
-	// raw returns its value.
+	// raw returns the value of the field.
 	raw func(*v1alpha1.ApplicationSpec) *runtime.RawExtension
-	// needs is the field of the spec without which there is no child.
+	// needs is the field of the spec that must be set for the child to exist.
 	needs string
-	// ignored reports what of a merged child the API server would not heed, nor refuse.
+	// ignored reports the fields of the merged child that the API server would silently ignore.
 	ignored func(child map[string]any) []partial.Problem
 }
 
-// The fields of the spec that hold partial children.
+// The fields of the spec that hold partial objects.
 const (
 	deploymentField = "spec.deployment"
 	serviceField    = "spec.service"
@@ -46,7 +46,7 @@ var (
 	}
 )
 
-// of returns the partial object of an Application. It is nil if the spec, or the kind, has none.
+// of returns the partial object of an Application. It returns nil if the field is unset, or if o is nil.
 func (o *override) of(app *v1alpha1.Application) *runtime.RawExtension {
 	if o == nil {
 		return nil
@@ -54,14 +54,14 @@ func (o *override) of(app *v1alpha1.Application) *runtime.RawExtension {
 	return o.raw(&app.Spec)
 }
 
-// path is that of the field in the Application.
+// path returns the path of the field in the Application.
 func (o *override) path() fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", strings.TrimPrefix(o.field, "spec."))
 }
 
-// merge merges the partial object over config and returns the result, which is config itself if there is nothing
-// to merge, and the fields that the object states. Nothing is merged by halves: the error is a *partial.InvalidError that
-// names every problem.
+// merge merges the partial object over config. It returns the result, which is config itself if there is nothing to
+// merge, and the fields that the partial object sets. If the partial object is invalid, the error is a
+// *partial.InvalidError with every problem, and the result must not be applied.
 func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.Application, config any) (merged any, stated *fieldpath.Set, err error) {
 	none, raw := fieldpath.NewSet(), o.of(app)
 	if raw == nil || len(raw.Raw) == 0 {
@@ -100,7 +100,8 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 	return child, object.Fields(), problems.OrNil()
 }
 
-// ignoredOfDeployment reports a second name of the service account.
+// ignoredOfDeployment reports the deprecated field serviceAccount if it differs from serviceAccountName, which takes
+// precedence.
 func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 	name := ownership.ValueAt(deployment, fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName"))
 	old := fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
@@ -113,7 +114,7 @@ func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 	}}
 }
 
-// taken reports the fields of the object that are reserved.
+// taken reports the reserved fields that the partial object sets.
 func (o *override) taken(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	for _, r := range reservedOf(app, o.kind.Kind) {
@@ -124,8 +125,8 @@ func (o *override) taken(app *v1alpha1.Application, object *partial.Object) *par
 	return problems
 }
 
-// overlapping reports the fields of the object that other fields of the spec set as well. Which of two values counts shall
-// not have to be known by heart. What the operator sets by itself gives way.
+// overlapping reports the fields that both the partial object and a short field set. They are rejected so that users
+// need not remember a precedence rule. The operator's own defaults may be overridden.
 func (o *override) overlapping(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	defaults, _ := byDefault(app, o.kind.Kind)

@@ -10,16 +10,16 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// reservation is a field of a child that is not for users to set.
+// reservation is a field of a child that users must not set in a partial object.
 type reservation struct {
 	path fieldpath.Path
-	// why says so, and what to do.
+	// why is the error message, with the reason and the remedy.
 	why string
-	// is the value that the field has in any case. To repeat it does no harm.
+	// is holds the fixed value of the field, if it has one. A partial object may repeat that value.
 	is any
 }
 
-// isSet is the reason for most of them.
+// isSet is the error message for most reserved fields.
 const isSet = "the operator or Kubernetes sets it: remove it"
 
 var (
@@ -40,7 +40,7 @@ func reserve(why string, in fieldpath.Path, names ...string) []reservation {
 	return list
 }
 
-// reservedOfAll are those of every child.
+// reservedOfAll are the reserved fields of every kind of child.
 var reservedOfAll = slices.Concat(
 	reserve(isSet, nil, "apiVersion", "kind", "status"),
 	reserve(isSet, metadata, "name", "generateName", "namespace", "finalizers"),
@@ -53,14 +53,14 @@ var reservedOfAll = slices.Concat(
 	}},
 )
 
-// reservedOfDeployment are those of the Deployment, but for its selector and what that selects.
+// reservedOfDeployment are the reserved fields of every Deployment. reservedOf adds those that depend on the spec.
 var reservedOfDeployment = slices.Concat(reservedOfAll,
 	// The Deployment controller removes this annotation after each rollback, and the operator would apply it again.
 	reserve("it would roll the Deployment back at every apply: remove it", annotations, appsv1.DeprecatedRollbackTo),
 	reserve(isSet, fieldpath.MakePathOrDie("spec", "template", "metadata"), recorded...),
 )
 
-// reservedOf returns the fields of a child that are not for users to set in a partial object.
+// reservedOf returns the fields of a child that users must not set in a partial object.
 func reservedOf(app *v1alpha1.Application, kind string) []reservation {
 	if kind != DeploymentKind.Kind {
 		return reservedOfAll

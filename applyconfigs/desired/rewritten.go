@@ -34,7 +34,8 @@ func podAnnotation(name string) fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", "template", "metadata", "annotations", name)
 }
 
-// Rewriter returns the program that is known to keep updating an annotation of a child or of its pods. It is empty for all others.
+// Rewriter returns the program that is known to keep updating an annotation of a child or of its pods. It returns ""
+// for any other path.
 func Rewriter(annotation fieldpath.Path) string {
 	for _, r := range rewritten {
 		if r.annotation.Equals(annotation) {
@@ -44,7 +45,7 @@ func Rewriter(annotation fieldpath.Path) string {
 	return ""
 }
 
-// rewrittenIn returns the rewritten annotations among some fields.
+// rewrittenIn returns those of the given fields that are annotations listed in rewritten.
 func rewrittenIn(fields *fieldpath.Set) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for _, r := range rewritten {

@@ -32,7 +32,8 @@ var routeRow = &Child{
 	copied: func(*v1alpha1.Application) []string { return []string{"parentRefs", "hostnames"} },
 }
 
-// buildRoute states the API server's defaults inside the lists. These are atomic, so they would otherwise never equal the live ones.
+// buildRoute includes the API server's defaults in the list items. The lists are atomic, so without the defaults they
+// would never equal the live lists.
 func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
 	wanted := app.Spec.Route
 	spec, err := convert[gatewayv1ac.HTTPRouteSpecApplyConfiguration](wanted)
@@ -89,7 +90,7 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 	return o
 }
 
-// isSameParent allows a controller to report the namespace that the spec leaves out.
+// isSameParent compares two parent references. A missing namespace equals the route's own, which a controller may fill in.
 func isSameParent(a, b gatewayv1.ParentReference, namespace string) bool {
 	own := new(gatewayv1.Namespace(namespace))
 	a.Namespace, b.Namespace = cmp.Or(a.Namespace, own), cmp.Or(b.Namespace, own)

@@ -12,12 +12,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// maxSelector bounds the selector in the format of the scale subresource, in bytes. It stands in the spec and in the status, and both
-// have to fit into one object.
+// maxSelector is the maximum size of the selector, in bytes, in the format of the scale subresource. The selector is
+// stored in both the spec and the status, which must fit into one object.
 const maxSelector = 32 << 10
 
-// Selector returns the selector of a spec, or an error if no Deployment can have it. It stops at the first key or value that no
-// label can have: metav1.LabelSelectorAsSelector would name any one of the matchLabels, and all of the matchExpressions.
+// Selector parses the label selector of a spec, and returns an error if it is invalid for a Deployment. The error names
+// only the first invalid key or value, so it is short and stable. The error of metav1.LabelSelectorAsSelector would
+// name a random entry of matchLabels, and every invalid value of matchExpressions.
 func Selector(of *metav1.LabelSelector) (labels.Selector, error) {
 	if of != nil {
 		for _, key := range slices.Sorted(maps.Keys(of.MatchLabels)) {
@@ -41,7 +42,7 @@ func Selector(of *metav1.LabelSelector) (labels.Selector, error) {
 	return selector, nil
 }
 
-// checkLabel says what is wrong with the first of these that is not valid.
+// checkLabel returns an error for an invalid label key or, if the key is valid, for the first invalid value.
 func checkLabel(key string, values ...string) error {
 	name := printable.Bound(key, validation.LabelValueMaxLength)
 	if faults := validation.IsQualifiedName(key); len(faults) > 0 {
@@ -55,7 +56,7 @@ func checkLabel(key string, values ...string) error {
 	return nil
 }
 
-// FormatSelector returns a selector in the format of the scale subresource, or nothing if no Deployment can have it.
+// FormatSelector returns a selector in the format of the scale subresource, or "" if it is invalid for a Deployment.
 func FormatSelector(of *metav1.LabelSelector) string {
 	selector, err := Selector(of)
 	if err != nil {

@@ -10,7 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Service returns the Service that app wants, but for what spec.service adds, or nil if it wants none.
+// Service returns the Service that is generated from the short fields of app, or nil if spec.expose is unset.
+// [ForApplication] also merges spec.service over it.
 func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 	if app.Spec.Expose == "" {
 		return nil
@@ -27,7 +28,7 @@ func Service(app *v1alpha1.Application) *corev1ac.ServiceApplyConfiguration {
 		WithSpec(spec)
 }
 
-// buildService is Service, and follows spec.deployment if that renames spec.port.
+// buildService is like Service, but updates the targetPort if spec.deployment renames the container port.
 func buildService(app *v1alpha1.Application, earlier builtChildren) (any, error) {
 	service := Service(app)
 	if deployment, isMerged := earlier[DeploymentID].config.(*unstructured.Unstructured); isMerged && app.Spec.Port != nil {
@@ -38,8 +39,8 @@ func buildService(app *v1alpha1.Application, earlier builtChildren) (any, error)
 	return service, nil
 }
 
-// servicePort returns the port that leads to spec.port: by name, so that while a new port number rolls out each pod is
-// reached on its own, or else by number.
+// servicePort returns the Service port for spec.port. It targets the container port by name if there is one, so that
+// both old and new pods stay reachable while a new port number rolls out.
 func servicePort(app *v1alpha1.Application) *corev1ac.ServicePortApplyConfiguration {
 	port := corev1ac.ServicePort().WithPort(*app.ServicePort())
 	if name := app.PortName(); name != "" {

@@ -9,8 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// Shared returns the conflicts that the next change of the spec can cause: the fields of a child that the operator owns together with
-// another manager. Fields that cannot change, or that give way, are omitted. It needs only the managedFields of the child.
+// Shared returns the conflicts that the next change of the spec can cause: the fields of a child that the operator owns
+// together with another manager. It omits the fields that cannot change, and the defaults that give way to other
+// managers. It reads only the managedFields of the child.
 func (s *Sources) Shared(kind string, live metav1.Object) []ownership.Conflict {
 	if !record.HasOtherWriters(live) {
 		return nil

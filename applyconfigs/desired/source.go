@@ -15,34 +15,33 @@ import (
 
 // Source is the field of an Application's spec that a field of a child comes from, or could come from.
 type Source struct {
-	// Path begins with spec.
+	// Path is the path of the field in the Application. It begins with spec.
 	Path fieldpath.Path
-	// Partial is the field of the spec that holds the partial child that Path leads into, for instance spec.deployment, and
-	// empty if Path leads into none.
+	// Partial names the partial object that contains Path, such as "spec.deployment". It is empty for a short field.
 	Partial string
-	// Held: the partial child has the field. It is always true of other fields of the spec, set or not.
+	// Held is true if the partial object sets the field. It is always true for a short field, even an unset one.
 	Held bool
-	// Copied: the field of the child is a copy of what stands at Path. Else it is made from that.
+	// Copied is true if the child's field is a copy of the value at Path, and false if it is derived from that value.
 	Copied bool
-	// Settable: by another value at Path, the Application can want any value that the field of the child has now. If Values
-	// is not empty, it can be one of these only.
+	// Settable is true if the value at Path can be chosen so that the child's field gets any given value. If Values is
+	// not empty, only the values that it lists are possible.
 	Settable bool
 	Values   []string
-	// Removable: the Application is valid without what stands at Path, and still wants the child.
+	// Removable is true if the Application stays valid, and still has the child, without the field at Path.
 	Removable bool
 }
 
-// Sources finds the fields of an Application's spec that fields of its children come from. It reads the spec once, however many are
-// asked for. It is for one goroutine.
+// Sources maps the fields of an Application's children to the fields of its spec. It encodes the spec only once for all
+// lookups. It is not safe for concurrent use.
 type Sources struct {
 	app *v1alpha1.Application
-	// content is the Application as JSON has it, and empty if a partial child is not valid JSON.
+	// content returns the Application as unstructured content, which is empty if a partial object is not valid JSON.
 	content func() map[string]any
-	// reserved are the fields of children that are not for users to set, by kind, as far as they have been asked for.
+	// reserved caches the results of reservedOf by kind.
 	reserved map[string][]reservation
 }
 
-// SourcesOf returns the sources of an Application, which must not change meanwhile.
+// SourcesOf returns the Sources of an Application. The Application must not change while the result is in use.
 func SourcesOf(app *v1alpha1.Application) *Sources {
 	return &Sources{app: app, reserved: map[string][]reservation{}, content: sync.OnceValue(func() map[string]any {
 		content, _ := ownership.ToContent(map[string]any{"spec": &app.Spec})
@@ -50,10 +49,10 @@ func SourcesOf(app *v1alpha1.Application) *Sources {
 	})}
 }
 
-// Of returns the field of the spec that the field of a child of that kind comes from: the short field, or the one in
-// spec.deployment or spec.service. A field that comes from neither, but may be set in these, has a source that is not
-// Held. It returns false for what follows from the Application's name, or from the very fact that there is a child, and
-// for what is not for users to set.
+// Of returns the field of the spec that a child's field comes from: a short field, or a field in spec.deployment or
+// spec.service. If the spec does not set the field but a partial object could, the source points into that object and
+// Held is false. Of returns false for reserved fields, and for fields that follow from the Application's name or from
+// the mere existence of the child.
 func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	child := RowOf(kind)
 	if child == nil {
@@ -68,14 +67,14 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	}
 	short, isShort := shortSource(s.app, part.kind.Kind, path)
 	if isShort && isPortOf(s.app, kind, path) {
-		return short, true // whatever else the partial child says of that port
+		return short, true // even if the partial object sets other fields of that port
 	}
 	long := append(part.path(), path...)
 	var value any
 	if given != nil {
 		value = ownership.ValueAt(s.content(), long)
 	}
-	// Beside a short field the partial child can only have an empty value that counts as none.
+	// If the short field is set, the partial object can only have an empty value here, which counts as unset.
 	if isShort && (value == nil || ownership.IsEmpty(value) && ownership.ValueAt(s.content(), short.Path) != nil) {
 		return short, true
 	}
@@ -86,7 +85,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
 }
 
-// ofField is Of for a child that is built from one field of the spec.
+// ofField implements Of for a child without a partial object, which is built from one field of the spec.
 func (s *Sources) ofField(child *Child, path fieldpath.Path) (Source, bool) {
 	if !child.Wanted(s.app) || len(path) < 2 || !path[0].Equals(ReplicasPath[0]) || path[1].FieldName == nil {
 		return Source{}, false
@@ -98,7 +97,7 @@ func (s *Sources) ofField(child *Child, path fieldpath.Path) (Source, bool) {
 	return source, true
 }
 
-// hasFirmDefault reports whether the operator applies a field of the Service even if the spec does not set it, and does not give way.
+// hasFirmDefault reports whether a field of the Service has an operator default that does not give way to other managers.
 func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
 	if kind != ServiceKind.Kind {
 		return false
@@ -107,8 +106,9 @@ func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
 	return all.Has(path) && !decoration.Has(path)
 }
 
-// ToSet returns the field of the spec by which the Application can want another value of a child's field that it wants. Mostly the field
-// comes from there. What the operator sets by default, such as a Service's selector, can be replaced in the partial child.
+// ToSet returns the field of the spec to edit in order to change a desired field of a child. Usually that is the result
+// of [Sources.Of]. For an operator default, such as a Service's selector, it is the field of the partial object that
+// overrides the default.
 func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	source, exists := s.Of(kind, path)
 	if !exists || source.Held && source.Settable {
@@ -120,7 +120,7 @@ func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 	return Source{Path: append(serviceOverride.path(), path...), Partial: serviceOverride.field, Copied: true, Settable: true}, true
 }
 
-// isReserved reports whether a field of a child is not for users to set.
+// isReserved reports whether a field of a child is reserved, or is an annotation that another program keeps updating.
 func (s *Sources) isReserved(kind string, path fieldpath.Path) bool {
 	if s.reserved[kind] == nil {
 		s.reserved[kind] = reservedOf(s.app, kind)
@@ -128,7 +128,7 @@ func (s *Sources) isReserved(kind string, path fieldpath.Path) bool {
 	return Rewriter(path) != "" || slices.ContainsFunc(s.reserved[kind], func(r reservation) bool { return managedfields.IsWithin(path, r.path) })
 }
 
-// shortSource returns the field of the spec outside spec.deployment and spec.service that a field comes from.
+// shortSource returns the short field that a child's field comes from, and false if there is none.
 func shortSource(app *v1alpha1.Application, kind string, path fieldpath.Path) (Source, bool) {
 	source := Source{Held: true, Copied: true, Settable: true, Removable: true}
 	switch kind {
@@ -167,7 +167,7 @@ func shortSource(app *v1alpha1.Application, kind string, path fieldpath.Path) (S
 		return source, true
 	case *rest[0].FieldName == "ports":
 		port, isPort := portSource(rest[1:], "port", "containerPort")
-		port.Removable = port.Settable && app.Spec.Expose == "" && app.Spec.PortName == nil // which need it
+		port.Removable = port.Settable && app.Spec.Expose == "" && app.Spec.PortName == nil // expose and portName require spec.port
 		return port, isPort
 	case !slices.Contains(containerFields, *rest[0].FieldName):
 		return Source{}, false
@@ -179,22 +179,22 @@ func shortSource(app *v1alpha1.Application, kind string, path fieldpath.Path) (S
 
 var nameField = fieldpath.MakePathOrDie("name")[0]
 
-// mainContainer returns where the container that the spec describes is in the Deployment.
+// mainContainer returns the path, in the Deployment, of the container that the short fields describe.
 func mainContainer(app *v1alpha1.Application) fieldpath.Path {
 	return fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", app.ContainerName()))
 }
 
-// ImagePath returns where spec.image is in the Deployment.
+// ImagePath returns the path to which spec.image is copied in the Deployment.
 func ImagePath(app *v1alpha1.Application) fieldpath.Path {
 	return append(mainContainer(app), fieldpath.FieldNameElement("image"))
 }
 
-// containerFields are the fields of the spec that are those of the main container, under the same names.
+// containerFields are the fields of the spec that are copied to the main container under the same names.
 var containerFields = []string{
 	"args", "command", "env", "envFrom", "image", "imagePullPolicy", "livenessProbe", "readinessProbe", "resources", "startupProbe",
 }
 
-// isRequired reports whether a field of a container cannot be left out where what it is in stays.
+// isRequired reports whether a field is required in its parent. The path is relative to the container.
 func isRequired(path fieldpath.Path) bool {
 	switch *path[0].FieldName {
 	case "image":
@@ -206,11 +206,12 @@ func isRequired(path fieldpath.Path) bool {
 	return false
 }
 
-// requiredOfProbe are the handlers of a probe, which needs one, and what these need.
+// requiredOfProbe lists the handlers, of which a probe needs one, and their required fields.
 var requiredOfProbe = []string{"command", "exec", "grpc", "httpGet", "port", "tcpSocket"}
 
-// portSource is that of a list of ports, or of an entry of it, whose number stands in a field of the spec, or of these fields
-// of the entry, which follow from spec.port.
+// portSource returns the source of a path that is relative to a list of ports. The list and its items come from the
+// field of the spec that number names. The given fields of an item are derived from spec.port; its other fields have no
+// source.
 func portSource(inList fieldpath.Path, number string, fields ...string) (Source, bool) {
 	source := Source{Path: fieldpath.MakePathOrDie("spec", "port"), Held: true}
 	switch {
@@ -223,7 +224,7 @@ func portSource(inList fieldpath.Path, number string, fields ...string) (Source,
 	return source, true
 }
 
-// isPortOf reports whether a path is that of the list item that spec.port makes.
+// isPortOf reports whether a path selects the list item that is generated from spec.port.
 func isPortOf(app *v1alpha1.Application, kind string, path fieldpath.Path) bool {
 	item := path[len(path)-1]
 	number := app.Spec.Port

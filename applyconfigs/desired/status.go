@@ -10,11 +10,11 @@ import (
 	applicationv1alpha1ac "mycompany.io/application-operator/applyconfigs/application/v1alpha1"
 )
 
-// Status returns the apply configuration that makes status the status of app. It holds nothing of the spec or the
-// metadata, so that its field manager owns nothing there, and no empty map: of one that was filled before, the API server
-// would leave a null, and refuse that.
+// Status returns the apply configuration that sets the status of app. It contains no spec and no metadata besides the
+// name, so that its field manager owns nothing there. It also contains no empty map: if the map was filled before, the
+// API server would turn it into null and then reject it (https://github.com/kubernetes/kubernetes/issues/117447).
 //
-// An error means that the status has no JSON form, which nothing read from an API server can cause.
+// It fails only if the status cannot be encoded as JSON, which cannot happen for values from the API server.
 func Status(app *v1alpha1.Application, status *v1alpha1.ApplicationStatus) (*applicationv1alpha1ac.ApplicationApplyConfiguration, error) {
 	config, err := convert[applicationv1alpha1ac.ApplicationStatusApplyConfiguration](status)
 	if err != nil {

@@ -16,42 +16,47 @@ import (
 // ID identifies a child within its Application, whatever its kind and name.
 type ID string
 
-// The children of an Application.
+// The IDs of the children whose kinds are not optional.
 const (
 	DeploymentID ID = "deployment"
 	ServiceID    ID = "service"
 )
 
-// Child is a row of Table. The operator and the plugin know the optional kinds only by their rows.
+// Child describes one child that an Application can have; it is a row of [Table]. The operator and the plugin handle
+// the optional kinds only through these rows.
 type Child struct {
-	// ID is also the name of the kind for kubectl.
+	// ID is also the resource name that kubectl accepts for the kind.
 	ID   ID
 	Kind *Kind
-	// Name returns the name of the object. Renamable is set if that depends on the spec, so that a child may have a former name.
+	// Name returns the name of the object. Renamable is true if the spec can change that name, so that a child with a
+	// former name may still exist.
 	Name      func(*v1alpha1.Application) string
 	Renamable bool
-	// Wanted reports whether the spec asks for the object, and Field is the field of the spec that does.
+	// Wanted reports whether the spec asks for the object. Field names the field of the spec that enables it.
 	Wanted func(*v1alpha1.Application) bool
 	Field  string
 
-	// Rights says how the operator gets the rights to an optional kind. It is empty for the kinds without which it does not start.
+	// Rights tells users how to grant the operator its permissions for an optional kind. It is empty for the required kinds.
 	Rights string
-	// Observe, if set, describes the live object, which has its Go type. The Deployment may be nil.
+	// Observe, if set, describes the live object, which must have the kind's Go type. The Deployment may be nil.
 	Observe func(live ownership.Object, deployment *appsv1.Deployment) Observation
-	// Needs is the child that the object refers to. Unless the Application controls that one, the object would act on somebody else's.
+	// Needs is the child that this object refers to. The Application must control that child, or this object would act
+	// on an unrelated Deployment or Service.
 	Needs ID
 	// IsEntrance is set if clients reach the Service through the object.
 	IsEntrance bool
 	// Scaler is set if the object's controller scales the Deployment.
 	Scaler *Scaler
-	// Import, if set, reports whether an existing object belongs to a Deployment. Unless there is an obstacle, it adds it to the spec.
+	// Import, if set, reports whether an existing object belongs to a Deployment. If so, it adds the object to the spec
+	// of app, or returns the obstacle that prevents this.
 	Import func(app *v1alpha1.Application, deployment *appsv1.Deployment, live ownership.Object) (belongs bool, obstacle string)
 
-	// build returns the apply configuration without the partial object. Earlier has the children of the rows above.
+	// build returns the apply configuration without the partial object. It is passed the children of the preceding rows.
 	build func(app *v1alpha1.Application, earlier builtChildren) (any, error)
-	// partial is the field of the spec that is merged over it, or nil.
+	// partial is the field of the spec that is merged over the result of build, or nil.
 	partial *override
-	// copied returns the fields of the object's spec that Field has under the same names, for a child without a partial object.
+	// copied returns the fields of the object's spec that are copied from Field under the same names. It is set only
+	// for a child without a partial object.
 	copied      func(*v1alpha1.Application) []string
 	addToScheme func(*runtime.Scheme) error
 }
@@ -71,7 +76,7 @@ var Table = []*Child{
 	routeRow,
 }
 
-// IsOptional reports whether the operator also runs without the kind, or without the rights to it.
+// IsOptional reports whether the operator can run without the kind, or without permissions for it.
 func (c *Child) IsOptional() bool { return c.Rights != "" }
 
 // InUse reports whether an Application may have the child: an optional one only if the spec asks for it, or the status lists it.
@@ -79,7 +84,7 @@ func (c *Child) InUse(app *v1alpha1.Application) bool {
 	return !c.IsOptional() || c.Wanted(app) || slices.Contains(app.Status.OptionalChildren, c.Kind.Kind)
 }
 
-// Former returns the row for a child with a former name, which is never wanted.
+// Former returns a row for the same kind under a former name. Its Wanted function always returns false.
 func (c *Child) Former(name string) *Child {
 	return &Child{
 		ID: "former " + c.ID, Kind: c.Kind, Rights: c.Rights,
