@@ -11,14 +11,16 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// maxDecoded is how many bytes of other managers' entries in an Application are decoded. The owners of a status and of finalizers need one
-// or two KiB. But whoever may write an Application may make up a megabyte of fields, which take dozens of times that in memory.
+// maxDecoded limits how many bytes of other managers' entries in an Application are decoded. The entries for the status
+// and the finalizers need one or two KiB. But any user who can write an Application can store a megabyte of made-up
+// fields, which take dozens of times as much memory once decoded.
 const maxDecoded = 64 << 10
 
-// WithoutSpec returns a shallow copy of app to compare its status and finalizers with. The copy has no spec, and its managedFields may
-// lack the owners of all else, so it must never be written.
+// WithoutSpec returns a shallow copy of app for comparing its status and finalizers. The copy has no spec, and its
+// managedFields may lack the owners of all other fields, so it must never be written to the API server.
 //
-// Beyond maxDecoded, the largest entries own nothing in it. If they do own a field that the operator applies, the API server refuses the apply.
+// If the entries exceed 64 KiB, the largest ones are emptied in the copy. Should one of them own a field that the
+// operator applies, the API server still rejects the apply.
 func WithoutSpec(app *v1alpha1.Application) *v1alpha1.Application {
 	rest := *app
 	rest.Spec, rest.ManagedFields = v1alpha1.ApplicationSpec{}, bounded(app.ManagedFields)
@@ -42,7 +44,7 @@ func bounded(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	room := maxDecoded
 	for _, entry := range bySize {
 		switch manager := managedfields.ManagerOf(entry); {
-		case (manager == Status || manager == Finalizer) && sizeOf(entry) <= maxDecoded: // others cannot crowd these out
+		case (manager == Status || manager == Finalizer) && sizeOf(entry) <= maxDecoded: // other entries cannot displace these
 		case sizeOf(entry) <= room:
 			room -= sizeOf(entry)
 		default:
@@ -56,7 +58,7 @@ func sizeOf(entry *metav1.ManagedFieldsEntry) int { return len(entry.FieldsV1.Ge
 
 const noFields = "{}"
 
-// statusAndFinalizers returns those two parts of a set of fields, without decoding them.
+// statusAndFinalizers reduces an encoded field set to the status and the finalizers, without decoding those two parts.
 func statusAndFinalizers(fields *metav1.FieldsV1) string {
 	var parts struct {
 		Metadata struct {

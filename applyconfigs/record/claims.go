@@ -11,10 +11,12 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Claims returns the entries of the selected managers, reduced to those of some fields that the intent has with their live values.
+// Claims returns the entries of the selected managers, reduced to those of the given fields whose desired and live
+// values are equal.
 //
-// The claims on the defaults and list keys beside these fields are included, and so are those on a map or list item in which the manager
-// then keeps nothing. Otherwise a part of a probe or variable would stay when it leaves the spec.
+// It includes a manager's claims on the server defaults and list keys next to these fields, and on each map or list
+// item in which the manager would own nothing else. Otherwise part of a probe or variable would be left over when it
+// leaves the spec.
 func Claims(intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool, fields *fieldpath.Set) (managedfields.Entries, error) {
 	difference, err := intent.Compare(live)
 	if err != nil {
@@ -42,7 +44,7 @@ func Claims(intent *ownership.Intent, live ownership.Object, selected func(manag
 			value, _ := valueAt(path)
 			parent := path[:len(path)-1]
 			isKey := ownership.IsKey(path) && matches(path) && managedfields.Holds(matching, parent)
-			// Beside nothing but a key, a default such as emptyDir is the manager's choice.
+			// If only a list key matches, a default such as emptyDir was the manager's own choice, so its claim stays.
 			isDefault := !managedfields.Holds(intent.Fields(), path) && IsDefault(path, value) &&
 				slices.ContainsFunc(managedfields.LeavesWithin(matching, parent), func(p fieldpath.Path) bool { return !ownership.IsKey(p) })
 			if !isKey && !isDefault {
@@ -65,8 +67,9 @@ func Claims(intent *ownership.Intent, live ownership.Object, selected func(manag
 	return claims, nil
 }
 
-// Move returns the managedFields of an object after the claims have gone to another manager. The operator gets only the fields of the
-// intent, because its next apply would remove the others; these lose their owner and keep their values.
+// Move returns the managedFields of an object with the claims transferred to another manager. If that manager is the
+// operator, it gets only the fields of the intent, because its next apply would remove the others. Those lose their
+// owner and keep their values.
 func Move(intent *ownership.Intent, live metav1.Object, claims managedfields.Entries, to managedfields.Manager) ([]metav1.ManagedFieldsEntry, error) {
 	rewrite, err := ownership.NewRewrite(live)
 	if err != nil {

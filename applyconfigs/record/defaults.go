@@ -21,7 +21,8 @@ func IsDefault(path fieldpath.Path, live any) bool {
 	return hasDefault && (known == nil || value.Equals(value.NewValueInterface(known), value.NewValueInterface(live)))
 }
 
-// serverDefaults has the defaults by the name of their field. Nil stands for a value that the API server derives from another field.
+// serverDefaults maps field names to their default values. Nil means that the API server derives the value from another
+// field.
 var serverDefaults = map[string]any{
 	"apiVersion": "v1", "defaultMode": 0o644, "divisor": "0", "dnsPolicy": "ClusterFirst", "failureThreshold": 3,
 	"imagePullPolicy": nil, "nodePort": nil, "path": "/", "periodSeconds": 10, "restartPolicy": "Always",

@@ -1,4 +1,4 @@
-// Package record knows the operator's own field managers, and changes the record of who owns which field where no apply can:
-// to take over what an older operator left, to release a child without changing it, and to reclaim a status whose record was
-// wiped. It builds patches of managedFields, and sends nothing.
+// Package record defines the operator's field managers, and edits managedFields where an apply cannot: to take over the
+// fields of an older operator, to orphan a child without changing it, and to reclaim a status after a client cleared
+// managedFields. It only builds JSON patches; the caller sends them.
 package record

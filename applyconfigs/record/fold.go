@@ -14,9 +14,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Former returns who left Update entries to fold. The names of the flag are folded whenever they are met: who sets it says
-// that they write no more. The operator's own name needs no flag before it came to apply. Who writes under it later is a manager
-// like any other, unless the flag has the name: an older operator that came back looks just like a person who uses it.
+// Former returns the legacy managers whose Update entries [Fold] should merge into the operator's entry. The given
+// names, from --legacy-field-managers, are always included if they have such an entry: the flag declares that they no
+// longer write.
+//
+// The operator's own name is included without the flag, but only until the operator's first apply. A later update under
+// that name counts as another manager's, because a downgraded operator cannot be distinguished from a person who uses
+// the name.
 func Former(live metav1.Object, names []string) sets.Set[string] {
 	former, applied := sets.New[string](), false
 	for _, entry := range live.GetManagedFields() {
@@ -32,13 +36,14 @@ func Former(live metav1.Object, names []string) sets.Set[string] {
 	return former
 }
 
-// Fold returns the JSON patch that folds the Update entries of these managers into the operator's Apply entry. It holds the
-// resourceVersion that it was made for.
+// Fold returns the JSON patch that merges the Update entries of the given managers into the operator's Apply entry. The
+// patch is valid only for the resourceVersion of live.
 //
-// Pull policies are left to nobody, as after a creation by the operator: whoever created a Deployment owns the default, which follows from
-// the tag that the image had then. If the operator came to own it, it would let go, and another default could replace all pods.
+// Image pull policies are left unowned, as they are when the operator creates a Deployment. A client that creates a
+// Deployment owns the default policy, which depends on the image tag at that time. If the operator inherited the field,
+// its next apply would release it, and a different default could restart all pods.
 func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
-	// A copy, since live may be a cache's: the library writes into entries of managedFields.
+	// Work on a copy: live may belong to a cache, and csaupgrade modifies the entries of managedFields.
 	object, _ := live.DeepCopyObject().(ownership.Object)
 	entries := object.GetManagedFields()
 	for i := range entries {
@@ -56,7 +61,7 @@ func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
 	return patch, nil
 }
 
-// releasePullPolicies takes the pull policies of all containers out of an entry.
+// releasePullPolicies removes the imagePullPolicy of every container from an entry.
 func releasePullPolicies(entry *metav1.ManagedFieldsEntry) error {
 	if entry.FieldsV1 == nil {
 		return nil

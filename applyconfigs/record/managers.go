@@ -13,11 +13,12 @@ import (
 var (
 	// Operator applies the children.
 	Operator = managedfields.Applier(v1alpha1.FieldManager)
-	// Handover holds a field of a child between two owners.
+	// Handover temporarily owns a field of a child that the operator has released, until another manager takes it.
 	Handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 	// Finalizer applies the finalizer of an Application.
 	Finalizer = managedfields.Applier(v1alpha1.FieldManagerFinalizer)
-	// Kept holds a hotfix until it is in Git. It is an Update entry, so that a later hotfix replaces it without a conflict.
+	// Kept owns a hotfix in the spec until it is in Git. It is an Update manager, so that a later hotfix replaces the
+	// value without a conflict.
 	Kept = managedfields.Manager{Name: v1alpha1.FieldManagerKept, Operation: metav1.ManagedFieldsOperationUpdate}
 	// Status applies the status of an Application.
 	Status = managedfields.Manager{
@@ -27,17 +28,19 @@ var (
 	}
 )
 
-// IsOneTime reports whether a manager's entry is an Update entry of one of the names in --one-time-field-managers.
+// IsOneTime reports whether m is an Update manager with one of the given names, which come from
+// --one-time-field-managers. [Kept] is never a one-time manager.
 func IsOneTime(m managedfields.Manager, names []string) bool {
 	return m.Operation == metav1.ManagedFieldsOperationUpdate && m.Name != Kept.Name && slices.Contains(names, m.Name)
 }
 
-// MayKeepWriting reports whether a manager may be a controller, so that only its users know whether taking a field from it lasts.
+// MayKeepWriting reports whether a manager might be a controller that writes a field again after it was taken away.
 func MayKeepWriting(m managedfields.Manager) bool {
 	return !m.IsOneTime() && m != Kept && m != managedfields.ScaledToZero && m != managedfields.Autoscaler && m.Name != managedfields.BeforeFirstApply
 }
 
-// HasOtherWriters reports whether another manager has written more of a child than its status. It decodes no fields.
+// HasOtherWriters reports whether a manager other than the operator has written a child outside its status. It does not
+// decode the field sets.
 func HasOtherWriters(live metav1.Object) bool {
 	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		manager := managedfields.ManagerOf(&entry)
@@ -45,14 +48,15 @@ func HasOtherWriters(live metav1.Object) bool {
 	})
 }
 
-// MayBeApplied reports whether the operator has written an object, or may have: a cache's metadata and stubs have no managedFields.
+// MayBeApplied reports whether the operator has written an object. It also returns true for an object without
+// managedFields, such as a stub or metadata from the cache, because its writers are unknown.
 func MayBeApplied(live metav1.Object) bool {
 	entries := live.GetManagedFields()
 	return len(entries) == 0 || slices.ContainsFunc(entries, func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == Operator.Name })
 }
 
-// Of returns what can be read of the managedFields of an object, or nil for no object: an entry that cannot be read names
-// nobody.
+// Of returns the decoded managedFields of an object, or nil if live is nil. Unlike [managedfields.Recorded], it skips
+// only the entries that cannot be decoded.
 func Of(live metav1.Object) managedfields.Entries {
 	if live == nil {
 		return nil

@@ -7,11 +7,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// operation is one of a JSON patch.
+// operation is one operation of a JSON patch.
 type operation map[string]any
 
-// patch returns the JSON patch of these operations. It is valid for the resourceVersion of live only: a stale one is answered
-// with 409, as for any other optimistic lock.
+// patch returns a JSON patch with the given operations and an optimistic lock on the resourceVersion of live. The API
+// server responds with 409 if the object has changed.
 func patch(live metav1.Object, operations ...operation) ([]byte, error) {
 	operations = append(operations, operation{"op": "replace", "path": "/metadata/resourceVersion", "value": live.GetResourceVersion()})
 	patch, err := json.Marshal(operations)

@@ -12,15 +12,17 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Reclaim returns the JSON patch that puts the operator's status fields back into its own entry once a client has wiped the
-// managedFields of the Application, or nil if they are there. The API server gives the status to "before-first-apply", and nobody
-// of that name would ever release it: the status would be frozen. Or it gives it to nobody, and what the operator does not
-// desire any more would stay. Conditions of other controllers are then owned by nobody, so that their next apply takes them without
-// a conflict. Live are the fields of the status. The patch is valid for the resourceVersion of app only.
+// Reclaim returns the JSON patch that restores the operator's ownership of its status fields after a client cleared the
+// Application's managedFields. It returns nil if no patch is needed. The argument live is the set of fields in the live
+// status. The patch is valid only for the resourceVersion of app.
+//
+// Without the patch, the status either belongs to "before-first-apply", which never releases it, so that it is frozen;
+// or it has no owner, so that obsolete fields are never removed. The patch leaves the conditions of other controllers
+// unowned, so that their next apply takes them without a conflict.
 func Reclaim(app *v1alpha1.Application, live *fieldpath.Set) ([]byte, error) {
 	managed := managedfields.Recorded(WithoutSpec(app))
 	if len(managed) == 0 {
-		return nil, nil // the API server attributes all at the next write
+		return nil, nil // the API server assigns all fields to before-first-apply at the next apply
 	}
 	left := slices.DeleteFunc(slices.Clone(app.ManagedFields), func(e metav1.ManagedFieldsEntry) bool {
 		manager := managedfields.ManagerOf(&e)
@@ -41,8 +43,8 @@ func Reclaim(app *v1alpha1.Application, live *fieldpath.Set) ([]byte, error) {
 	})})
 }
 
-// IsWiped reports whether a client has wiped the record of who owns the status of an Application: the operator has no part in
-// it, or somebody has who will never release it.
+// IsWiped reports whether a client has cleared the managedFields of an Application that had a status: the operator's
+// status entry is missing, or "before-first-apply" has an entry for the status.
 func IsWiped(app *v1alpha1.Application) bool {
 	has := func(m managedfields.Manager) bool {
 		return slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return managedfields.ManagerOf(&e) == m })
@@ -57,7 +59,8 @@ func HasAppliedStatus(app *v1alpha1.Application) bool {
 	})
 }
 
-// HasStatusAlone reports whether nobody else owns fields of an Application's status.
+// HasStatusAlone reports whether no manager besides the operator owns a field of an Application's status. It returns
+// false if managedFields are empty.
 func HasStatusAlone(app *v1alpha1.Application) bool {
 	for i := range app.ManagedFields {
 		entry := &app.ManagedFields[i]
@@ -68,15 +71,15 @@ func HasStatusAlone(app *v1alpha1.Application) bool {
 	return len(app.ManagedFields) > 0
 }
 
-// beforeFirstStatusApply owns what a status had when managedFields had been wiped.
+// beforeFirstStatusApply owns the existing status fields after the first status apply to an object without managedFields.
 var beforeFirstStatusApply = managedfields.Manager{
 	Name:        managedfields.BeforeFirstApply,
 	Operation:   metav1.ManagedFieldsOperationUpdate,
 	Subresource: "status",
 }
 
-// OwnStatus returns those of the fields that are the operator's by contract: all of the status but the conditions of other
-// controllers, and the list of conditions as such, which is everybody's.
+// OwnStatus returns those of the given fields that belong to the operator by contract. That is the whole status, except
+// for the conditions of other controllers and the conditions list itself, which all controllers share.
 func OwnStatus(fields *fieldpath.Set) *fieldpath.Set {
 	own := fieldpath.NewSet()
 	fields.Iterate(func(path fieldpath.Path) {

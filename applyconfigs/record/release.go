@@ -12,10 +12,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// ClaimedFor reports whether the operator owns more of the object than Release leaves it, and came to own it for app. What is older than
-// app was claimed for an earlier Application: with its owner reference, the first apply for another one changes the entry, and so its time.
+// ClaimedFor reports whether the operator applied the object for app, and still owns more of it than [Release] leaves.
+// An entry that is older than app belongs to an earlier Application: the first apply for a new Application changes the
+// owner reference, and so updates the entry's timestamp.
 func ClaimedFor(live metav1.Object, app *v1alpha1.Application) bool {
-	// The entries of others do not matter, however large they are.
+	// Decode only the operator's entry, so that the size of the other entries does not matter.
 	own := &metav1.ObjectMeta{ManagedFields: slices.DeleteFunc(slices.Clone(live.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool {
 		return managedfields.ManagerOf(&entry) != Operator
 	})}
@@ -24,9 +25,10 @@ func ClaimedFor(live metav1.Object, app *v1alpha1.Application) bool {
 	return managedfields.CheckSize(own) == nil && !slices.ContainsFunc(own.ManagedFields, isOlder) && !Of(own).Fields(Operator).Difference(left).Empty()
 }
 
-// Release returns the JSON patch that gives a child up without changing what it does: it loses its owner reference to app, the
-// operator's entries in managedFields, and those of the given labels that only the operator owns. To give all fields up by an
-// apply would remove them. It is valid for the resourceVersion of live only.
+// Release returns the JSON patch that orphans a child without changing its behaviour. The patch removes the owner
+// reference to app, the operator's entries in managedFields, and those of the given labels that only the operator owns.
+// An apply cannot do this, because it would delete the released fields. The patch is valid only for the resourceVersion
+// of live.
 func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]string) ([]byte, error) {
 	references := []metav1.OwnerReference{}
 	for _, reference := range live.GetOwnerReferences() {
@@ -36,14 +38,14 @@ func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]st
 	}
 	left := withoutOperator(live.GetManagedFields())
 	operations := []operation{
-		// "add" sets what may be absent, too.
+		// Unlike "replace", "add" also works if the field is absent.
 		{"op": "add", "path": "/metadata/ownerReferences", "value": references},
 		{"op": "add", "path": "/metadata/managedFields", "value": left},
 	}
 	if managedfields.CheckSize(live) != nil {
 		return patch(live, operations...) // the labels stay, since their owners are not known
 	}
-	others, _ := managedfields.Parse(left) // what cannot be read holds nothing
+	others, _ := managedfields.Parse(left) // skip the entries that cannot be decoded
 	owned := Of(live).Fields(Operator).Difference(others.AllFields())
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if value, exists := live.GetLabels()[name]; exists && value == labels[name] && owned.Has(fieldpath.MakePathOrDie("metadata", "labels", name)) {
@@ -53,12 +55,12 @@ func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]st
 	return patch(live, operations...)
 }
 
-// ownerLabelOnly is the set of one field: the label that says who made the object.
+// ownerLabelOnly is the encoded field set that contains only the operator's owner label.
 const ownerLabelOnly = `{"f:metadata":{"f:labels":{"f:` + v1alpha1.LabelOwner + `":{}}}}`
 
-// withoutOperator returns the entries of all managers but the operator. If none are left, the operator's keeps the label
-// that says who made the object: of an object without any entry the API server would, at the next apply, take every
-// field for owned by "before-first-apply", and whoever comes next could change nothing.
+// withoutOperator returns the entries of all managers except the operator's. If there are no others, it keeps the
+// operator's entry with only the owner label. Without any entry, the next apply would assign every field to
+// "before-first-apply", and each change by the next manager would conflict.
 func withoutOperator(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	var others []metav1.ManagedFieldsEntry
 	var own *metav1.ManagedFieldsEntry
