@@ -1,5 +1,5 @@
-// Package adoption answers whether an Application may touch an object of its children's name: one verdict for the operator,
-// its webhook, the status and the plugin.
+// Package adoption decides whether an Application may write an existing object that has the name of one of its
+// children. The operator, the webhook and the plugin all use this decision.
 package adoption
 
 import (
@@ -16,39 +16,40 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Decision is what an Application may do with an object.
+// Decision says how an Application must treat an existing object.
 type Decision string
 
 const (
-	// Own: the Application controls it.
+	// Own means that the Application already controls the object.
 	Own Decision = "Own"
-	// Adopt: the Application may take it over, by the consent of whoever can write it.
+	// Adopt means that the Application may adopt the object, which has the consent annotation.
 	Adopt Decision = "Adopt"
-	// Wait: it is going, and the Application may create another then.
+	// Wait means that the object is about to disappear. The Application may then create a new one.
 	Wait Decision = "Wait"
-	// Leave: it is none of the Application's business.
+	// Leave means that the Application must not change the object.
 	Leave Decision = "Leave"
 )
 
 // Verdict is a decision with its reason.
 type Verdict struct {
 	Decision Decision
-	// Reason continues a sentence that begins with the object, for instance "Deployment web", where the Application may not
-	// touch it.
+	// Reason explains a Wait or Leave decision. It continues a sentence that begins with the object, such as
+	// "Deployment web".
 	Reason string
 }
 
 // MayTouch reports whether the Application may apply to the object.
 func (v Verdict) MayTouch() bool { return v.Decision == Own || v.Decision == Adopt }
 
-// Consents reports whether whoever can write the object has agreed to app taking it over. Consent on the Application itself
-// would let anyone who may create Applications seize what is in the namespace.
+// Consents reports whether the object has the annotation that allows app to adopt it. The annotation is on the object,
+// because one on the Application would let anyone who may create Applications seize any object in the namespace.
 func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 	return live.GetAnnotations()[v1alpha1.AnnotationAdopt] == app.Name
 }
 
-// LooksRestored reports whether an object is a child that has lost its owner reference, as in a restore from a backup. A child that
-// deletionPolicy Orphan has released lacks these labels. They prove nothing, so they do not replace consent.
+// LooksRestored reports whether an object has the operator's labels but no controller, like a child that was restored
+// from a backup. A child that deletionPolicy Orphan has released lacks these labels. Anyone can set labels, so they do
+// not replace consent.
 func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	labels := live.GetLabels()
 	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner, so Orphan leaves it.
@@ -56,7 +57,8 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	return metav1.GetControllerOfNoCopy(live) == nil && (managedBy == v1alpha1.LabelOwnerValue || hasOwnerLabel && (app.Spec.Selector != nil || managedBy != ""))
 }
 
-// Of returns the verdict on a live object, which may be metadata alone unless nobody controls it. A Deployment is an *appsv1.Deployment.
+// Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
+// Deployment must be passed as an *appsv1.Deployment, so that its selector and containers are checked.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	owner, going := metav1.GetControllerOf(live), !live.GetDeletionTimestamp().IsZero()
 	rename := "give the Application another name"
@@ -95,7 +97,7 @@ func leave(format string, args ...any) Verdict {
 	return Verdict{Leave, fmt.Sprintf(format, args...)}
 }
 
-// objection says why app cannot take over an object, or nothing if it can.
+// objection returns the reason why app cannot adopt an object, or "" if it can.
 func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha1.Application) string {
 	if owner != nil {
 		return fmt.Sprintf("it is already controlled by %s %s", owner.Kind, owner.Name)
