@@ -34,13 +34,13 @@ type Plan struct {
 // Step is one apply.
 type Step struct {
 	*ownership.Intent
-	// Pinned is set if the apply must carry the resourceVersion of the live object, or of the previous step's response. That is so for
-	// every step but a creation.
+	// Pinned is set if the apply must carry the resourceVersion of the live object, or of the previous step's response.
+	// Every step except a creation is pinned.
 	Pinned bool
 }
 
 type (
-	// Exclusion is a live field that the manager cannot remove, and that is invalid beside a desired one.
+	// Exclusion is a live field that the manager cannot remove, and that cannot coexist with a desired field.
 	Exclusion = planner.Exclusion
 	// Contradiction is a pair of mutually exclusive fields in one intent.
 	Contradiction = planner.Contradiction
@@ -52,12 +52,13 @@ type Met []Exclusion
 // Conflicts returns the conflicting fields.
 func (m Met) Conflicts() []ownership.Conflict { return planner.Conflicts(m) }
 
-// For plans the applies from live, which is nil if the child does not exist, to the intent. It fails if live does not fit the kind's schema.
+// For plans the applies that take live, which is nil if the child does not exist, to the intent. It returns an error if
+// live does not match the kind's schema.
 func For(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy) (*Plan, error) {
 	return After(types, intent, live, policy, nil)
 }
 
-// After is For with the exclusions that ExplainRefusal returned.
+// After is like [For], but also takes into account the exclusions that [ExplainRefusal] found in a rejected apply.
 func After(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, met Met) (*Plan, error) {
 	p, err := planner.New(intent, live, planner.Options{Types: types, Yield: policy == v1alpha1.ConflictYield, Known: met})
 	if err != nil {
@@ -81,8 +82,9 @@ func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32
 	return err
 }
 
-// ExplainRefusal maps the causes of a rejected apply to the fields that other managers, or nobody, own at or near them. Complete is false
-// if a cause lies in the intent itself. Yielded are the conflicts whose fields were omitted from the intent.
+// ExplainRefusal maps the causes of a rejected apply to the live fields at or near them that belong to other managers
+// or have no owner. The result complete is false if a cause lies in the intent itself. The argument yielded lists the
+// conflicts whose fields were omitted from the intent.
 func ExplainRefusal(
 	intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause, yielded []ownership.Conflict,
 ) (found Met, complete bool, err error) {
