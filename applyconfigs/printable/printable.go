@@ -1,6 +1,6 @@
-// Package printable is the door through which text that comes from objects goes to a terminal, a page, a log, a message or a
-// command line. Names, keys of maps, values, and whatever a webhook says, are chosen by people: they may hold control
-// characters that move a cursor, and marks that turn the direction of writing.
+// Package printable escapes and truncates text from Kubernetes objects before it reaches a terminal, page, log, message
+// or command line. Names, map keys, values and webhook messages are untrusted: they may contain control characters that
+// move the cursor, or marks that reverse the text direction.
 package printable
 
 import (
@@ -10,8 +10,8 @@ import (
 	"unicode/utf8"
 )
 
-// Text returns s on one line, with what cannot be seen as escapes: control and format characters, line breaks, marks of
-// direction, bytes that are no UTF-8. What can be seen stays as it is.
+// Text returns s on one line, with escapes for all unprintable characters: control and format characters, line breaks,
+// direction marks and invalid UTF-8. Printable characters are unchanged.
 func Text(s string) string {
 	end := visibleEnd(s)
 	if end == len(s) {
@@ -33,7 +33,8 @@ func Text(s string) string {
 	return b.String()
 }
 
-// visibleEnd returns where the first character is that cannot be seen. Letters, marks, numbers, punctuation, symbols and the space can.
+// visibleEnd returns the index of the first unprintable character, or len(s). Letters, marks, numbers, punctuation,
+// symbols and the space are printable.
 func visibleEnd(s string) int {
 	for at, r := range s {
 		if r == utf8.RuneError {
@@ -48,7 +49,8 @@ func visibleEnd(s string) int {
 	return len(s)
 }
 
-// Bound cuts s to at most limit bytes, between characters, and shows that it did. The limit is at least 3.
+// Bound truncates s to at most limit bytes, at a character boundary, and marks the cut with "…". The limit must be at
+// least 3.
 func Bound(s string, limit int) string {
 	const more = "…"
 	if len(s) <= limit {
@@ -61,7 +63,7 @@ func Bound(s string, limit int) string {
 	return s[:end] + more
 }
 
-// Line returns text as users may be shown it: on one line, with escapes for what cannot be seen, in at most limit bytes.
+// Line escapes text with [Text] and truncates it with [Bound], so that it is safe to show and at most limit bytes long.
 func Line(text string, limit int) string {
 	return Bound(Text(Bound(text, limit+1)), limit)
 }
