@@ -1,6 +1,6 @@
-// Package schemas knows the types of Applications and of their children as Server-Side Apply sees them: which lists have keys,
-// and what is one field as a whole. client-go has those of all kinds of Kubernetes, but as text, and to read that takes longer
-// than all else that an operator does before it is ready, and more memory than a thousand Applications.
+// Package schemas contains the Server-Side Apply schemas of Applications and their children, which say which lists have
+// keys and which values are atomic. client-go has the schemas of all built-in kinds, but as text. Parsing that text
+// takes longer than the rest of the operator's start-up, and needs more memory than a thousand Applications.
 package schemas
 
 import (
@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
-// NewTypeConverter returns a converter for Applications and their children. Scheme knows their Go types.
+// NewTypeConverter returns a converter for Applications and their children. The scheme must have their Go types.
 func NewTypeConverter(scheme *runtime.Scheme) managedfields.TypeConverter {
 	return managedfields.NewSchemeTypeConverter(scheme, parser)
 }
