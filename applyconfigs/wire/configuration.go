@@ -15,24 +15,24 @@ import (
 
 // Configuration is an apply configuration of any kind.
 //
-// controller-runtime has one of its own, but takes what is applied by it for another representation of the object than its
-// Go type: a read of that from the cache would not wait until the cache shows the write.
+// It replaces client.ApplyConfigurationFromUnstructured. controller-runtime tracks a write through that one as
+// unstructured, so a later read of the Go type from the cache would not wait for the write to appear.
 type Configuration struct {
 	object *unstructured.Unstructured
 	answer metav1.Object
-	// ResourceVersion is that of the answer, where controller-runtime looks for it.
+	// ResourceVersion is the resourceVersion of the response. controller-runtime reads it from a field of this name.
 	ResourceVersion *string
 }
 
 var _ runtime.ApplyConfiguration = &Configuration{}
 
-// NewConfiguration returns object as an apply configuration. The API server's answer goes into a Go object, as much of it as
-// that has fields for.
+// NewConfiguration wraps object as an apply configuration. The API server's response is decoded into the second
+// argument; fields that its Go type lacks are dropped.
 func NewConfiguration(object *unstructured.Unstructured, answer metav1.Object) *Configuration {
 	return &Configuration{object: object, answer: answer}
 }
 
-// Object returns what is to be applied.
+// Object returns the object to apply.
 func (c *Configuration) Object() *unstructured.Unstructured { return c.object }
 
 // IsApplyConfiguration implements runtime.ApplyConfiguration.
@@ -54,7 +54,7 @@ func (c *Configuration) GetAPIVersion() *string { return new(c.object.GetAPIVers
 func (c *Configuration) MarshalJSON() ([]byte, error) {
 	encoded, err := json.Marshal(c.object.Object)
 	if err != nil || !bytes.ContainsFunc(encoded, func(r rune) bool { return r > '~' }) {
-		return encoded, err // as nearly always, and the expression takes its time
+		return encoded, err // fast path: the regular expression is slow, and rarely needed
 	}
 	return misread.ReplaceAllFunc(encoded, func(found []byte) []byte {
 		r, _ := utf8.DecodeRune(found)
@@ -62,11 +62,11 @@ func (c *Configuration) MarshalJSON() ([]byte, error) {
 	}), nil
 }
 
-// misread matches what json.Marshal leaves as it is and YAML does not: control characters, U+0085, which YAML folds into a space,
-// the byte order mark, and what is no character.
+// misread matches the characters that json.Marshal does not escape but a YAML parser rejects or changes: control
+// characters, U+0085, which YAML folds into a space, the byte order mark, and noncharacters.
 var misread = regexp.MustCompile(`[\x{7F}-\x{9F}\x{FEFF}\x{FFFE}\x{FFFF}]`)
 
-// UnmarshalJSON implements json.Unmarshaler. It reads the answer.
+// UnmarshalJSON implements json.Unmarshaler. It decodes the API server's response.
 func (c *Configuration) UnmarshalJSON(answer []byte) error {
 	if err := utiljson.Unmarshal(answer, c.answer); err != nil {
 		return err

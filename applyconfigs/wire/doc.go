@@ -1,5 +1,6 @@
-// Package wire writes applies so that a reader of YAML takes them for the same.
+// Package wire encodes apply requests as JSON that has the same meaning when it is parsed as YAML.
 //
-// The API server reads the body of an apply (application/apply-patch+yaml) as YAML, though clients send JSON. YAML is not
-// quite a superset of JSON: some characters it refuses, and one it turns into a space. Escaped, both read them alike.
+// The API server parses the body of an apply (application/apply-patch+yaml) as YAML, although clients send JSON. YAML
+// is not quite a superset of JSON: it rejects some characters, and turns one into a space. Both formats agree once
+// those characters are escaped.
 package wire
