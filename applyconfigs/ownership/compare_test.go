@@ -229,7 +229,7 @@ func setEnv(content map[string]any, entries ...any) {
 	spec["containers"].([]any)[0].(map[string]any)["env"] = entries
 }
 
-// An API server of a later version knows fields that this code does not.
+// A newer API server may return fields that this package's schema lacks. They must not affect the results.
 func TestUnknownFieldsOfOthers(t *testing.T) {
 	typed := newHistory(t).apply(us.Name, container("image: a")).apply("gitops", "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("newer", applied, "",
@@ -258,7 +258,7 @@ func TestUnknownFieldsOfOthers(t *testing.T) {
 	}
 }
 
-// A live list may hold one key twice, where validation lets it pass.
+// Compare must accept a live list with a duplicate key, which the API server allows in some lists.
 func TestCompareWithRepeatedKeys(t *testing.T) {
 	config := container("image: a")
 	live := newHistory(t).apply(us.Name, config).live(func(d *appsv1.Deployment) {
@@ -271,7 +271,7 @@ func TestCompareWithRepeatedKeys(t *testing.T) {
 	wantEqual(t, "difference", diff.String(), "up to date")
 }
 
-// BenchmarkCompare is what an object at rest costs.
+// BenchmarkCompare measures the comparison of an object that is up to date.
 func BenchmarkCompare(b *testing.B) {
 	config := "spec: {replicas: 3, selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: a, args: [x], env: [{name: A, value: a}, {name: B, value: b}], ports: [{containerPort: 80}], resources: {limits: {cpu: '1'}}}]}}}"
 	live := newHistory(b).apply(us.Name, config).update("kubelet", setReplicas(3)).live()

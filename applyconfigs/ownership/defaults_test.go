@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// TestYieldDefaults: a default gives way to another manager's value, and to nothing else.
+// TestYieldDefaults checks that a default is yielded only if another manager owns the field with a different value.
 func TestYieldDefaults(t *testing.T) {
 	const (
 		label = ".metadata.labels.tool"
@@ -45,7 +45,8 @@ func TestYieldDefaults(t *testing.T) {
 	}
 }
 
-// TestYieldPodLabels: pods get neither a default label that they lack nor another value for one, since that would replace them.
+// TestYieldPodLabels checks that default pod labels are neither added to nor changed in an existing Deployment, since
+// that would restart its pods.
 func TestYieldPodLabels(t *testing.T) {
 	const (
 		bare     = "spec: {template: {metadata: {labels: {app: web}}}}"
@@ -78,7 +79,8 @@ func TestYieldPodLabels(t *testing.T) {
 	}
 }
 
-// TestFitsWithoutDefaults: a child whose owner has another value for a default is found as wanted in the short way.
+// TestFitsWithoutDefaults checks that the fast path, Fits, accepts an object once the intent has yielded a default that
+// another manager changed.
 func TestFitsWithoutDefaults(t *testing.T) {
 	const desired = "  labels: {tool: ours, team: ours}"
 	live := newHistory(t).apply("a", "  labels: {tool: theirs}").apply(us.Name, "  labels: {team: ours}").live()

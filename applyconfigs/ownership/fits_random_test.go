@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// TestFitsOnRandomObjects compares the fast decision with the slow one: what fits differs in nothing, is not contested, and has
-// no item that the intent does not have. -seed makes other objects.
+// TestFitsOnRandomObjects checks the fast path, Fits, against Compare and Conflicts. An object that fits must have no
+// difference, no conflict and no foreign list item. Use -seed to generate other objects.
 func TestFitsOnRandomObjects(t *testing.T) {
 	const objects = 400
 	fitting, changed := 0, 0
@@ -33,7 +33,7 @@ func TestFitsOnRandomObjects(t *testing.T) {
 			continue
 		}
 		fitting++
-		examine(t, intent, live) // which compares the two
+		examine(t, intent, live) // checks Fits against Compare and Conflicts
 		for _, change := range changes {
 			edited := live.DeepCopy()
 			change(edited)
@@ -54,7 +54,8 @@ func TestFitsOnRandomObjects(t *testing.T) {
 	}
 }
 
-// randomDeployment returns a Deployment with a history, and what we want of it: most often what we have applied.
+// randomDeployment returns a Deployment after a random series of writes, and a desired configuration, which is usually
+// the one that the operator applied last.
 func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, string) {
 	t.Helper()
 	fm := managedfieldstest.NewTestFieldManager(builtInTypes, appsv1.SchemeGroupVersion.WithKind("Deployment"))
@@ -85,7 +86,7 @@ func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, stri
 	}
 	live := typedOf(t, fm.Live())
 	if random.IntN(3) == 0 {
-		pick(random, changes...)(live) // which nobody has on record, as with a scale to zero
+		pick(random, changes...)(live) // a change that managedFields do not record, like a scale to zero
 	}
 	if random.IntN(5) == 0 {
 		wanted = randomConfig(random)
@@ -93,7 +94,7 @@ func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, stri
 	return live, wanted
 }
 
-// changes are writes that no applier would make.
+// changes are edits of a Deployment that the tests make without an apply.
 var changes = []func(d *appsv1.Deployment){
 	func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32(0)) },
 	func(d *appsv1.Deployment) { metav1.SetMetaDataLabel(&d.ObjectMeta, "note", "mine") },
@@ -142,7 +143,7 @@ func deploymentOf(t *testing.T, config string) *unstructured.Unstructured {
 	return object
 }
 
-// hasItemsOfOthers reports whether others own an item of a list in the spec that the intent does not have.
+// hasItemsOfOthers reports whether another manager owns a list item in the spec that the intent does not have.
 func hasItemsOfOthers(t *testing.T, intent *ownership.Intent, live ownership.Object) (has bool) {
 	t.Helper()
 	foreign, err := intent.Foreign(live, nil)

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// wide has something of every kind: keyed lists, atomic ones, maps, quantities, numbers and what may be either.
+// wide is a configuration with every kind of value: keyed and atomic lists, maps, quantities, numbers and int-or-strings.
 var wide = `metadata: {labels: {a: b}}
 spec: {replicas: 3, selector: {matchLabels: {app: web}}, strategy: {rollingUpdate: {maxSurge: 10%, maxUnavailable: 1}}, template: {metadata: {labels: {app: web}}, spec: {
   volumes: [{name: v, emptyDir: {sizeLimit: 1Gi}}], containers: [{name: app, image: a, args: [x, z], ports: [{name: app, containerPort: 80}],

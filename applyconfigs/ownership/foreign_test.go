@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// TestForeign: what others own beside an intent.
+// TestForeign checks that Foreign returns the non-empty fields that other managers own and the intent does not set.
 func TestForeign(t *testing.T) {
 	const desired = "spec: {replicas: 3}"
 	for name, c := range map[string]struct {
@@ -70,7 +70,7 @@ func TestForeign(t *testing.T) {
 	}
 }
 
-// TestUnowned: what nobody owns, and is not desired either.
+// TestUnowned checks that Unowned returns the parts of an object that no manager owns and the intent does not set.
 func TestUnowned(t *testing.T) {
 	const desired = "spec: {replicas: 3}"
 	add := func(d *appsv1.Deployment) {

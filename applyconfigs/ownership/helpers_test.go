@@ -29,7 +29,7 @@ var (
 
 const identity = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n"
 
-// history makes a Deployment's live state by the field manager that API servers run, though without their defaulting.
+// history builds a live Deployment from a series of writes, with the API server's field manager code but without defaulting.
 type history struct {
 	t  testing.TB
 	fm managedfieldstest.TestFieldManager
@@ -49,7 +49,7 @@ func (h *history) apply(manager, config string) *history {
 	return h
 }
 
-// update changes the object in any other way than by apply.
+// update edits the object, and records the change as an Update by the manager.
 func (h *history) update(manager string, edit func(content map[string]any)) *history {
 	h.t.Helper()
 	live := h.fm.Live().(*unstructured.Unstructured)
@@ -75,7 +75,7 @@ func (h *history) live(edits ...func(*appsv1.Deployment)) *appsv1.Deployment {
 	return &d
 }
 
-// through moves what a manager owns to one of its subresources.
+// through returns an edit that marks a manager's entries as written through a subresource.
 func through(subresource, manager string) func(*appsv1.Deployment) {
 	return func(d *appsv1.Deployment) {
 		for i := range d.ManagedFields {
@@ -104,7 +104,7 @@ func newTestIntent(t testing.TB, config string) *Intent {
 	return intent
 }
 
-// set reads paths of a Deployment.
+// set parses field paths of a Deployment into a set.
 func set(t testing.TB, paths ...string) *fieldpath.Set {
 	t.Helper()
 	s := fieldpath.NewSet()

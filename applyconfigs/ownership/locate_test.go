@@ -33,12 +33,12 @@ spec:
 		"spec.template.spec.containers[1].image":                      containers + `[name="second"].image`,
 		"spec.template.spec.containers[0].ports[1].hostPort":          containers + `[name="first"].ports[containerPort=80,protocol="UDP"].hostPort`,
 		"spec.template.spec.containers[0].resources.requests[memory]": containers + `[name="first"].resources.requests.memory`,
-		"spec.template.spec.containers[1].args[0]":                    containers + `[name="second"].args`, // one field
-		"spec.template.spec.containers[2].image":                      containers,                          // there is none
+		"spec.template.spec.containers[1].args[0]":                    containers + `[name="second"].args`, // an atomic list
+		"spec.template.spec.containers[2].image":                      containers,                          // no such item
 		"spec.template.spec.containers[-1].image":                     containers,
 		"spec.template.metadata.annotations[a.b/c]":                   ".spec.template.metadata.annotations.a.b/c",
-		"spec.template.spec.HostPID":                                  ".spec.template.spec.hostPID", // its name in Go
-		"spec.template.spec.HostIPC":                                  ".spec.template.spec.HostIPC", // there is none
+		"spec.template.spec.HostPID":                                  ".spec.template.spec.hostPID", // the field's Go name
+		"spec.template.spec.HostIPC":                                  ".spec.template.spec.HostIPC", // no such field
 		"spec.template.spec.volumes[0].name.deeper":                   `.spec.template.spec.volumes[name="data"].name.deeper`,
 		"spec..paused":                   ".spec..paused",
 		strings.Repeat("a.", maxDepth+1): strings.Repeat(".a", maxDepth),

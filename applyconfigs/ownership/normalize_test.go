@@ -30,7 +30,8 @@ func TestNormalQuantities(t *testing.T) {
 	}
 }
 
-// TestAtomicDefaults: what is compared as a whole has the defaults of the API server inside.
+// TestAtomicDefaults checks that an intent gets the API server's defaults inside atomic values, and keeps explicit
+// values there.
 func TestAtomicDefaults(t *testing.T) {
 	sources := func(token, field, resource, file string) string {
 		return podSpec("volumes: [{name: a, projected: {sources: [{serviceAccountToken: {path: a" + token + "}}]}}], containers: [{name: app, env: [" +
@@ -45,7 +46,7 @@ func TestAtomicDefaults(t *testing.T) {
 	}
 }
 
-// Only a resource list is rounded, and only quantities are touched at all.
+// Only the quantities of a resource list are rounded, and strings that merely look like quantities are not changed.
 func TestNormalizeElsewhere(t *testing.T) {
 	intent := newTestIntent(t, "  annotations: {a: 1000m}\n"+
 		podSpec("volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}], containers: [{name: app, args: [1000m], env: [{name: A, value: 1000m}, {name: B, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 100u}}}]}]"))

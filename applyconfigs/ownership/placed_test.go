@@ -26,7 +26,8 @@ func TestPlaced(t *testing.T) {
 	}
 }
 
-// TestCostOfAnyOwners: whoever may write an object may have any fields in its managedFields, at any depth.
+// TestCostOfAnyOwners checks that Conflicts scales linearly with made-up entries. Any writer of an object can store
+// arbitrary fields, at any depth, in its managedFields.
 func TestCostOfAnyOwners(t *testing.T) {
 	fixture.ExpectLinear(t, 300, func(size int) func() []Conflict {
 		leaves := make([]string, size)
@@ -48,7 +49,8 @@ func TestCostOfAnyOwners(t *testing.T) {
 	})
 }
 
-// TestConflictAboutWhatIsNotThere: a manager may own a field without a value, and another one before it that nobody wants.
+// TestConflictAboutWhatIsNotThere checks that a desired field conflicts with its owner even if the live object lacks
+// the field, and the owner's entry lists another absent field first.
 func TestConflictAboutWhatIsNotThere(t *testing.T) {
 	live := newHistory(t).apply(us.Name, "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("other", applied, "", `{"f:spec":{"f:minReadySeconds":{},"f:paused":{}}}`))

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// podSpec puts containers and the like where they belong in a Deployment.
+// podSpec returns the YAML of a Deployment with the given fields in its pod spec.
 func podSpec(rest string) string { return "spec: {template: {spec: {" + rest + "}}}" }
 
 func container(rest string) string { return podSpec("containers: [{name: app, " + rest + "}]") }
@@ -29,7 +29,7 @@ func TestConflicts(t *testing.T) {
 	for name, tc := range map[string]struct {
 		live *appsv1.Deployment
 		want []Conflict
-		// desired is applied by us.
+		// desired is the configuration that the operator applies.
 		desired string
 	}{
 		"no live object": {desired: "spec: {replicas: 3}"},
@@ -190,7 +190,7 @@ func TestConflictsLeavesLiveAlone(t *testing.T) {
 	wantEqual[any](t, "unstructured live", unstructured, untouched)
 }
 
-// Not even fields that are no JSON reach the code that reads Go types, which would panic.
+// An entry whose fieldsV1 is not JSON must not reach the reflection code of structured-merge-diff, which would panic.
 func TestGarbageInTypedManagedFields(t *testing.T) {
 	live := newHistory(t).apply("gitops", "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("x", applied, "", "garbage"))
@@ -241,7 +241,7 @@ func TestStatusConflicts(t *testing.T) {
 	}
 	wantEqual(t, "conflicts of wiped managedFields", got, []Conflict{by(managedfields.BeforeFirstApply, updated, "status", ".status.replicas")})
 
-	// The main resource's endpoint resets status, so that nothing there can be contested.
+	// The main resource ignores the status, so an apply to it cannot conflict there.
 	got, err = newTestIntent(t, "status: {replicas: 3}").Conflicts(live)
 	if err != nil {
 		t.Fatal(err)

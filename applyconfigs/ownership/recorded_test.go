@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// recording is a live object as a real API server returned it, and that server's answer to an unforced apply.
+// recording is a live object from a real API server, with the conflicts that the server reported for an unforced apply.
 type recording struct {
 	Manager    managedfields.Manager
 	Live       ownership.Object
@@ -38,7 +38,7 @@ const recordings = "testdata/recordings"
 func writeRecording(t testing.TB, r recording, name string) {
 	t.Helper()
 	live := r.Live.(*unstructured.Unstructured).DeepCopy()
-	// What differs from run to run goes, so that a new recording shows real changes only.
+	// Replace the values that differ between runs, so that a new recording shows only real changes.
 	live.SetUID("11111111-2222-3333-4444-555555555555")
 	live.SetResourceVersion("1")
 	then := metav1.Date(2026, 1, 1, 0, 0, 0, 0, metav1.Now().UTC().Location())
@@ -90,7 +90,8 @@ func readRecordings(t testing.TB) map[string]recording {
 	return all
 }
 
-// TestRecorded needs no API server: it holds the code to what one answered when TestAgainstServer last ran with -update.
+// TestRecorded checks the predictions against the responses that TestAgainstServer recorded with -update. It needs no
+// API server.
 func TestRecorded(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
@@ -105,7 +106,7 @@ func TestRecorded(t *testing.T) {
 	}
 }
 
-// Real managedFields survive being parsed and written.
+// The managedFields of a real API server must be unchanged after they are parsed and encoded again.
 func TestRecordedRoundTrip(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {

@@ -151,7 +151,7 @@ func TestRewriteNamesTheLosers(t *testing.T) {
 	live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{
 		entry("kubectl", updated, "scale", replicasOnly), entry(us.Name, applied, "", replicasOnly),
 		entry("helm", applied, "", replicasOnly), entry("idle", applied, "", imageOnly),
-		entry("kubectl", updated, "scale", replicasOnly), // of one identity, as an unchanged scale leaves them
+		entry("kubectl", updated, "scale", replicasOnly), // a duplicate entry, which a scale to the same count leaves
 	}}}
 	rewrite, err := NewRewrite(live)
 	if err != nil {
@@ -179,7 +179,8 @@ func TestRewriteNeedsARecord(t *testing.T) {
 	}
 }
 
-// TestRewriteLeavesValuesAlone plays a rewrite against the API server's own field manager.
+// TestRewriteLeavesValuesAlone sends a rewrite through the API server's field manager code. The dropped fields must no
+// longer conflict, and the rewriting client must own nothing.
 func TestRewriteLeavesValuesAlone(t *testing.T) {
 	server := managedfieldstest.NewTestFieldManager(applyconfigurations.NewTypeConverter(scheme.Scheme), appsv1.SchemeGroupVersion.WithKind("Deployment"))
 	apply := func(manager, config string) {
@@ -224,7 +225,7 @@ func TestRewriteLeavesValuesAlone(t *testing.T) {
 	apply(us.Name, "metadata: {name: web, labels: {app: web}}, spec: {replicas: 2, template: {spec: {containers: [{name: app, image: ours}]}}}")
 }
 
-// FuzzRewrite: whatever stands in managedFields, a rewrite takes exactly what it is told to, and what it makes can be read.
+// FuzzRewrite checks that, for any managedFields, Drop removes exactly the given fields and the result can be decoded.
 func FuzzRewrite(f *testing.F) {
 	for _, fields := range []string{imageOnly, imageAndItem, itemOnly, replicasOnly, notAnEntry, `{"f:spec":{".":{},"f:replicas":{},"v:1":{},"i:3":{}}}`} {
 		f.Add("helm", "Apply", "", "apps/v1", fields, replicasOnly)
@@ -233,7 +234,7 @@ func FuzzRewrite(f *testing.F) {
 	f.Fuzz(func(t *testing.T, manager, operation, subresource, version, fields, more string) {
 		first := entry(manager, metav1.ManagedFieldsOperationType(operation), subresource, fields)
 		first.APIVersion = version
-		// What arrives here has come as JSON.
+		// Round-trip the entries through JSON, as they would arrive from an API server.
 		sent, err := json.Marshal(metav1.ObjectMeta{ResourceVersion: "1", ManagedFields: []metav1.ManagedFieldsEntry{first, entry("kubectl", updated, "", more)}})
 		if err != nil {
 			return
@@ -282,7 +283,8 @@ func FuzzRewrite(f *testing.F) {
 	})
 }
 
-// fieldsOf returns what the entry of the same identity owns: an applier has one at whatever version.
+// fieldsOf returns the fields of the entries that have the given entry's identity. An applier's identity ignores the
+// API version.
 func fieldsOf(managed managedfields.Entries, like managedfields.Entry) *fieldpath.Set {
 	owned := fieldpath.NewSet()
 	for _, e := range managed {

@@ -1,6 +1,6 @@
 package ownership_test
 
-// scenariosOfOwners are about who owns a field, and how.
+// scenariosOfOwners cover the ways in which a manager can own a field.
 var scenariosOfOwners = []scenario{
 	{
 		name: "applier-by-force",

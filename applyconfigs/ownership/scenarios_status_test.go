@@ -1,9 +1,9 @@
 package ownership_test
 
-// application is an Application as a person writes it.
+// application is the manifest of a minimal Application.
 const application = "spec: {image: web:1}"
 
-// scenariosOfStatus are about the status of a custom resource, which the API server stores as it is written.
+// scenariosOfStatus cover the status of a custom resource, which the API server stores as written.
 var scenariosOfStatus = []scenario{
 	{
 		name:        "application-status",

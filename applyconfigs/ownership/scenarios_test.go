@@ -6,20 +6,20 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// scenario is a history of writes, and what an unforced apply of ours then meets.
+// scenario is a series of writes to an object, followed by an unforced apply of the operator with its expected result.
 type scenario struct {
 	name        string
 	kind        string // Deployment if empty
-	subresource string // to which we apply
+	subresource string // the subresource that the operator applies to
 	history     []step
 	desired     string
-	// conflicts that the API server answers with.
+	// conflicts are the conflicts that the API server must report.
 	conflicts []string
-	// difference that Compare sees.
+	// difference is the expected result of Compare. It is not checked if it is empty.
 	difference string
 }
 
-// deployment is a whole Deployment with more fields of its metadata, its spec, its Pods and its container.
+// deployment holds YAML fragments to add to the metadata, spec, pod spec and container of a minimal valid Deployment.
 type deployment struct{ metadata, spec, pod, container string }
 
 func (d deployment) yaml() string {
@@ -29,10 +29,10 @@ func (d deployment) yaml() string {
 		"    containers: [{name: app, " + d.container + "}]}}}"
 }
 
-// withContainer is a whole Deployment.
+// withContainer returns a complete Deployment whose container has the given fields.
 func withContainer(fields string) string { return deployment{container: fields}.yaml() }
 
-// inContainer is a part of one.
+// inContainer returns a partial Deployment that sets only the given fields of the container.
 func inContainer(fields string) string {
 	return "spec: {template: {spec: {containers: [{name: app, " + fields + "}]}}}"
 }

@@ -1,6 +1,6 @@
 package ownership_test
 
-// scenariosOfValues are about which fields and values are the same.
+// scenariosOfValues cover when two fields, or two values, count as equal.
 var scenariosOfValues = []scenario{
 	{
 		name:       "nothing-to-do",

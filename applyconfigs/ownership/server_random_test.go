@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// randomHistory is a creation and some more writes, all of which succeed. We are among the writers, by apply and update.
+// randomHistory returns a creation followed by random writes, all of which succeed. The operator is among the writers,
+// both by apply and by update.
 func randomHistory(random *rand.Rand) []step {
 	manager := func() string { return pick(random, us, "gitops", "kubectl", "mesh") }
 	history := []step{forceApply(manager(), randomConfig(random))}
@@ -26,8 +27,8 @@ func randomHistory(random *rand.Rand) []step {
 	return history
 }
 
-// randomConfig is a whole Deployment with few values for each field, so that managers often agree. Some of the values
-// are not stored as they are written, and some are not stored at all.
+// randomConfig returns a complete Deployment. Each field has few possible values, so that managers often agree. Some
+// values are not stored as written, and some are not stored at all.
 func randomConfig(random *rand.Rand) string {
 	some := func(fields ...string) string {
 		var chosen []string

@@ -33,7 +33,7 @@ var (
 	seed     = flag.Uint64("seed", 1, "seed of the random histories")
 )
 
-// typesOf returns the schemas of a kind: those of client-go, or the generated ones of our own kind.
+// typesOf returns the type converter for a kind: the generated one for an Application, and client-go's otherwise.
 func typesOf(kind string) apimanagedfields.TypeConverter {
 	if kind == "Application" {
 		return ownTypes
@@ -50,8 +50,8 @@ var (
 	}()
 )
 
-// TestAgainstServer is FR-51: it compares what is foretold with what a real API server answers and does, on chosen
-// histories first, then on random ones.
+// TestAgainstServer compares the predicted conflicts and differences with the behaviour of a real API server, first for
+// the scenarios and then for random histories.
 func TestAgainstServer(t *testing.T) {
 	server := startServer(t)
 	for _, s := range scenarios {
@@ -89,8 +89,8 @@ func TestAgainstServer(t *testing.T) {
 	}
 }
 
-// checkApply foretells what an unforced apply does to the object, tries it, and compares. Where it conflicts, the rest
-// without the contested fields must go through.
+// checkApply predicts the result of an unforced apply, sends it, and compares the two. If the apply conflicts, it must
+// succeed without the conflicting fields.
 func checkApply(w *world, manager managedfields.Manager, desired string) recording {
 	t := w.t
 	t.Helper()
@@ -120,7 +120,7 @@ func checkApply(w *world, manager managedfields.Manager, desired string) recordi
 	return seen
 }
 
-// checkAnswer asserts that the API server's answer to an apply names the conflicts that were foretold, and nothing else.
+// checkAnswer asserts that the API server's response to an apply lists exactly the predicted conflicts.
 func checkAnswer(t testing.TB, answer error, foretold []ownership.Conflict) {
 	t.Helper()
 	if answer != nil && !apierrors.HasStatusCause(answer, metav1.CauseTypeFieldManagerConflict) {
@@ -149,7 +149,7 @@ func checkAnswer(t testing.TB, answer error, foretold []ownership.Conflict) {
 
 var timeOfWrite = regexp.MustCompile(` at [-:0-9TZ]+$`)
 
-// checkRest asserts that what was applied is up to date, and that applying it again is the no-op that this means.
+// checkRest asserts that the object is up to date after an apply, and that a second apply is a no-op.
 func checkRest(w *world, intent *ownership.Intent) {
 	t := w.t
 	t.Helper()
@@ -163,9 +163,9 @@ func checkRest(w *world, intent *ownership.Intent) {
 	wantEqual(t, "object after a second apply", essence(again), essence(live))
 }
 
-// essence returns the object without what a no-op may change. An apply with an empty value that is not stored looks like
-// a change to the API server, which dates the entry anew; as entries are sorted by date, their order may change as well,
-// and only then is a write made of it.
+// essence returns the object without the metadata that a no-op apply may change. If an apply has an empty value that is
+// not stored, the API server sees a change and updates the entry's timestamp. Entries are sorted by timestamp, so their
+// order may change too, and in that case the object is written.
 func essence(live ownership.Object) ownership.Object {
 	object := live.DeepCopyObject().(ownership.Object)
 	object.SetResourceVersion("")
@@ -192,7 +192,8 @@ func examine(t testing.TB, intent *ownership.Intent, live ownership.Object) ([]o
 	return conflicts, diff
 }
 
-// checkFits asserts that the quick answer is never a yes where the thorough one has more to tell than that.
+// checkFits asserts that if the fast path, FitsBut, accepts an object, then Compare, Conflicts and Unowned find nothing
+// besides the changed values that it returned.
 func checkFits(t testing.TB, intent *ownership.Intent, live ownership.Object, conflicts []ownership.Conflict, diff ownership.Difference) {
 	t.Helper()
 	changed, fits := intent.FitsBut(live)

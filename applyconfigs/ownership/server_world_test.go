@@ -30,7 +30,7 @@ const (
 	us        = "application-operator"
 )
 
-// server is a real API server on which nobody but the test writes.
+// server is a real API server to which only the test writes.
 type server struct {
 	clients *kubernetes.Clientset
 	dynamic *dynamic.DynamicClient
@@ -68,7 +68,7 @@ func startServer(t testing.TB) server {
 	return s
 }
 
-// world is one object on the server, and the people and programs that write it.
+// world is one object on the API server, with the clients that a scenario uses to write it.
 type world struct {
 	t        testing.TB
 	clients  *kubernetes.Clientset
@@ -142,7 +142,7 @@ func (w *world) live() (typed, untyped ownership.Object) {
 	return typed, u
 }
 
-// step is one write by somebody.
+// step is one write to the object by some manager.
 type step func(*world)
 
 func apply(manager, config string) step {
@@ -174,12 +174,12 @@ func create(manager, config string) step {
 	}
 }
 
-// patch is what `kubectl edit` and `kubectl set` send for built-in kinds.
+// patch sends a strategic merge patch, as `kubectl edit` and `kubectl set` do for built-in kinds.
 func patch(manager, body string, subresources ...string) step {
 	return patchAs(apitypes.StrategicMergePatchType, manager, body, subresources...)
 }
 
-// mergePatch is what they send for custom resources.
+// mergePatch sends a JSON merge patch, as `kubectl edit` does for custom resources.
 func mergePatch(manager, body string, subresources ...string) step {
 	return patchAs(apitypes.MergePatchType, manager, body, subresources...)
 }
@@ -207,12 +207,13 @@ func scale(manager string, replicas int32) step {
 	}
 }
 
-// wipe resets managedFields as clients do that see no use in them.
+// wipe clears the managedFields of the object.
 func wipe() step {
 	return jsonPatch("wiper", `[{op: replace, path: /metadata/managedFields, value: [{}]}]`)
 }
 
-// crowd makes more Update managers than the API server keeps apart.
+// crowd updates the object under size different manager names. Beyond ten, the API server merges the oldest into
+// ancient-changes.
 func crowd(size int) step {
 	return func(w *world) {
 		w.t.Helper()

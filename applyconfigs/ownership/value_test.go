@@ -49,7 +49,7 @@ spec:
 		app + `.ports[containerPort=8080,protocol="TCP"].name`: {"app", "theirs"},
 		app + `.ports[containerPort=8080,protocol="UDP"].name`: {nil, "udp"},
 		app + `.env[name="A"]`:                                 {map[string]any{"name": "A", "value": "x"}, map[string]any{"name": "A", "value": "y"}},
-		".spec.template":                                       {nil, nil}, // not to be owned as such
+		".spec.template":                                       {nil, nil}, // only the fields inside it can be owned
 	} {
 		parsed := fixture.Path(path)
 		wanted, wants := intent.Value(parsed)

@@ -148,7 +148,7 @@ func TestWithoutTheOnlyFieldOfAnItem(t *testing.T) {
 	}
 }
 
-// Giving up exactly what is contested leaves nothing contested, and only that is missing.
+// Without must remove exactly the conflicting fields, after which the intent has no conflicts.
 func TestWithoutConflictsHasNone(t *testing.T) {
 	live := newHistory(t).
 		apply("gitops", container("image: a, args: [a], env: [{name: A, value: x}], resources: {limits: {cpu: '1'}}")).
@@ -211,7 +211,7 @@ func TestWithLive(t *testing.T) {
 	}
 }
 
-// TestWithoutOmitted: an empty value that another manager owns is left out while live does not show another one.
+// TestWithoutOmitted checks that an empty string that another manager owns is omitted, unless the live field has a value.
 func TestWithoutOmitted(t *testing.T) {
 	empty, bare := container("image: a, env: [{name: A, value: ''}]"), container("image: a, env: [{name: A}]")
 	for name, tc := range map[string]struct {
