@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestCostOfManyManagers: the API server does not limit how many managers apply to an object.
+// TestCostOfManyManagers checks that AllFields scales linearly, because the API server does not limit the number of appliers.
 func TestCostOfManyManagers(t *testing.T) {
 	fixture.ExpectLinear(t, 1000, func(size int) func() *fieldpath.Set {
 		entries := make(managedfields.Entries, size)

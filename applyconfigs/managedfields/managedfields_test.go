@@ -149,7 +149,7 @@ func FuzzParse(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		var entries []metav1.ManagedFieldsEntry
 		if json.Unmarshal(data, &entries) != nil {
-			// What is no list of entries still has to survive as the fields of one.
+			// Use input that is not a list of entries as the field set of a single entry.
 			entries = []metav1.ManagedFieldsEntry{entry("raw", updated, "", string(data))}
 		}
 		managed, err := Parse(entries)
@@ -167,7 +167,7 @@ func FuzzParse(f *testing.F) {
 			if owners := managed.Owners(nil); owners != nil {
 				t.Errorf("owners of nothing: %v", owners)
 			}
-			// Whoever uses a set will print, compare and split it.
+			// Callers print, compare and split the sets, so none of that may panic.
 			_ = paths(e.Fields.Leaves())
 			union := managed.Fields(e.Manager).Union(managed.OtherFields(e.Manager))
 			if !e.Fields.Difference(union).Empty() {

@@ -18,7 +18,7 @@ func TestFieldsByManager(t *testing.T) {
 	wantEqual(t, "those of others", entries.OtherFields(manager).String(), ".scaled")
 }
 
-// TestParts: three ways to ask what a set has in a part of the object agree.
+// TestParts checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a part of an object.
 func TestParts(t *testing.T) {
 	path := fieldpath.MakePathOrDie
 	leaf := path("spec", "strategy", "type")

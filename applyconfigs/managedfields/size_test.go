@@ -38,7 +38,7 @@ func TestCheckSize(t *testing.T) {
 	}
 }
 
-// TestCheckSizeOfPaths: each field repeats the path to it, so a small entry may be huge as a list.
+// TestCheckSizeOfPaths checks that a small entry is rejected if the list of its fields' full paths would be huge.
 func TestCheckSizeOfPaths(t *testing.T) {
 	leaves := "{" + strings.Repeat(`"f:a":{},`, 10_000) + `"f:z":{}}`
 	variables := strings.Repeat(`"k:{\"name\":\"V12345\"}":{".":{},"f:name":{},"f:value":{}},`, 20_000) + `".":{}`
