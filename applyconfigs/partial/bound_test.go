@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// problemsOf returns what is wrong with a partial Deployment, of which each problem must be short and printable.
+// problemsOf returns the problems of a partial Deployment, and checks that each one is short and printable.
 func problemsOf(t *testing.T, content any) *partial.InvalidError {
 	t.Helper()
 	raw, err := json.Marshal(content)
@@ -38,7 +38,8 @@ func pod(spec map[string]any) map[string]any {
 	return map[string]any{"spec": map[string]any{"template": map[string]any{"spec": spec}}}
 }
 
-// TestC4Messages: what is told of a spec is short, though names in it are not, and shows what is in them.
+// TestC4Messages checks that messages about a huge or malformed object stay short: long names are truncated, and
+// unprintable characters are escaped.
 func TestC4Messages(t *testing.T) {
 	long := strings.Repeat("n", 1_400_000)
 	nested := any(nil)
@@ -112,7 +113,7 @@ func TestMoreProblems(t *testing.T) {
 	}
 }
 
-// TestLimits: what is exactly at a limit is accepted, and one more is not.
+// TestLimits checks that an object exactly at each limit is accepted, and that one more element is rejected.
 func TestLimits(t *testing.T) {
 	for name, c := range map[string]struct {
 		most   int
@@ -125,11 +126,12 @@ func TestLimits(t *testing.T) {
 			}
 			return pod(map[string]any{"imagePullSecrets": secrets})
 		}},
-		// An atomic list is one field, so only its values count. Six objects and lists are around them.
+		// MaxEntries does not apply to an atomic list, so this reaches the limit on values. The six enclosing objects
+		// and lists count too.
 		"values": {50_000 - 6, func(size int) any {
 			return pod(map[string]any{"dnsConfig": map[string]any{"searches": slices.Repeat([]string{"a"}, size)}})
 		}},
-		// Four objects and lists are around fieldsV1, which may hold anything.
+		// fieldsV1 accepts any content, and is itself nested four levels deep.
 		"levels": {32 - 4, func(size int) any {
 			nested := any([]any{nil})
 			for range size - 1 {

@@ -17,10 +17,11 @@ import (
 	"mycompany.io/application-operator/test/support/corpus"
 )
 
-// unknownField is what is said of a field like no other.
+// unknownField is the message for an unknown field for which there is no suggestion.
 const unknownField = "there is no such field in Kubernetes " + version.DefaultKubeBinaryVersion + ": for a newer one, update the operator"
 
-// TestProblems: what is wrong with a partial object is told with its path and what was probably meant, and never a value.
+// TestProblems checks that each problem is reported with its path and, where possible, a suggestion, and never quotes a
+// value.
 func TestProblems(t *testing.T) {
 	pod := func(spec string) string { return "{spec: {template: {spec: {" + spec + "}}}}" }
 	app := func(fields string) string { return pod("containers: [{name: app, " + fields + "}]") }
@@ -104,7 +105,7 @@ func TestProblems(t *testing.T) {
 	}
 }
 
-// TestFittingRest: what fits of an object can be looked at although something else does not.
+// TestFittingRest checks that Parse returns the valid part of an object together with the error.
 func TestFittingRest(t *testing.T) {
 	const containers = ".spec.template.spec.containers"
 	for manifest, want := range map[string][]string{
@@ -112,7 +113,7 @@ func TestFittingRest(t *testing.T) {
 		"{spec: {template: {spec: {containers: [{image: a}, {name: app, image: 7, tty: true}, {name: b, args: {}}, {name: b}]}}}}": {
 			containers + `[name="app"].name`, containers + `[name="app"].tty`, containers + `[name="b"].name`,
 		},
-		// The second of two goes. What does not fit in the first is not looked for in it.
+		// Of two entries with the same key, the second is dropped. The first loses only its invalid field.
 		"{spec: {template: {spec: {ephemeralContainers: [{name: x, env: [{name: A, foo: 1}]}, {name: x, env: {a: b}}]}}}}": {
 			`.spec.template.spec.ephemeralContainers[name="x"].name`, `.spec.template.spec.ephemeralContainers[name="x"].env[name="A"].name`,
 		},
@@ -172,8 +173,8 @@ func TestParseErrors(t *testing.T) {
 	}
 }
 
-// FuzzParse: whatever is in a partial object, it is either refused with paths, or becomes a part of any object without
-// taking away from it, to the same effect if it is read once more.
+// FuzzParse checks that any input is either rejected with paths, or can be merged over a base object. The merge must be
+// idempotent, and must keep the base's fields unless the two overlap.
 func FuzzParse(f *testing.F) {
 	corpus.Add(f)
 	for _, manifest := range []string{
