@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestNothingDefaulted has a spec that sets as little as possible in as many places as possible. Whatever the API server
-// would add to the children there must be left to it: the operator would own it, and quarrel with whoever sets it.
+// TestNothingDefaulted checks that the children contain none of the API server's defaults. The operator would own such
+// a field, and conflict with any manager that sets it. The spec uses many features, each with only its required fields.
 func TestNothingDefaulted(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image:  "registry.example/web:1.4",
@@ -52,7 +52,7 @@ func TestNothingDefaulted(t *testing.T) {
 	}
 }
 
-// TestSmallest states in full what is owned for a spec of nothing but an image.
+// TestSmallest lists every field that the operator applies for a spec with only an image.
 func TestSmallest(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "registry.example/web:1.4"})
 	if service := desired.Service(app); service != nil {
@@ -87,8 +87,8 @@ func TestServiceNeedsType(t *testing.T) {
 	}
 }
 
-// TestMetadataStaysBehind: labels and annotations of the Application are its own. Pods that restarted with each of them,
-// or a selector that followed them, would be a fault.
+// TestMetadataStaysBehind checks that an Application's labels and annotations are not copied to its children. Otherwise
+// each change to them would restart the pods or alter the selector.
 func TestMetadataStaysBehind(t *testing.T) {
 	plain := application(newDice(7).spec())
 	adorned := plain.DeepCopy()
@@ -104,7 +104,8 @@ func TestMetadataStaysBehind(t *testing.T) {
 	}
 }
 
-// TestSelectorMatchesPods: an immutable selector that missed the pods would be beyond repair.
+// TestSelectorMatchesPods checks that both selectors match the pod labels. A Deployment's selector is immutable, so a
+// wrong one could not be repaired.
 func TestSelectorMatchesPods(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "i", Port: new(int32(80)), Expose: v1alpha1.ExposeClusterIP})
 	deployment := deploymentOf(t, app)
@@ -125,7 +126,7 @@ func TestSelectorMatchesPods(t *testing.T) {
 	}
 }
 
-// TestDeploymentError: what has no JSON form is told with its place.
+// TestDeploymentError checks that the error for a value that cannot be encoded names the container and the Application.
 func TestDeploymentError(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image: "i",
@@ -144,7 +145,7 @@ func TestDeploymentError(t *testing.T) {
 	}
 }
 
-// paths returns the path of every leaf, sorted, list indices left out.
+// paths returns the sorted paths of all leaves, without list indexes.
 func paths(prefix string, v any) []string {
 	var found []string
 	switch v := v.(type) {

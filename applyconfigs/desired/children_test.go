@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// everyShortField is an Application that sets every field which stands for one of a child.
+// everyShortField returns an Application that sets the short fields of the main container, the replicas and the Service.
 func everyShortField() *v1alpha1.Application {
 	probe := &corev1.Probe{ProbeHandler: corev1.ProbeHandler{TCPSocket: &corev1.TCPSocketAction{Port: intstr.FromInt32(80)}}}
 	return application(v1alpha1.ApplicationSpec{
@@ -45,7 +45,8 @@ func withPartials(t *testing.T, app *v1alpha1.Application, deployment, service s
 	return app
 }
 
-// TestOneFieldOrTheOther: whatever a field of the spec sets, the partial object must not, and the message names both.
+// TestOneFieldOrTheOther checks that a partial object must not set a field that a short field sets, and that the error
+// names both.
 func TestOneFieldOrTheOther(t *testing.T) {
 	const (
 		container = `spec.deployment.spec.template.spec.containers[name="app"].`
@@ -79,7 +80,8 @@ func TestOneFieldOrTheOther(t *testing.T) {
 	}
 }
 
-// TestContradictions: of some fields there can be one, wherever it is set.
+// TestContradictions checks that mutually exclusive fields are rejected if one is a short field and the other is in a
+// partial object.
 func TestContradictions(t *testing.T) {
 	const container = `spec.deployment.spec.template.spec.containers[name="app"].`
 	for _, c := range []struct{ deployment, service, problem string }{
@@ -89,7 +91,7 @@ func TestContradictions(t *testing.T) {
 			container + "livenessProbe.exec: it cannot be combined with spec.livenessProbe.httpGet: change or remove one of the two"},
 		{inContainer("ports: [{name: app, containerPort: 81}]"), "",
 			container + `ports[containerPort=81,protocol="TCP"].name: it cannot be combined with spec.port: change or remove one of the two`},
-		{"", "{spec: {ports: [{port: 81}]}}", ""}, // which another manager may name
+		{"", "{spec: {ports: [{port: 81}]}}", ""}, // valid, because another manager may add the port's name
 		{"", "{spec: {loadBalancerSourceRanges: [192.0.2.0/24]}}", ""},
 		{inContainer("livenessProbe: {httpGet: {scheme: HTTPS}}, env: [{name: B, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]"), "", ""},
 	} {
@@ -103,7 +105,7 @@ func TestContradictions(t *testing.T) {
 	}
 }
 
-// TestReservedFields: neither child can be made another by a partial object.
+// TestReservedFields checks that a partial object cannot set a child's identity, status or other reserved fields.
 func TestReservedFields(t *testing.T) {
 	for _, manifest := range []string{
 		"{apiVersion: apps/v1}", "{kind: Deployment}", "{metadata: {name: a}}", "{metadata: {generateName: a}}", "{metadata: {namespace: a}}", "{metadata: {uid: a}}",
@@ -117,7 +119,7 @@ func TestReservedFields(t *testing.T) {
 			withPartials(t, everyShortField(), manifest, ""), withPartials(t, everyShortField(), "", manifest),
 		} {
 			problems := problemsOf(app)
-			// The first says why; the second would be said of any field that both set.
+			// Expect the specific message for a reserved field, not the generic one for a field that is set twice.
 			if len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), ": remove it") || strings.Contains(problems[0].Error(), "the operator sets this field") {
 				t.Errorf("%s: got %v", manifest, problems)
 			}
@@ -133,7 +135,8 @@ func TestReservedFields(t *testing.T) {
 	}
 }
 
-// TestReservedValues: what a field has in any case may be said. It comes with what is pasted from a live object.
+// TestReservedValues checks that a partial object may repeat the fixed value of a reserved field, as a pasted live
+// object does.
 func TestReservedValues(t *testing.T) {
 	for _, c := range []struct{ deployment, problem string }{
 		{"{metadata: {labels: {owner: application-operator}}}", ""},
@@ -150,7 +153,8 @@ func TestReservedValues(t *testing.T) {
 	}
 }
 
-// TestIgnoredFields: what the API server would drop, or set itself, is refused. It would be sent at each reconcile, in vain.
+// TestIgnoredFields checks that fields that the API server would drop or overwrite are rejected. The operator would
+// otherwise apply them again in every reconcile.
 func TestIgnoredFields(t *testing.T) {
 	const (
 		template = "spec.deployment.spec.template."
@@ -216,7 +220,7 @@ func TestProblemsOfBoth(t *testing.T) {
 	}
 }
 
-// TestWithoutPartials: the children are then just what the rest of the spec asks for.
+// TestWithoutPartials checks that an absent or empty partial object leaves the generated children unchanged.
 func TestWithoutPartials(t *testing.T) {
 	for name, app := range map[string]*v1alpha1.Application{
 		"absent":              everyShortField(),
@@ -247,7 +251,7 @@ func TestWithoutPartials(t *testing.T) {
 	app := everyShortField()
 	app.Spec.Expose = ""
 	children, err := desired.ForApplication(childTypes, app)
-	// A typed nil would be taken for a wish.
+	// Children.Service must be an untyped nil, because callers would take a typed nil for a desired Service.
 	if err != nil || children.Service != nil {
 		t.Errorf("no Service is wanted: got %v, %v", children, err)
 	}
@@ -272,7 +276,7 @@ func TestWithPartials(t *testing.T) {
 	}
 }
 
-// problemsOf returns everything that is wrong with spec.deployment and spec.service, each problem with its path.
+// problemsOf returns one error, with its path, for each problem that ForApplication finds in the spec.
 func problemsOf(app *v1alpha1.Application) []error {
 	_, err := desired.ForApplication(childTypes, app)
 	invalid := (*partial.InvalidError)(nil)

@@ -20,15 +20,15 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// largest is about as much as an API server's etcd takes.
+// largest is about the size of the largest object that etcd accepts, in bytes.
 const largest = 1_400_000
 
-// costs are inputs of a given size, and what each may cost.
+// costs lists generators of extreme specs of a given size, each with its memory budget.
 var costs = []struct {
 	name string
 	make func(size int) *v1alpha1.Application
-	// perByte bounds the bytes allocated for each byte of the spec, most of which are gone at once. It is about half as much
-	// again as what it takes.
+	// perByte limits the bytes allocated per byte of the spec, most of which are freed at once. It is about 1.5 times
+	// the measured value.
 	perByte float64
 	// retained bounds the bytes that the intents keep for each byte of the spec.
 	retained float64
@@ -166,10 +166,10 @@ func withPod(spec map[string]any) *v1alpha1.Application {
 	return withDeployment(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": spec}}})
 }
 
-// maxVariables is how many the CustomResourceDefinition permits in spec.env.
+// maxVariables is the CRD's limit on the length of spec.env.
 const maxVariables = 1000
 
-// withEnv has containers with so many variables each.
+// withEnv returns an Application of about size bytes, whose containers have up to maxVariables variables each.
 func withEnv(size int, shuffled bool) *v1alpha1.Application {
 	var containers []any
 	for n := 0; n == 0 || n < size/26/maxVariables; n++ {
@@ -196,7 +196,7 @@ func variables(n int, shuffled bool) []any {
 func sizeOf(app *v1alpha1.Application) float64 {
 	spec, deployment := app.Spec, 0
 	if spec.Deployment != nil {
-		// It may be nested deeper than can be encoded anew.
+		// Measure the raw JSON, which may be nested too deeply to be encoded again.
 		deployment, spec.Deployment = len(spec.Deployment.Raw), nil
 	}
 	raw, err := json.Marshal(spec)
@@ -206,7 +206,7 @@ func sizeOf(app *v1alpha1.Application) float64 {
 	return float64(len(raw) + deployment)
 }
 
-// intents are what the operator keeps of an Application. The error is that of an invalid one.
+// intents returns the intents that the operator keeps in memory for an Application, or the error for an invalid spec.
 func intents(t testing.TB, app *v1alpha1.Application) ([]*ownership.Intent, error) {
 	t.Helper()
 	children, err := desired.ForApplication(childTypes, app)
@@ -230,10 +230,10 @@ func intents(t testing.TB, app *v1alpha1.Application) ([]*ownership.Intent, erro
 	return all, nil
 }
 
-// TestC4: whatever a user writes into a spec of 1.4 MB, the operator does not take more than a small multiple of it, and what
-// it says of it stays short.
+// TestC4 checks that the memory needed to build the children grows linearly with the size of any spec, and that error
+// messages stay short.
 func TestC4(t *testing.T) {
-	_, _ = intents(t, application(v1alpha1.ApplicationSpec{Image: "a"})) // what is set up once
+	_, _ = intents(t, application(v1alpha1.ApplicationSpec{Image: "a"})) // exclude one-time initialisation from the measurements
 	for _, c := range costs {
 		t.Run(c.name, func(t *testing.T) {
 			var before float64
@@ -250,7 +250,8 @@ func TestC4(t *testing.T) {
 				if most := c.retained*sizeOf(app) + 1e6; retained > most {
 					t.Errorf("%.0f bytes kept of a spec of %.0f, %.0f may be", retained, sizeOf(app), most)
 				}
-				// It would be 16 times as much if it went by the square. Pools of buffers make it vary.
+				// Quadratic growth would need 16 times as much. The margin allows for buffer pools, which make the
+				// result vary.
 				if before > 1e6 && total > 8*before {
 					t.Errorf("four times as much takes %.1f times the memory", total/before)
 				}
@@ -263,7 +264,7 @@ func TestC4(t *testing.T) {
 	}
 }
 
-// BenchmarkIntents reports what an Application costs by the byte of its spec, and what the operator keeps of it.
+// BenchmarkIntents reports the bytes that are allocated and retained for an Application, per byte of its spec.
 func BenchmarkIntents(b *testing.B) {
 	ordinary := costs[0]
 	ordinary.name, ordinary.make = "an ordinary one", func(int) *v1alpha1.Application {
@@ -290,11 +291,11 @@ func BenchmarkIntents(b *testing.B) {
 	}
 }
 
-// BenchmarkTwelveLarge is C6: what twelve Applications of 1.4 MB take together.
+// BenchmarkTwelveLarge reports the memory that the intents of twelve Applications of 1.4 MB retain together.
 func BenchmarkTwelveLarge(b *testing.B) {
 	for _, c := range costs {
 		if c.retained == 0 {
-			continue // invalid
+			continue // an invalid spec retains nothing
 		}
 		b.Run(c.name, func(b *testing.B) {
 			app := c.make(largest)

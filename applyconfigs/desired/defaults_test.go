@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestR1: what the spec says wins over what the operator would set by itself, and all problems are told at once.
+// TestR1 checks that partial objects override the operator's defaults, and that all their problems are reported at once.
 func TestR1(t *testing.T) {
 	app := withPartials(t, everyShortField(), `
 metadata: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: application-operator, app: shop}}
@@ -67,7 +67,7 @@ spec:
 	}
 }
 
-// TestR2: the Service's port has a number and a name of its own, or many, or none of the operator's making.
+// TestR2 checks the ports of the Service for combinations of spec.servicePort, spec.portName and spec.service.
 func TestR2(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -115,7 +115,7 @@ func TestR2(t *testing.T) {
 	}
 }
 
-// TestPortsInUse: the default name of a port gives way to other managers only as long as no probe or hook refers to it.
+// TestPortsInUse checks that a port's default name gives way to other managers only if no probe or hook refers to it.
 func TestPortsInUse(t *testing.T) {
 	for _, c := range []struct {
 		name, spec string
@@ -145,7 +145,7 @@ func TestPortsInUse(t *testing.T) {
 	}
 }
 
-// childrenOf returns both children as they go over the wire.
+// childrenOf returns the Deployment and the Service as decoded JSON.
 func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service map[string]any) {
 	t.Helper()
 	children, err := desired.ForApplication(childTypes, app)
@@ -155,7 +155,8 @@ func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service ma
 	return wire(t, children.Deployment), wire(t, children.Service)
 }
 
-// TestWhatGivesWay: other managers may change what the operator adds by itself, unless the spec asks for it or something depends on it.
+// TestWhatGivesWay checks that other managers may change an operator default, unless the spec asks for the field or
+// another field depends on it.
 func TestWhatGivesWay(t *testing.T) {
 	const podLabel, portName = ".spec.template.metadata.labels.", `.spec.ports[port=8080,protocol="TCP"].name`
 	byName := &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelName: "web"}}
@@ -185,7 +186,8 @@ func TestWhatGivesWay(t *testing.T) {
 	}
 }
 
-// TestOwnLabels: an orphaned child loses these labels, so none of them may be in its selector or in the spec.
+// TestOwnLabels checks that OwnLabels omits the labels of the selector and the spec, because an orphaned child loses
+// every label that OwnLabels returns.
 func TestOwnLabels(t *testing.T) {
 	app := withPartials(t, everyShortField(), "metadata: {labels: {app.kubernetes.io/name: web}}", "metadata: {labels: {app.kubernetes.io/instance: web}}")
 	for kind, left := range map[*desired.Kind]string{desired.DeploymentKind: v1alpha1.LabelInstance, desired.ServiceKind: v1alpha1.LabelName} {

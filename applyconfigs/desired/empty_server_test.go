@@ -23,7 +23,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// places are where a partial object can hold the fields of a Go type.
+// places pairs Go types with templates of partial objects, in which %s stands for one field of the type.
 var places = []struct {
 	kind, manifest string
 	of             any
@@ -72,8 +72,8 @@ func inVolume(source string) string { return inPod("volumes: [{name: a, " + sour
 // gated are fields that the API server drops, whatever their value, since their features are off by default.
 var gated = []string{"defaultUser", "mode", "schedulingGroup"}
 
-// checkEmptyValues sets each field of many types to each of its empty values. Whatever the API server makes of one, by a
-// default or else, an object that it has accepted is to be as wanted.
+// checkEmptyValues sets each field of the types in places to each of its empty values. If the API server accepts the
+// object, the result must be up to date with the intent, even if the server dropped or defaulted the value.
 func checkEmptyValues(t *testing.T, resources map[string]dynamic.ResourceInterface) {
 	t.Helper()
 	accepted := 0
@@ -81,7 +81,7 @@ func checkEmptyValues(t *testing.T, resources map[string]dynamic.ResourceInterfa
 		for field := range reflect.TypeOf(place.of).Fields() {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 			if name == "" || slices.Contains(gated, name) {
-				continue // embedded, or never as wanted
+				continue // an embedded struct, or a field that the API server always drops
 			}
 			for _, empty := range emptyValues(field.Type) {
 				if checkEmptyValue(t, resources[place.kind], place.kind, fmt.Sprintf(place.manifest, name+": "+empty)) {
@@ -96,7 +96,7 @@ func checkEmptyValues(t *testing.T, resources map[string]dynamic.ResourceInterfa
 	}
 }
 
-// emptyValues returns, as YAML, what a field of the type can be set to without a value.
+// emptyValues returns the empty values of a Go type, as YAML.
 func emptyValues(of reflect.Type) []string {
 	if of.Kind() == reflect.Pointer {
 		of = of.Elem()
@@ -118,7 +118,7 @@ func emptyValues(of reflect.Type) []string {
 	}
 }
 
-// checkEmptyValue reports whether the API server accepts the partial object.
+// checkEmptyValue applies a partial object in a dry run and checks the response. It returns false if the object is rejected.
 func checkEmptyValue(t *testing.T, objects dynamic.ResourceInterface, kind, manifest string) bool {
 	t.Helper()
 	raw, err := yaml.YAMLToJSON([]byte(manifest))
@@ -132,7 +132,7 @@ func checkEmptyValue(t *testing.T, objects dynamic.ResourceInterface, kind, mani
 		app.Spec.Service = &runtime.RawExtension{Raw: raw}
 	}
 	if _, err := desired.ForApplication(childTypes, app); errors.As(err, new(*partial.InvalidError)) {
-		return false // the field is the operator's, or a quantity, which has no empty value
+		return false // the field is reserved, or is a quantity, which has no empty value
 	}
 	intent := childOf(t, app, kind)
 	options := metav1.ApplyOptions{FieldManager: "operator", DryRun: []string{metav1.DryRunAll}}

@@ -26,7 +26,7 @@ const (
 )
 
 // TestGolden compares the children of each testdata/NAME.input.yaml with NAME.deployment.yaml and NAME.service.yaml. An
-// Application that wants no Service has no file for it.
+// Application without a Service has no service file.
 func TestGolden(t *testing.T) {
 	inputs, err := filepath.Glob(filepath.Join("testdata", "*"+inputSuffix))
 	if err != nil {
@@ -53,7 +53,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// TestGoldenCoversSpec finds fields of the spec that no input has but the one that has everything.
+// TestGoldenCoversSpec checks that every field of the spec is set by an input other than everything.input.yaml.
 func TestGoldenCoversSpec(t *testing.T) {
 	inputs, err := filepath.Glob(filepath.Join("testdata", "*"+inputSuffix))
 	if err != nil {
@@ -76,7 +76,7 @@ func TestGoldenCoversSpec(t *testing.T) {
 	}
 }
 
-// TestGoldenFilesHaveInputs finds files that a renamed input left behind and that nothing is compared with.
+// TestGoldenFilesHaveInputs checks that no golden file is left over from a renamed or deleted input.
 func TestGoldenFilesHaveInputs(t *testing.T) {
 	files, err := os.ReadDir("testdata")
 	if err != nil {
@@ -90,7 +90,7 @@ func TestGoldenFilesHaveInputs(t *testing.T) {
 	}
 }
 
-// checkGolden compares content with a file, or nil content with the absence of the file.
+// checkGolden compares content with a golden file. If content is nil, the file must not exist.
 func checkGolden(t *testing.T, file string, content map[string]any) {
 	t.Helper()
 	path := filepath.Join("testdata", file)

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// readApplication reads an Application as the API server would serve it. Fields that the type does not have are errors.
+// readApplication reads an Application from testdata. An unknown field fails the test.
 func readApplication(t *testing.T, file string) *v1alpha1.Application {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join("testdata", file))
@@ -29,7 +29,7 @@ func readApplication(t *testing.T, file string) *v1alpha1.Application {
 	return app
 }
 
-// application returns an Application of the given spec.
+// application returns an Application with the given spec.
 func application(spec v1alpha1.ApplicationSpec) *v1alpha1.Application {
 	return &v1alpha1.Application{
 		ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "6f0e9d7c-7a0b-4c56-9a43-0d6b8b7d1c11"},
@@ -58,7 +58,7 @@ func containerOf(t *testing.T, app *v1alpha1.Application) map[string]any {
 	return containers[0].(map[string]any)
 }
 
-// serviceOf returns the Service as it goes over the wire, or nil.
+// serviceOf returns the Service as the operator applies it, or nil.
 func serviceOf(t *testing.T, app *v1alpha1.Application) map[string]any {
 	t.Helper()
 	service := desired.Service(app)
@@ -68,7 +68,7 @@ func serviceOf(t *testing.T, app *v1alpha1.Application) map[string]any {
 	return sent(t, service)
 }
 
-// sent returns an apply configuration as the operator applies it.
+// sent returns an apply configuration in the normalised form that the operator sends.
 func sent(t *testing.T, config any) map[string]any {
 	t.Helper()
 	intent, err := ownership.NewIntent(childTypes, record.Operator, config)
@@ -78,7 +78,7 @@ func sent(t *testing.T, config any) map[string]any {
 	return wire(t, intent.Object())
 }
 
-// wire turns anything into what its JSON says.
+// wire encodes a value as JSON and decodes it into a map.
 func wire(t *testing.T, v any) map[string]any {
 	t.Helper()
 	encoded, err := json.Marshal(v)

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestKinds: versions and kinds belong together, and no function hands out a shared object.
+// TestKinds checks that each kind has the right API version and Go type, and that New returns a new object each time.
 func TestKinds(t *testing.T) {
 	for _, c := range []struct {
 		child   *Kind

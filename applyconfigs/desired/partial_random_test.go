@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// randomPartialDeployment returns an Application and a partial Deployment that fits it. Many of its values are not stored as
-// they are written: they are empty, lack defaults, or are quantities in another form.
+// randomPartialDeployment returns an Application and a valid partial Deployment for it. Many of its values are not
+// stored as written: they are empty, lack defaults, or are non-canonical quantities.
 func randomPartialDeployment(random *rand.Rand) (*v1alpha1.Application, string) {
 	p := pieces{random}
 	app := application(v1alpha1.ApplicationSpec{Image: "web:1"})
@@ -77,7 +77,7 @@ func randomPartialDeployment(random *rand.Rand) (*v1alpha1.Application, string) 
 	return app, "{" + p.join(p.mapping("metadata", metadata), p.mapping("spec", p.join(spec, p.mapping("template", template)))) + "}"
 }
 
-// randomPartialService returns an Application and a partial Service that fits it.
+// randomPartialService returns an Application and a valid partial Service for it.
 func randomPartialService(random *rand.Rand) (*v1alpha1.Application, string) {
 	p := pieces{random}
 	app := application(v1alpha1.ApplicationSpec{Image: "web:1", Port: new(int32(8080))})
@@ -96,14 +96,14 @@ func randomPartialService(random *rand.Rand) (*v1alpha1.Application, string) {
 	return app, "{" + p.join(p.mapping("metadata", metadata), p.mapping("spec", p.join(spec, p.list("ports", ports)))) + "}"
 }
 
-// pieces makes YAML in flow style.
+// pieces builds random fragments of flow-style YAML.
 type pieces struct{ *rand.Rand }
 
 func (p pieces) coin() bool { return p.IntN(2) == 0 }
 
 func (p pieces) pick(choices ...string) string { return choices[p.IntN(len(choices))] }
 
-// some returns a random choice of the pieces in random order. Of those that begin with the same name it returns one.
+// some joins a random subset of the fragments in random order. It picks at most one fragment for each field name.
 func (p pieces) some(all ...string) string {
 	p.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	var chosen []string
@@ -145,7 +145,7 @@ func (p pieces) list(name, content string) string {
 	return fmt.Sprintf("%s: [%s]", name, content)
 }
 
-// volumes returns some volumes and the mounts of all of them.
+// volumes returns up to three random volumes, and a mount for each.
 func (p pieces) volumes() (volumes, mounts string) {
 	sources := []string{
 		"emptyDir: {}", "emptyDir: {sizeLimit: 1024Mi, medium: ''}", "configMap: {name: c, items: [{key: a, path: b}]}", "secret: {secretName: s, items: []}",

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestProperties checks, for many random specs, what holds for all of them.
+// TestProperties checks the invariants of the generated children for many random specs.
 func TestProperties(t *testing.T) {
 	for seed := range uint64(200) {
 		if checkProperties(t, application(newDice(seed).spec())); t.Failed() {
@@ -22,7 +22,7 @@ func TestProperties(t *testing.T) {
 	}
 }
 
-// FuzzProperties goes on where TestProperties ends.
+// FuzzProperties runs the checks of TestProperties with further seeds.
 func FuzzProperties(f *testing.F) {
 	f.Add(uint64(1) << 40)
 	f.Fuzz(func(t *testing.T, seed uint64) { checkProperties(t, application(newDice(seed).spec())) })
@@ -47,7 +47,7 @@ func checkProperties(t *testing.T, app *v1alpha1.Application) {
 		t.Errorf("a Service: %t, although spec.expose is %q", service != nil, app.Spec.Expose)
 	}
 
-	// Results are fresh: scribbling over all that one holds changes neither the next nor the Application.
+	// Results share no memory: overwriting one must change neither the next result nor the Application.
 	first, err := desired.Deployment(app)
 	if err != nil {
 		t.Fatal(err)
@@ -67,8 +67,8 @@ func checkProperties(t *testing.T, app *v1alpha1.Application) {
 	}
 }
 
-// expectedContainer says independently of the product what the container has to be: the spec's fields of the same
-// names, as the API server stores them, without what is empty there or defaulted anyway.
+// expectedContainer computes the expected container without using the code under test. It copies the spec's fields of
+// the same names in the form that the API server stores, without empty values and defaults.
 func expectedContainer(t *testing.T, app *v1alpha1.Application) map[string]any {
 	t.Helper()
 	container := wire(t, app.Spec)
@@ -84,8 +84,8 @@ func expectedContainer(t *testing.T, app *v1alpha1.Application) map[string]any {
 	return container
 }
 
-// completeAtomic adds what the API server adds to the selectors that are owned as a whole. Beside a source there is no value:
-// it can only be empty.
+// completeAtomic adds the API server's defaults to the atomic selectors of environment variables. It also drops the
+// value of a variable that has valueFrom, where it can only be empty.
 func completeAtomic(container map[string]any) {
 	env, _ := container["env"].([]any)
 	for _, item := range env {
@@ -106,8 +106,7 @@ func completeAtomic(container map[string]any) {
 	}
 }
 
-// prune removes from content what is empty and what the API server would default to just that value. The value of a variable
-// may be empty.
+// prune removes empty values and the API server's defaults from content. It keeps the empty value of an environment variable.
 func prune(content map[string]any) {
 	for name, v := range content {
 		switch v := v.(type) {
@@ -138,9 +137,9 @@ func prune(content map[string]any) {
 	}
 }
 
-// noEmptyValues fails for each field without content. Only replicas means something when it is zero, and the value of a
-// variable when it is empty; the selector of a file's key is owned as a whole, with its defaults. An item of a list
-// of strings may be empty: it is an argument like any other.
+// noEmptyValues fails the test for each empty field. The exceptions are zero replicas, the empty value of an
+// environment variable, and the default inside an atomic fileKeyRef. An empty string in a list, such as an argument, is
+// allowed too.
 func noEmptyValues(t *testing.T, path string, v any) {
 	t.Helper()
 	switch v := v.(type) {
@@ -170,7 +169,7 @@ func noEmptyValues(t *testing.T, path string, v any) {
 	}
 }
 
-// canonicalQuantities fails for each quantity that the API server would write otherwise.
+// canonicalQuantities fails the test for each quantity that is not in canonical form.
 func canonicalQuantities(t *testing.T, container map[string]any) {
 	t.Helper()
 	var check func(path string, v any, inside bool)

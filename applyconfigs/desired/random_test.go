@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// dice makes random specs that the CustomResourceDefinition admits. Quantities are often not in canonical form, lists
-// and maps are at times empty instead of absent, and pointers may be shared between two places of one spec.
+// dice generates random specs that the CRD accepts. Quantities are often not in canonical form, lists and maps are
+// sometimes empty instead of absent, and two fields of one spec may share a pointer.
 type dice struct{ *rand.Rand }
 
 func newDice(seed uint64) dice { return dice{rand.New(rand.NewPCG(seed, 0))} }
@@ -32,7 +32,7 @@ func maybe[T any](d dice, roll func() T) *T {
 	return &v
 }
 
-// some returns a list, which may be nil or empty.
+// some returns up to three random items. The list may be nil or empty.
 func some[T any](d dice, roll func() T) []T {
 	if d.coin() {
 		return nil

@@ -19,8 +19,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs"
 )
 
-// TestKeyedLists: what the CustomResourceDefinition says of the lists inside spec.deployment and spec.service is what the
-// API server says of them in the children, and no list with keys is forgotten.
+// TestKeyedLists checks that the CRD declares the same keyed lists, with the same keys, in spec.deployment and
+// spec.service as Kubernetes does in a Deployment and a Service.
 func TestKeyedLists(t *testing.T) {
 	scheme := runtime.NewScheme()
 	if err := v1alpha1.AddToScheme(scheme); err != nil {
@@ -34,9 +34,9 @@ func TestKeyedLists(t *testing.T) {
 		want, got := map[string]string{}, map[string]string{}
 		for path, keys := range keyedLists(t, childTypes, kind) {
 			switch {
-			case !strings.HasPrefix(path, ".spec."): // the operator's
-			case strings.Contains(path, ".ownerReferences"): // of what nobody makes by hand
-			case strings.Contains(path, ".ephemeralContainers"): // of running pods only
+			case !strings.HasPrefix(path, ".spec."): // metadata and status belong to the operator
+			case strings.Contains(path, ".ownerReferences"): // users do not set these in templates
+			case strings.Contains(path, ".ephemeralContainers"): // only running pods can have these
 			default:
 				want[path] = keys
 			}
@@ -52,7 +52,7 @@ func TestKeyedLists(t *testing.T) {
 	}
 }
 
-// keyedLists returns the keys, with their defaults, of each list of a kind that has some, by its path.
+// keyedLists maps the path of each keyed list of a kind to its keys and their defaults.
 func keyedLists(t *testing.T, types apimanagedfields.TypeConverter, kind schema.GroupVersionKind) map[string]string {
 	t.Helper()
 	object := &unstructured.Unstructured{}

@@ -9,7 +9,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestSelectorFault: of several faults, the same one is told each time. Another message would be another status.
+// TestSelectorFault checks that a selector with several errors always gets the same message. A changing message would
+// cause needless status writes.
 func TestSelectorFault(t *testing.T) {
 	for name, c := range map[string]struct {
 		selector metav1.LabelSelector

@@ -38,8 +38,8 @@ var (
 	childTypes = applyconfigurations.NewTypeConverter(scheme.Scheme)
 )
 
-// TestPartialsAgainstServer compares what a random partial object is merged to with what a real API server makes of it.
-// There, somebody else applies the partial object itself over what the operator has applied.
+// TestPartialsAgainstServer checks that random partial objects are merged as a real API server merges them. For
+// comparison, a second manager applies the partial object over the operator's generated child.
 func TestPartialsAgainstServer(t *testing.T) {
 	s := startServer(t)
 	t.Run("empty", func(t *testing.T) {
@@ -154,10 +154,10 @@ func apply(t *testing.T, objects dynamic.ResourceInterface, manager string, obje
 	return answer
 }
 
-// content is what of an object does not depend on when and by whom it was made.
+// content returns the spec, labels and annotations of an object, without the values that differ for each creation.
 func content(object *unstructured.Unstructured) map[string]any {
 	spec := object.DeepCopy().Object["spec"].(map[string]any)
-	// The API server gives each Service an address and ports of its own.
+	// The API server allocates an IP address and node ports for each Service.
 	delete(spec, "clusterIP")
 	delete(spec, "clusterIPs")
 	delete(spec, "healthCheckNodePort")
@@ -168,7 +168,8 @@ func content(object *unstructured.Unstructured) map[string]any {
 	return map[string]any{"spec": spec, "labels": object.GetLabels(), "annotations": object.GetAnnotations()}
 }
 
-// withoutNulls leaves the nulls out of a partial object, and the maps that hold nothing else: an apply would own them.
+// withoutNulls removes the nulls from a partial object, and the maps that contain only nulls, because an apply would
+// own them.
 func withoutNulls(object map[string]any) map[string]any {
 	for name, field := range object {
 		switch field := field.(type) {
@@ -189,13 +190,13 @@ func withoutNulls(object map[string]any) map[string]any {
 	return object
 }
 
-// told are those of the fields in the random objects of which an empty value is not the same as none.
+// told lists the fields of the random objects for which an empty value differs from an unset field.
 var told = []string{
 	"automountServiceAccountToken", "emptyDir", "enableServiceLinks", "example.com/a", "maxSurge", "replicas", "revisionHistoryLimit",
 	"runAsUser", "securityContext", "terminationGracePeriodSeconds", "value",
 }
 
-// collectUntold adds the names of the other fields that are empty.
+// collectUntold adds to names the empty fields of an object whose empty value counts as unset.
 func collectUntold(object any, names map[string]bool) {
 	switch object := object.(type) {
 	case map[string]any:
@@ -222,7 +223,7 @@ func fieldsOf(t *testing.T, object *unstructured.Unstructured) *fieldpath.Set {
 	return managed.Fields(managedfields.Applier("operator"))
 }
 
-// server is a real API server on which nobody but the test writes.
+// server is a real API server to which only the test writes.
 type server struct {
 	*dynamic.DynamicClient
 	namespace string

@@ -19,8 +19,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// maximal has a value in each field of a spec that children come from, and a partial child of either kind that shares
-// list items with them.
+// maximal is an Application that sets every short field, and whose partial objects share list items with the short fields.
 const maximal = `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
@@ -79,11 +78,11 @@ var derived = []string{
 	".spec.template.metadata.labels.owner",
 }
 
-// made are the fields of the spec that nothing in the children is a copy of.
+// made are the fields of the spec from which fields of the children are computed rather than copied.
 var made = []string{".spec.containerName", ".spec.port", ".spec.selector", ".spec.servicePort"}
 
-// TestSourceOfEveryField: whatever the operator wants of a child stands in the spec where SourceOf says, or is known to be
-// derived. And everything that the spec says of children is found.
+// TestSourceOfEveryField checks that each desired field of a child either has its value at the path that Sources.Of
+// returns, or is listed in derived. Conversely, each field of the spec must be the source of some field.
 func TestSourceOfEveryField(t *testing.T) {
 	app, spec := maximalApplication(t)
 	children, err := desired.ForApplication(childTypes, app)
@@ -133,14 +132,14 @@ func TestSourceOfEveryField(t *testing.T) {
 	}
 }
 
-// TestMaximalIsMaximal: a new field of the spec needs a value in the other test.
+// TestMaximalIsMaximal checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new fields.
 func TestMaximalIsMaximal(t *testing.T) {
 	app, _ := maximalApplication(t)
 	spec := reflect.ValueOf(app.Spec)
 	for i := range spec.NumField() {
 		switch name := spec.Type().Field(i).Name; name {
 		case "ConflictPolicy", "DeletionPolicy", "Paused": // no field of a child comes from these
-		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestSourcesOfOptionalChildren has them
+		case "ServiceName", "Autoscaling", "DisruptionBudget", "Route": // TestSourcesOfOptionalChildren covers the optional children
 		default:
 			if spec.Field(i).IsZero() {
 				t.Errorf("spec has no %s", name)
@@ -212,7 +211,7 @@ func TestSourceOf(t *testing.T) {
 	}
 }
 
-// TestSourceOfPort: the spec can do without a port only if nothing else in it needs one.
+// TestSourceOfPort checks that spec.port is removable only if no other field of the spec requires it.
 func TestSourceOfPort(t *testing.T) {
 	path := fixture.Path(`.spec.template.spec.containers[name="app"].ports[containerPort=8080,protocol="TCP"]`)
 	for removable, spec := range map[bool][]v1alpha1.ApplicationSpec{
@@ -230,7 +229,8 @@ func TestSourceOfPort(t *testing.T) {
 	}
 }
 
-// TestSourceBesideNothing: spec.args is where the arguments come from, though spec.deployment has an empty list of them.
+// TestSourceBesideNothing checks that spec.args is the source of the arguments even if spec.deployment has an empty
+// args list.
 func TestSourceBesideNothing(t *testing.T) {
 	app := withPartials(t, everyShortField(), inContainer("args: []"), "")
 	source, _ := desired.SourcesOf(app).Of("Deployment", fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "args"))
@@ -239,7 +239,7 @@ func TestSourceBesideNothing(t *testing.T) {
 	}
 }
 
-// TestToSet: advice names a field of the spec only if setting it changes the child's field.
+// TestToSet checks that ToSet returns a field of the spec only if setting it changes the child's field.
 func TestToSet(t *testing.T) {
 	const target = `.spec.ports[port=8080,protocol="TCP"].targetPort`
 	sources := desired.SourcesOf(everyShortField())
@@ -277,7 +277,7 @@ func describe(s desired.Source) string {
 	return strings.Join(append(words, s.Values...), " ")
 }
 
-// maximalApplication returns the Application as its Go type, and its own fields.
+// maximalApplication returns maximal both as its Go type and as an intent, which lists its fields.
 func maximalApplication(t *testing.T) (*v1alpha1.Application, *ownership.Intent) {
 	t.Helper()
 	app, object := &v1alpha1.Application{}, &unstructured.Unstructured{}

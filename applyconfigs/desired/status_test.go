@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// statusOf returns the apply configuration of a status as it goes over the wire.
+// statusOf returns the apply configuration of a status as decoded JSON.
 func statusOf(t *testing.T, app *v1alpha1.Application, status *v1alpha1.ApplicationStatus) map[string]any {
 	t.Helper()
 	config, err := desired.Status(app, status)
@@ -25,7 +25,7 @@ func statusOf(t *testing.T, app *v1alpha1.Application, status *v1alpha1.Applicat
 	return wire(t, config)
 }
 
-// TestStatusRoundTrip fills every field of the status that exists, however deep, and expects each of them back.
+// TestStatusRoundTrip fills every field of the status, at any depth, and expects each one in the apply configuration.
 func TestStatusRoundTrip(t *testing.T) {
 	status := &v1alpha1.ApplicationStatus{}
 	fill(reflect.ValueOf(status).Elem())
@@ -42,7 +42,8 @@ func TestStatusRoundTrip(t *testing.T) {
 	}
 }
 
-// TestStatusHoldsNothingElse: whatever else were in it, the status' field manager would own.
+// TestStatusHoldsNothingElse checks that the configuration contains only the identity and the status, because the
+// status manager would own any other field.
 func TestStatusHoldsNothingElse(t *testing.T) {
 	app := readApplication(t, "everything.input.yaml")
 	before := app.DeepCopy()
@@ -61,7 +62,8 @@ func TestStatusHoldsNothingElse(t *testing.T) {
 	}
 }
 
-// TestStatusIsFresh: the client overwrites what it is given, which must not reach the status that Events are made of.
+// TestStatusIsFresh checks that the configuration shares no memory with the status. The client overwrites the
+// configuration with the response, and Events are built from the status afterwards.
 func TestStatusIsFresh(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "i"})
 	status := &v1alpha1.ApplicationStatus{}
@@ -82,7 +84,7 @@ func TestStatusIsFresh(t *testing.T) {
 	}
 }
 
-// TestStatusKeepsEmptyMessage: the CustomResourceDefinition requires the message of a condition, even an empty one.
+// TestStatusKeepsEmptyMessage checks that an empty condition message is sent, because the CRD requires the field.
 func TestStatusKeepsEmptyMessage(t *testing.T) {
 	at := metav1.NewTime(time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC))
 	got := statusOf(t, application(v1alpha1.ApplicationSpec{Image: "i"}), &v1alpha1.ApplicationStatus{
@@ -96,7 +98,7 @@ func TestStatusKeepsEmptyMessage(t *testing.T) {
 	}
 }
 
-// fill gives every field that can be reached from v a value that JSON shows.
+// fill sets every field that is reachable from v to a non-empty value.
 func fill(v reflect.Value) {
 	switch target := v.Addr().Interface().(type) {
 	case *metav1.Time:
@@ -130,7 +132,7 @@ func fill(v reflect.Value) {
 	}
 }
 
-// TestStatusHasNoEmptyMaps: the API server refuses an apply that empties a map which was filled before.
+// TestStatusHasNoEmptyMaps checks that empty maps are omitted. The API server rejects an apply that empties a filled map.
 func TestStatusHasNoEmptyMaps(t *testing.T) {
 	address := corev1.LoadBalancerStatus{Ingress: []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}}
 	for field, service := range map[string]*corev1.ServiceStatus{

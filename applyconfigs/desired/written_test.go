@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// specOf reads a spec as the operator's cache does.
+// specOf decodes a spec from YAML into its Go type.
 func specOf(t *testing.T, manifest string) v1alpha1.ApplicationSpec {
 	t.Helper()
 	spec := v1alpha1.ApplicationSpec{}
@@ -23,7 +23,7 @@ func specOf(t *testing.T, manifest string) v1alpha1.ApplicationSpec {
 	return spec
 }
 
-// TestR12: a resource whose quantity is null is none. One of 0 is one.
+// TestR12 checks that a resource with a null quantity is dropped, whereas one with the quantity 0 is kept.
 func TestR12(t *testing.T) {
 	app := application(specOf(t, "{image: a, resources: {limits: {cpu: , memory: 0}, requests: {cpu: }}, env: [{name: A, value: }]}"))
 	container := containerOf(t, app)
@@ -35,7 +35,7 @@ func TestR12(t *testing.T) {
 	}
 }
 
-// TestR13: numbers are quantities like others, also where two of them are compared.
+// TestR13 checks that quantities written as numbers are converted to canonical form, and are compared by value.
 func TestR13(t *testing.T) {
 	container := containerOf(t, application(specOf(t, "{image: a, resources: {requests: {cpu: 0.5, memory: 1e9}}}")))
 	if diff := cmp.Diff(map[string]any{"requests": map[string]any{"cpu": "500m", "memory": "1G"}}, container["resources"]); diff != "" {
@@ -54,7 +54,8 @@ func TestR13(t *testing.T) {
 	}
 }
 
-// TestProbeWithoutGrace: the API server would refuse such a Deployment for ever.
+// TestProbeWithoutGrace checks that a probe's grace period of 0 is rejected, because the API server would reject the
+// Deployment.
 func TestProbeWithoutGrace(t *testing.T) {
 	for _, probe := range []string{"livenessProbe", "startupProbe"} {
 		for seconds, want := range map[string]string{"0": "spec." + probe + ".terminationGracePeriodSeconds: it must be 1 or more", "1": "", "": ""} {
