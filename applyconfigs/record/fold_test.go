@@ -37,14 +37,14 @@ func TestFormerManagers(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
 	}
-	// An older operator came back after this one had applied.
+	// An older operator has written the object again after this one applied it.
 	both := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("application-operator", update, "")}}
 	if got := Former(both, []string{"application-operator"}); !got.Has("application-operator") {
 		t.Error("the flag has the operator's own name, and nothing is folded")
 	}
 }
 
-// TestFoldWritesNothing: the object may be a cache's.
+// TestFoldWritesNothing checks that Fold does not modify its argument, which may belong to a cache.
 func TestFoldWritesNothing(t *testing.T) {
 	entry := func(name string, operation metav1.ManagedFieldsOperationType, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{Manager: name, Operation: operation, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}
@@ -62,7 +62,8 @@ func TestFoldWritesNothing(t *testing.T) {
 	}
 }
 
-// TestFoldLeavesPullPolicies: whoever created the Deployment owns the default that followed from the tag of that day.
+// TestFoldLeavesPullPolicies checks that the operator does not inherit the default imagePullPolicy from the
+// Deployment's creator.
 func TestFoldLeavesPullPolicies(t *testing.T) {
 	live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "web", ManagedFields: []metav1.ManagedFieldsEntry{{
 		Manager: "old", Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "apps/v1", FieldsType: "FieldsV1",

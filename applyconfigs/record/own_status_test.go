@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestOwnStatus: what clients wrote into managedFields may name anything.
+// TestOwnStatus checks that OwnStatus selects only the operator's fields, even among malformed paths that a client stored.
 func TestOwnStatus(t *testing.T) {
 	condition := func(key fieldpath.PathElement, field string) fieldpath.Path {
 		return append(fixture.Path(".status.conditions"), key, fieldpath.PathElement{FieldName: &field})

@@ -16,7 +16,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReclaimedFromNobody: after a wipe and an apply of the spec, the status has no owner at all.
+// TestReclaimedFromNobody checks that Reclaim takes the status fields that have no owner, as happens if the spec is
+// applied after managedFields were cleared.
 func TestReclaimedFromNobody(t *testing.T) {
 	app := &v1alpha1.Application{}
 	if err := json.Unmarshal([]byte(`{"metadata": {"name": "web"}, "status": {

@@ -14,7 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReclaim: the apply of a status after a wipe leaves all of it to "before-first-apply", also what it applies itself.
+// TestReclaim checks the patch for cleared managedFields. After they are cleared, the next status apply makes
+// "before-first-apply" an owner of the whole status, including the applied fields.
 func TestReclaim(t *testing.T) {
 	const (
 		ready   = `"k:{\"type\":\"Ready\"}":{".":{},"f:status":{}}`

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestWhoHasTheStatus reads the entries of an Application whose status has been reported.
+// TestWhoHasTheStatus checks IsWiped, HasAppliedStatus and HasStatusAlone for an Application that has a status.
 func TestWhoHasTheStatus(t *testing.T) {
 	const phase, image = `{"f:status":{"f:phase":{}}}`, `{"f:spec":{"f:image":{}}}`
 	own := fixture.StatusHeldBy(v1alpha1.FieldManagerStatus, phase)

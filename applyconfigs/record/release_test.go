@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestRelease: the child loses its owner reference and the operator's entries, and nothing else.
+// TestRelease checks that a released child loses its owner reference and the operator's entries, and nothing else.
 func TestRelease(t *testing.T) {
 	const some = `{"f:spec":{"f:replicas":{}}}`
 	own, handover := fixture.OwnedFields(v1alpha1.FieldManager, metav1.ManagedFieldsOperationApply, some), fixture.OwnedFields(v1alpha1.FieldManagerHandover, metav1.ManagedFieldsOperationApply, some)
@@ -59,8 +59,8 @@ func TestRelease(t *testing.T) {
 	}
 }
 
-// TestReleaseOfLabels: labels go that the operator set by itself, unless somebody else wants them, or they say something else by
-// now.
+// TestReleaseOfLabels checks that the operator's own labels are removed, unless another manager owns them or their
+// value has changed.
 func TestReleaseOfLabels(t *testing.T) {
 	child := fixture.Deployment()
 	child.Labels = map[string]string{"owner": "operator", "example.com/ours": "a", "shared": "a", "changed": "b", "asked": "a"}
@@ -75,7 +75,7 @@ func TestReleaseOfLabels(t *testing.T) {
 		want  []string
 	}{
 		{false, []string{"/metadata/labels/example.com~1ours", "/metadata/labels/owner"}},
-		{true, []string{"/metadata/labels/example.com~1ours", "/metadata/labels/shared"}}, // the record needs one
+		{true, []string{"/metadata/labels/example.com~1ours", "/metadata/labels/shared"}}, // the owner label stays, so that managedFields keep one entry
 	} {
 		if c.alone {
 			child.ManagedFields = child.ManagedFields[:1]
