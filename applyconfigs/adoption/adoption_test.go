@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestVerdicts: only what the Application controls, or may adopt, is touched.
+// TestVerdicts checks that an Application may write only the objects that it controls or may adopt.
 func TestVerdicts(t *testing.T) {
 	app := fixture.App()
 	controlledBy := func(apiVersion, kind, name string) func(*appsv1.Deployment) {
@@ -55,8 +55,8 @@ func TestVerdicts(t *testing.T) {
 	}
 }
 
-// TestObjections: an object that consents is adopted with its own selector and container, or left alone with all that there is
-// to be set.
+// TestObjections checks that a Deployment with the consent annotation is adopted only if the spec has its selector and
+// container name. Otherwise the reason names every field that must be set.
 func TestObjections(t *testing.T) {
 	own := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
 	live := &appsv1.Deployment{
@@ -99,7 +99,8 @@ func TestObjections(t *testing.T) {
 	}
 }
 
-// TestSelectorWithoutLabels: an Application cannot have the selector of such a Deployment, so nobody is told to set it.
+// TestSelectorWithoutLabels checks that the verdict does not advise copying a selector without matchLabels, which an
+// Application cannot have.
 func TestSelectorWithoutLabels(t *testing.T) {
 	live := &appsv1.Deployment{Spec: appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "run", Operator: metav1.LabelSelectorOpExists}},
