@@ -25,7 +25,7 @@ func TestText(t *testing.T) {
 		"no utf8 \xff\xc3":            `no utf8 \xff\xc3`,
 		"a replacement \ufffd":        "a replacement \ufffd",
 		"nul\x00":                     `nul\x00`,
-		"a\u00a0b":                    `a\u00a0b`, // a space that is none to a shell
+		"a\u00a0b":                    `a\u00a0b`, // a no-break space looks like a space, but a shell does not split at it
 	} {
 		if got := Text(text); got != want {
 			t.Errorf("Text(%q) = %s, want %s", text, got, want)
@@ -49,7 +49,7 @@ func TestBound(t *testing.T) {
 	}
 }
 
-// FuzzText: nothing comes out that cannot be seen, and what can be seen is not touched.
+// FuzzText checks that the result of Text is printable, and is unchanged by a second call.
 func FuzzText(f *testing.F) {
 	for _, text := range []string{"", "plain", "\x1b[0m", "a\u202eb", "\xff\xfe", "日本語", "\u0085\u2028\U000e0001", `\n`} {
 		f.Add(text)
