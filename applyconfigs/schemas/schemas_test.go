@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/schemas"
 )
 
-// TestSameTypes: what is compared by these schemas is compared as by those that client-go has, and the Application's own.
+// TestSameTypes checks that the generated schemas equal those of client-go and of the Application's apply configurations.
 func TestSameTypes(t *testing.T) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
@@ -64,7 +64,7 @@ func empty(t *testing.T, types managedfields.TypeConverter, kind gvk.GroupVersio
 	return value
 }
 
-// withoutObjects returns a type without the defaults that are objects: only those of keys count.
+// withoutObjects returns a type without its object-valued defaults. Only the defaults of list keys affect a merge.
 func withoutObjects(def schema.TypeDef) schema.TypeDef {
 	if def.Map == nil {
 		return def
