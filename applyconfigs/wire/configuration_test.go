@@ -41,12 +41,12 @@ func TestConfigurationReadsTheAnswer(t *testing.T) {
 	}
 }
 
-// TestEveryCharacter: whatever JSON may hold arrives as it was written, in names and in values.
+// TestEveryCharacter checks that every character, in keys and in values, decodes unchanged both as JSON and as YAML.
 func TestEveryCharacter(t *testing.T) {
 	const chunk = 512
 	for first := rune(0); first <= utf8.MaxRune; first += chunk {
 		if first >= 0x20000 && first < 0x10FC00 {
-			continue // nothing there is like anything else
+			continue // these planes have no characters that need special treatment
 		}
 		want := map[string]any{}
 		for r := first; r < first+chunk; r++ {

@@ -26,8 +26,8 @@ import (
 
 const namespace = "characters"
 
-// TestC13 is about every character of the basic plane, and some beyond, in values and in names of fields: an API server
-// stores what was applied. TestC7, the first in the list, is part of it.
+// TestC13 checks that a real API server stores every character of the Basic Multilingual Plane, and some beyond it,
+// unchanged in values and in field names.
 func TestC13(t *testing.T) {
 	c := startServer(t)
 	t.Run("as any client sends it", func(t *testing.T) {
@@ -41,7 +41,7 @@ func TestC13(t *testing.T) {
 	})
 	t.Run("a name that is too long", func(t *testing.T) {
 		if _, err := apply(t, c, "long", map[string]string{"v": strings.Repeat("x", 1023)}); !apierrors.IsBadRequest(err) {
-			t.Errorf("answered %v", err) // which is told as Invalid
+			t.Errorf("answered %v", err) // the operator reports this as Invalid
 		}
 	})
 	t.Run("TestC7", func(t *testing.T) {
@@ -49,7 +49,7 @@ func TestC13(t *testing.T) {
 			t.Errorf("U+009B became %q: %v", got["v"], err)
 		}
 	})
-	const chunk = 64 // a name may have 1,024 characters, each of which may be six
+	const chunk = 64 // a YAML key has at most 1,024 characters, and an escape takes six
 	planes := []rune{0x1F600, 0x1FFFE, 0x20000, 0xE0001, 0x10FFFE}
 	for start := rune(0); start < 0x10000; start += 128 * chunk {
 		want := map[string]string{}
@@ -75,7 +75,7 @@ func TestC13(t *testing.T) {
 	}
 }
 
-// add adds a value that has each character at its beginning, in its middle and at its end, near blanks.
+// add adds to values a string with n consecutive characters, each of which occurs next to a space and next to a letter.
 func add(values map[string]string, first rune, n rune) {
 	var text strings.Builder
 	for r := first; r < first+n; r++ {
@@ -86,8 +86,8 @@ func add(values map[string]string, first rune, n rune) {
 	values[fmt.Sprintf("u%04x", first)] = text.String()
 }
 
-// apply applies a Deployment that has these values in variables, in annotations, and in the attributes of a volume as values
-// and as names, and returns what is stored where all four agree.
+// apply applies a Deployment that has the values in environment variables, in annotations, and in a volume's attributes
+// as both keys and values. It returns the stored values on which all four places agree.
 func apply(t *testing.T, c client.Client, name string, values map[string]string) (map[string]string, error) {
 	t.Helper()
 	labels := map[string]string{"app": name}
@@ -119,7 +119,7 @@ func apply(t *testing.T, c client.Client, name string, values map[string]string)
 	return stored, nil
 }
 
-// startServer returns a client of an API server.
+// startServer starts an API server with the test's namespace, and returns a client for it.
 func startServer(t *testing.T) client.Client {
 	t.Helper()
 	if testing.Short() {
