@@ -12,8 +12,8 @@ import (
 	applicationv1alpha1ac "mycompany.io/application-operator/applyconfigs/application/v1alpha1"
 )
 
-// TestExtract: the schema behind the generated Extract functions is that of the CustomResourceDefinition. A schema that
-// lacks a type makes them fail, one that lacks the keys of a list makes them return entries of other managers.
+// TestExtract checks that the schema behind the generated Extract functions matches the CRD. If it lacked a type, they
+// would fail; if it lacked a list's keys, they would return the items of other managers.
 func TestExtract(t *testing.T) {
 	const identity = "apiVersion: application.mycompany.io/v1alpha1\nkind: Application\nmetadata: {name: web, namespace: shop}\n"
 	for _, c := range []struct {
@@ -72,7 +72,7 @@ status:
 	}
 }
 
-// readShared returns an Application of several managers as an API server served it.
+// readShared returns an Application with several field managers, as recorded from an API server.
 func readShared(t *testing.T) *v1alpha1.Application {
 	t.Helper()
 	content, err := os.ReadFile("testdata/shared.yaml")
