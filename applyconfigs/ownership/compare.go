@@ -72,8 +72,8 @@ func (i *Intent) compareValues(diff *Difference, live Object, object *typed.Type
 	return nil
 }
 
-// filled returns the fields of an object whose value is not empty.
-func filled(object *typed.TypedValue) *fieldpath.Set {
+// nonEmptyFields returns the fields of an object whose value is not empty.
+func nonEmptyFields(object *typed.TypedValue) *fieldpath.Set {
 	content := value.NewValueInterface(Omit(object.AsValue().Unstructured(), IsEmpty))
 	rest, err := typed.AsTyped(content, object.Schema(), object.TypeRef(), typed.AllowDuplicates)
 	if err != nil { // a list key was empty, which happens only in an invalid object

@@ -30,7 +30,7 @@ func TestSortAndGroupConflicts(t *testing.T) {
 	wantEqual(t, "groups of nothing", GroupByField(nil), nil)
 }
 
-func TestSortConflictsLeavesItsArgument(t *testing.T) {
+func TestSortConflictsDoesNotModifyItsArgument(t *testing.T) {
 	given := []Conflict{{Field: ".b"}, {Field: ".a"}, {Field: ".a"}}
 	SortConflicts(given)
 	wantEqual(t, "argument", given, []Conflict{{Field: ".b"}, {Field: ".a"}, {Field: ".a"}})
@@ -46,7 +46,7 @@ func TestConflictString(t *testing.T) {
 	}
 }
 
-func TestKindsOfConflict(t *testing.T) {
+func TestIsFirmAndIsRepeated(t *testing.T) {
 	const pod = ".spec.template.spec."
 	for _, c := range []struct {
 		field, against string

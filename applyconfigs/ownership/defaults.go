@@ -49,8 +49,8 @@ func (i *Intent) YieldDefaults(live Object) (*Intent, error) {
 	}
 	yielded := fieldpath.NewSet()
 	owned.Union(ofPods).Iterate(func(path fieldpath.Path) {
-		wanted, _ := i.Value(path)
-		if is, exists := liveValue(path); is != wanted && (exists || ofPods.Has(path)) {
+		desired, _ := i.Value(path)
+		if current, exists := liveValue(path); current != desired && (exists || ofPods.Has(path)) {
 			yielded.Insert(path.Copy())
 		}
 	})

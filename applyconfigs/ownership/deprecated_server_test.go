@@ -16,15 +16,15 @@ func TestDeprecatedAgainstServer(t *testing.T) {
 	replicas := fieldpath.NewSet(fieldpath.MakePathOrDie("spec", "replicas"))
 	config := deployment{spec: "replicas: 2,", container: "image: web:1"}.yaml()
 	label := mergePatch("labeller", `{"metadata":{"labels":{"a":"b"}}}`)
-	scaledWorld := func(t *testing.T, name string) *world {
-		w := server.newWorld(t, name, "Deployment")
+	scaledObject := func(t *testing.T, name string) *testObject {
+		w := server.newObject(t, name, "Deployment")
 		apply(us, config)(w)
 		scale("autoscaler", 5)(w)
 		return w
 	}
 
 	t.Run("yield to the conflicts in the response", func(t *testing.T) {
-		w := scaledWorld(t, "yield")
+		w := scaledObject(t, "yield")
 		intent, err := ownership.NewIntent(builtInTypes, ownership.Applier(us), w.object(config))
 		w.must(intent, err)
 		conflicts, _ := ownership.FromError(w.send(intent.Object(), intent.Manager()))
@@ -48,7 +48,7 @@ func TestDeprecatedAgainstServer(t *testing.T) {
 		{"later-after-new-owner", (*ownership.Rewrite).PatchLater, []step{scale("other", 6)}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			w := scaledWorld(t, test.name)
+			w := scaledObject(t, test.name)
 			live, _ := w.live()
 			rewrite, err := ownership.NewRewrite(live)
 			w.must(rewrite, err)
@@ -78,7 +78,7 @@ func TestDeprecatedAgainstServer(t *testing.T) {
 	}
 
 	t.Run("removal of all entries", func(t *testing.T) {
-		live, _ := scaledWorld(t, "all").live()
+		live, _ := scaledObject(t, "all").live()
 		managed, _ := ownership.Parse(live.GetManagedFields())
 		rewrite, err := ownership.NewRewrite(live)
 		if err != nil {

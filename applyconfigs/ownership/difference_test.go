@@ -4,7 +4,7 @@ import (
 	"testing"
 )
 
-func TestDifferenceOfOneKind(t *testing.T) {
+func TestOfValuesAloneAndOfOrderAlone(t *testing.T) {
 	some := set(t, ".spec.template.spec.containers")
 	for name, change := range map[string]func(*Difference){
 		"none":   func(*Difference) {},

@@ -27,7 +27,7 @@ func (i *Intent) Fits(live Object) bool {
 // FitsBut is like [Intent.Fits], but tolerates different values. It returns the desired fields that have a different
 // live value, and whether the object fits apart from them.
 func (i *Intent) FitsBut(live Object) (changed *fieldpath.Set, fits bool) {
-	if isNil(live) || !i.isRecorded(live) {
+	if isNil(live) || !i.ownsExactFields(live) {
 		return fieldpath.NewSet(), false
 	}
 	return i.ChangedValues(live)
@@ -40,7 +40,7 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 	if err != nil {
 		return changed, false
 	}
-	f := fit{schema: i.kind.schema(), values: allocators.Get().(value.Allocator)}
+	f := matcher{schema: i.kind.schema(), values: allocators.Get().(value.Allocator)}
 	defer allocators.Put(f.values)
 	root, _ := f.schema.Resolve(i.kind.ref())
 	matched := 0
@@ -50,8 +50,8 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 		if name == "apiVersion" || name == "kind" {
 			return true
 		}
-		wanted, isWanted := i.content()[name]
-		if isWanted {
+		desired, isDesired := i.content()[name]
+		if isDesired {
 			matched++
 		}
 		field, _ := root.Map.FindField(name)
@@ -59,10 +59,10 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 		case name == "spec":
 			f.exact = true
 			defer func() { f.exact = false }()
-		case !isWanted:
+		case !isDesired:
 			return true
 		}
-		return (!isWanted || !f.clears(wanted, live, field.Type)) && f.field(name, wanted, live, field.Type)
+		return (!isDesired || !f.clears(desired, live, field.Type)) && f.field(name, desired, live, field.Type)
 	})
 	fits = fits && matched == len(i.content())-len([]string{"apiVersion", "kind"})
 	for _, path := range f.changed {
@@ -73,8 +73,8 @@ func (i *Intent) ChangedValues(live Object) (changed *fieldpath.Set, fits bool) 
 	return changed, fits
 }
 
-// isRecorded reports whether the manager's entry in managedFields equals the intent's encoded field set, byte for byte.
-func (i *Intent) isRecorded(live Object) bool {
+// ownsExactFields reports whether the manager's entry in managedFields equals the intent's encoded field set, byte for byte.
+func (i *Intent) ownsExactFields(live Object) bool {
 	found := false
 	entries := live.GetManagedFields()
 	for n := range entries {
@@ -93,8 +93,8 @@ func (i *Intent) isRecorded(live Object) bool {
 	return found
 }
 
-// fit compares a live object with an intent's content, without converting the object.
-type fit struct {
+// matcher compares a live object with an intent's content, without converting the object.
+type matcher struct {
 	schema *smdschema.Schema
 	values value.Allocator
 	// exact is true while keyed lists must not have items besides the desired ones.
@@ -105,8 +105,8 @@ type fit struct {
 
 // clears reports whether wanted is an explicit null that replaces the live value in a merge. Only the entries of a granular map or list
 // survive a null. Compare decides whether the stored object changes.
-func (f *fit) clears(wanted any, live value.Value, ref smdschema.TypeRef) bool {
-	if wanted != nil || live.IsNull() {
+func (f *matcher) clears(desired any, live value.Value, ref smdschema.TypeRef) bool {
+	if desired != nil || live.IsNull() {
 		return false
 	}
 	atom, _ := f.schema.Resolve(ref)
@@ -121,9 +121,9 @@ func (f *fit) clears(wanted any, live value.Value, ref smdschema.TypeRef) bool {
 }
 
 // field calls value for a named field, and adds the name to the changed paths found inside it.
-func (f *fit) field(name string, wanted any, live value.Value, ref smdschema.TypeRef) bool {
+func (f *matcher) field(name string, desired any, live value.Value, ref smdschema.TypeRef) bool {
 	known := len(f.changed)
-	fits := f.value(wanted, live, ref)
+	fits := f.value(desired, live, ref)
 	for n := known; n < len(f.changed); n++ {
 		f.changed[n] = append(f.changed[n], fieldpath.FieldNameElement(name))
 	}
@@ -132,62 +132,62 @@ func (f *fit) field(name string, wanted any, live value.Value, ref smdschema.Typ
 
 // value reports whether a live value has the desired structure, and records the values that differ in f.changed. A nil
 // desired value matches any scalar or atomic value.
-func (f *fit) value(wanted any, live value.Value, ref smdschema.TypeRef) bool {
+func (f *matcher) value(desired any, live value.Value, ref smdschema.TypeRef) bool {
 	atom, _ := f.schema.Resolve(ref)
 	switch {
 	case atom.Map != nil && atom.Map.ElementRelationship != smdschema.Atomic && live.IsMap():
-		fields, isMap := wanted.(map[string]any)
-		return (isMap || wanted == nil) && f.fields(fields, live, atom.Map)
+		fields, isMap := desired.(map[string]any)
+		return (isMap || desired == nil) && f.fields(fields, live, atom.Map)
 	case atom.List != nil && atom.List.ElementRelationship == smdschema.Associative && live.IsList():
-		items, isList := wanted.([]any)
-		return (isList || wanted == nil) && f.items(items, live, atom.List)
-	case wanted == nil:
+		items, isList := desired.([]any)
+		return (isList || desired == nil) && f.items(items, live, atom.List)
+	case desired == nil:
 		return true
 	}
-	if !f.equal(wanted, live) {
+	if !f.equal(desired, live) {
 		f.changed = append(f.changed, nil)
 	}
 	return true
 }
 
-func (f *fit) equal(wanted any, live value.Value) bool {
-	if text, isText := wanted.(string); isText { // fast path: most values are strings
+func (f *matcher) equal(desired any, live value.Value) bool {
+	if text, isText := desired.(string); isText { // fast path: most values are strings
 		return live.IsString() && live.AsString() == text
 	}
-	return value.EqualsUsing(f.values, live, value.NewValueInterface(wanted))
+	return value.EqualsUsing(f.values, live, value.NewValueInterface(desired))
 }
 
-func (f *fit) fields(wanted map[string]any, live value.Value, t *smdschema.Map) bool {
+func (f *matcher) fields(desired map[string]any, live value.Value, t *smdschema.Map) bool {
 	fields := live.AsMapUsing(f.values)
 	defer f.values.Free(fields)
-	if wanted == nil && !f.exact {
+	if desired == nil && !f.exact {
 		return true
 	}
 	matched := 0
 	fits := fields.IterateUsing(f.values, func(name string, live value.Value) bool {
-		wanted, isWanted := wanted[name]
-		if isWanted {
+		desired, isDesired := desired[name]
+		if isDesired {
 			matched++
 		} else if !f.exact {
 			return true
 		}
 		field, _ := t.FindField(name)
-		return (!isWanted || !f.clears(wanted, live, field.Type)) && f.field(name, wanted, live, field.Type)
+		return (!isDesired || !f.clears(desired, live, field.Type)) && f.field(name, desired, live, field.Type)
 	})
-	return fits && matched == len(wanted)
+	return fits && matched == len(desired)
 }
 
 // items compares two lists by position. Compare decides whether a different order matters.
-func (f *fit) items(wanted []any, live value.Value, t *smdschema.List) bool {
+func (f *matcher) items(desired []any, live value.Value, t *smdschema.List) bool {
 	items := live.AsListUsing(f.values)
 	defer f.values.Free(items)
-	if len(t.Keys) == 0 && wanted == nil {
+	if len(t.Keys) == 0 && desired == nil {
 		return true
 	}
-	if items.Length() != len(wanted) {
+	if items.Length() != len(desired) {
 		return false
 	}
-	for n, want := range wanted {
+	for n, want := range desired {
 		known := len(f.changed)
 		item := items.AtUsing(f.values, n)
 		fits := f.value(want, item, t.ElementType) && f.hasDefaultKeys(want, item, t)
@@ -207,15 +207,15 @@ func (f *fit) items(wanted []any, live value.Value, t *smdschema.List) bool {
 }
 
 // hasDefaultKeys reports whether the live item has the default value for each key that the desired item omits.
-func (f *fit) hasDefaultKeys(wanted any, live value.Value, t *smdschema.List) bool {
+func (f *matcher) hasDefaultKeys(desired any, live value.Value, t *smdschema.List) bool {
 	for _, name := range t.Keys {
-		key, isWritten := f.key(wanted, name, t)
+		key, isWritten := f.key(desired, name, t)
 		if isWritten {
 			continue
 		}
 		fields := live.AsMapUsing(f.values)
-		is, exists := fields.GetUsing(f.values, name)
-		same := !exists || f.equal(key, is)
+		current, exists := fields.GetUsing(f.values, name)
+		same := !exists || f.equal(key, current)
 		f.values.Free(fields)
 		if !same {
 			return false
@@ -225,18 +225,18 @@ func (f *fit) hasDefaultKeys(wanted any, live value.Value, t *smdschema.List) bo
 }
 
 // element returns the path element that selects a desired list item.
-func (f *fit) element(wanted any, t *smdschema.List) fieldpath.PathElement {
+func (f *matcher) element(desired any, t *smdschema.List) fieldpath.PathElement {
 	var keys []any
 	for _, name := range t.Keys {
-		key, _ := f.key(wanted, name, t)
+		key, _ := f.key(desired, name, t)
 		keys = append(keys, name, key)
 	}
 	return fieldpath.PathElement{Key: fieldpath.KeyByFields(keys...)}
 }
 
 // key returns the value of a key of a desired item, and whether the item sets it. If not, the value is the key's default.
-func (f *fit) key(wanted any, name string, t *smdschema.List) (key any, isWritten bool) {
-	written, _ := wanted.(map[string]any)
+func (f *matcher) key(desired any, name string, t *smdschema.List) (key any, isWritten bool) {
+	written, _ := desired.(map[string]any)
 	if key, isWritten = written[name]; isWritten {
 		return key, true
 	}

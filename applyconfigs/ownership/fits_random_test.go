@@ -59,7 +59,7 @@ func TestFitsOnRandomObjects(t *testing.T) {
 func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, string) {
 	t.Helper()
 	fm := managedfieldstest.NewTestFieldManager(builtInTypes, appsv1.SchemeGroupVersion.WithKind("Deployment"))
-	wanted := randomConfig(random)
+	desired := randomConfig(random)
 	apply := func(manager, config string) {
 		if err := fm.Apply(deploymentOf(t, config), manager, true); err != nil {
 			t.Fatal(err)
@@ -68,10 +68,10 @@ func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, stri
 	for range random.IntN(3) {
 		apply(pick(random, us, "gitops", "mesh"), randomConfig(random))
 	}
-	apply(us, wanted)
+	apply(us, desired)
 	for range random.IntN(3) {
 		if random.IntN(3) == 0 {
-			apply(pick(random, "gitops", "mesh"), pick(random, wanted, randomConfig(random)))
+			apply(pick(random, "gitops", "mesh"), pick(random, desired, randomConfig(random)))
 			continue
 		}
 		changed := typedOf(t, fm.Live())
@@ -89,9 +89,9 @@ func randomDeployment(t *testing.T, random *rand.Rand) (*appsv1.Deployment, stri
 		pick(random, changes...)(live) // a change that managedFields do not record, like a scale to zero
 	}
 	if random.IntN(5) == 0 {
-		wanted = randomConfig(random)
+		desired = randomConfig(random)
 	}
-	return live, wanted
+	return live, desired
 }
 
 // changes are edits of a Deployment that the tests make without an apply.

@@ -24,7 +24,7 @@ func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) 
 	if err != nil {
 		return nil, err
 	}
-	existing, err := i.beyond(object, defaulted)
+	existing, err := i.nonDefaultFields(object, defaulted)
 	if err != nil {
 		return nil, err
 	}
@@ -42,11 +42,11 @@ func (i *Intent) Foreign(live, defaulted Object) (managedfields.Entries, error) 
 	return foreign, nil
 }
 
-// beyond returns the non-empty fields of a live object. If defaulted is not nil, it omits those that have the same
+// nonDefaultFields returns the non-empty fields of a live object. If defaulted is not nil, it omits those that have the same
 // value there.
-func (i *Intent) beyond(object *typed.TypedValue, defaulted Object) (*fieldpath.Set, error) {
+func (i *Intent) nonDefaultFields(object *typed.TypedValue, defaulted Object) (*fieldpath.Set, error) {
 	if isNil(defaulted) {
-		return filled(object), nil
+		return nonEmptyFields(object), nil
 	}
 	other, err := i.kind.live(defaulted)
 	if err != nil {
@@ -56,7 +56,7 @@ func (i *Intent) beyond(object *typed.TypedValue, defaulted Object) (*fieldpath.
 	if err != nil {
 		return nil, fmt.Errorf("comparing with the defaults of %s: %w", i.kind.gvk.Kind, err)
 	}
-	return comparison.Added.Union(comparison.Modified).Intersection(filled(object)), nil
+	return comparison.Added.Union(comparison.Modified).Intersection(nonEmptyFields(object)), nil
 }
 
 // Unowned returns the outermost parts of a live object in which no manager owns a field and the intent sets none. Their
@@ -86,7 +86,7 @@ func (i *Intent) Unowned(live, defaulted Object) (*fieldpath.Set, error) {
 		if _, known, err = i.kind.liveFields(defaulted); err != nil {
 			return nil, err
 		}
-		if different, err = i.beyond(object, defaulted); err != nil {
+		if different, err = i.nonDefaultFields(object, defaulted); err != nil {
 			return nil, err
 		}
 	}
@@ -94,8 +94,8 @@ func (i *Intent) Unowned(live, defaulted Object) (*fieldpath.Set, error) {
 	existing.Difference(owned).Iterate(func(path fieldpath.Path) {
 		for n := range path {
 			part, isList := path[:n+1], n+1 < len(path) && path[n+1].Key != nil
-			isTold := path[n].Key != nil || !isList && managedfields.Holds(different, part) && managedfields.Holds(known, path[:n])
-			if isTold && !managedfields.Holds(owned, part) {
+			isReported := path[n].Key != nil || !isList && managedfields.Holds(different, part) && managedfields.Holds(known, path[:n])
+			if isReported && !managedfields.Holds(owned, part) {
 				unowned.Insert(part.Copy())
 				return
 			}

@@ -12,10 +12,10 @@ import (
 // Locate converts a path from a validation error about this object to a field path. Validation errors put list indexes
 // and map keys in brackets: spec.template.spec.containers[0].image. Parts that the object lacks are treated as field
 // names. A path inside an atomic list or map resolves to that list or map.
-func (m *Merged) Locate(written string) fieldpath.Path {
+func (m *Merged) Locate(errorPath string) fieldpath.Path {
 	var path fieldpath.Path
 	content := m.content
-	for _, part := range splitWritten(written) {
+	for _, part := range splitErrorPath(errorPath) {
 		if m.fields.Has(path) && m.isAtomic(path, content) {
 			return path
 		}
@@ -31,7 +31,7 @@ func (m *Merged) Locate(written string) fieldpath.Path {
 			}
 			path, content = append(path, element), container[index]
 		case map[string]any:
-			part = nameIn(container, part)
+			part = jsonName(container, part)
 			path, content = append(path, fieldpath.FieldNameElement(part)), container[part]
 		default:
 			path, content = append(path, fieldpath.FieldNameElement(part)), nil
@@ -40,32 +40,32 @@ func (m *Merged) Locate(written string) fieldpath.Path {
 	return path
 }
 
-// nameIn returns the JSON name of a field that a validation error names. Some errors use the Go name, such as HostPID.
-func nameIn(object map[string]any, written string) string {
-	if _, found := object[written]; !found && written != "" {
-		name := strings.ToLower(written[:1]) + written[1:]
+// jsonName returns the JSON name of a field that a validation error names. Some errors use the Go name, such as HostPID.
+func jsonName(object map[string]any, errorPath string) string {
+	if _, found := object[errorPath]; !found && errorPath != "" {
+		name := strings.ToLower(errorPath[:1]) + errorPath[1:]
 		if _, found := object[name]; found {
 			return name
 		}
 	}
-	return written
+	return errorPath
 }
 
 // maxDepth limits how many parts of a path are read. No field is nested that deeply, but a webhook may name any path,
 // and the search for its owners takes quadratic time.
 const maxDepth = 32
 
-// splitWritten splits the path of a validation error into field names and bracketed indexes or keys.
-func splitWritten(written string) (parts []string) {
-	for written != "" && len(parts) < maxDepth {
-		switch end := strings.IndexAny(written, ".["); {
-		case written[0] == '[':
-			inside, rest, _ := strings.Cut(written[1:], "]")
-			parts, written = append(parts, inside), strings.TrimPrefix(rest, ".")
+// splitErrorPath splits the path of a validation error into field names and bracketed indexes or keys.
+func splitErrorPath(errorPath string) (parts []string) {
+	for errorPath != "" && len(parts) < maxDepth {
+		switch end := strings.IndexAny(errorPath, ".["); {
+		case errorPath[0] == '[':
+			inside, rest, _ := strings.Cut(errorPath[1:], "]")
+			parts, errorPath = append(parts, inside), strings.TrimPrefix(rest, ".")
 		case end < 0:
-			return append(parts, written)
+			return append(parts, errorPath)
 		default:
-			parts, written = append(parts, written[:end]), strings.TrimPrefix(written[end:], ".")
+			parts, errorPath = append(parts, errorPath[:end]), strings.TrimPrefix(errorPath[end:], ".")
 		}
 	}
 	return parts

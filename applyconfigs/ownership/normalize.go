@@ -61,8 +61,8 @@ func (n normalizer) value(v any, ref smdschema.TypeRef) any {
 		if atom.Map != nil {
 			normal := n.fields(v, atom.Map)
 			if !n.declaredOnly && ref.NamedType != nil {
-				if usual, exists := atomicDefaults[*ref.NamedType]; exists && normal[usual.field] == nil {
-					normal[usual.field] = usual.value
+				if defaulted, exists := atomicDefaults[*ref.NamedType]; exists && normal[defaulted.field] == nil {
+					normal[defaulted.field] = defaulted.value
 				}
 			}
 			return normal

@@ -47,7 +47,7 @@ func TestAtomicDefaults(t *testing.T) {
 }
 
 // Only the quantities of a resource list are rounded, and strings that merely look like quantities are not changed.
-func TestNormalizeElsewhere(t *testing.T) {
+func TestNormalizeOutsideResourceLists(t *testing.T) {
 	intent := newTestIntent(t, "  annotations: {a: 1000m}\n"+
 		podSpec("volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}], containers: [{name: app, args: [1000m], env: [{name: A, value: 1000m}, {name: B, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 100u}}}]}]"))
 	want := fromYAML(t, identity+"  annotations: {a: 1000m}\n"+

@@ -95,14 +95,14 @@ func isBuiltIn(goType reflect.Type) bool {
 // emptyLists returns the paths at which the intent applies an empty list. No manager owns an empty granular list, but a
 // custom resource stores it.
 func (i *Intent) emptyLists(paths *fieldpath.Set) *fieldpath.Set {
-	return i.fieldsWith(resetFilter(i.manager).Filter(paths).Difference(unownedFields), func(wanted any) bool {
-		items, isList := wanted.([]any)
+	return i.fieldsWith(resetFilter(i.manager).Filter(paths).Difference(unownedFields), func(desired any) bool {
+		items, isList := desired.([]any)
 		return isList && len(items) == 0
 	})
 }
 
 // fieldsWith returns the paths for whose desired value matches returns true.
-func (i *Intent) fieldsWith(paths *fieldpath.Set, matches func(wanted any) bool) *fieldpath.Set {
+func (i *Intent) fieldsWith(paths *fieldpath.Set, matches func(desired any) bool) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	paths.Iterate(func(path fieldpath.Path) {
 		if matches(ValueAt(i.content(), path)) {

@@ -49,7 +49,7 @@ func TestOwners(t *testing.T) {
 	}
 }
 
-func TestResultsAreCopies(t *testing.T) {
+func TestFilterReturnsCopy(t *testing.T) {
 	managed := parseAll(t, entry("a", updated, "", `{"f:a":{}}`), entry("b", updated, "", `{"f:a":{}}`))
 	_ = append(managed.Filter(func(e managedfields.Entry) bool { return e.Name == "a" }), managedfields.Entry{Manager: managedfields.Applier("intruder")})
 	wantEqual(t, "entries", describe(managed), []string{`"a" by Update apps/v1`, `"b" by Update apps/v1`})

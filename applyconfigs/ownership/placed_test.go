@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestPlaced(t *testing.T) {
+func TestPruneNonexistent(t *testing.T) {
 	existing := set(t, ".spec.replicas", ".spec.selector", ".spec.strategy.type")
 	for _, c := range []struct {
 		name           string
@@ -22,13 +22,13 @@ func TestPlaced(t *testing.T) {
 		{"deep in what is one field", []string{".spec.selector.a.b"}, []string{".spec.selector.a"}},
 		{"nothing exists", []string{".status.a.b"}, []string{".status"}},
 	} {
-		wantEqual(t, c.name, paths(placed(set(t, c.recorded...), existing)), c.want)
+		wantEqual(t, c.name, paths(pruneNonexistent(set(t, c.recorded...), existing)), c.want)
 	}
 }
 
-// TestCostOfAnyOwners checks that Conflicts scales linearly with made-up entries. Any writer of an object can store
+// TestCostOfMadeUpEntries checks that Conflicts scales linearly with made-up entries. Any writer of an object can store
 // arbitrary fields, at any depth, in its managedFields.
-func TestCostOfAnyOwners(t *testing.T) {
+func TestCostOfMadeUpEntries(t *testing.T) {
 	fixture.ExpectLinear(t, 300, func(size int) func() []Conflict {
 		leaves := make([]string, size)
 		for n := range leaves {
@@ -49,9 +49,9 @@ func TestCostOfAnyOwners(t *testing.T) {
 	})
 }
 
-// TestConflictAboutWhatIsNotThere checks that a desired field conflicts with its owner even if the live object lacks
+// TestConflictOnOwnedAbsentField checks that a desired field conflicts with its owner even if the live object lacks
 // the field, and the owner's entry lists another absent field first.
-func TestConflictAboutWhatIsNotThere(t *testing.T) {
+func TestConflictOnOwnedAbsentField(t *testing.T) {
 	live := newHistory(t).apply(us.Name, "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 		d.ManagedFields = append(d.ManagedFields, entry("other", applied, "", `{"f:spec":{"f:minReadySeconds":{},"f:paused":{}}}`))
 	})

@@ -60,7 +60,7 @@ func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, [
 	existing = existing.Union(i.fields)
 	managers := fieldpath.ManagedFields{}
 	for n, owner := range owners {
-		managers[i.key(n, owner)] = fieldpath.NewVersionedSet(placed(owner.Fields, existing), fieldpath.APIVersion(owner.APIVersion),
+		managers[i.key(n, owner)] = fieldpath.NewVersionedSet(pruneNonexistent(owner.Fields, existing), fieldpath.APIVersion(owner.APIVersion),
 			owner.Operation == metav1.ManagedFieldsOperationApply)
 	}
 	merged, _, err := i.updater().Apply(object, i.config, i.version(), managers, applierKey, false)
@@ -77,27 +77,27 @@ func (i *Intent) merge(live Object) (*typed.TypedValue, managedfields.Entries, [
 	return merged, owners, nil, nil
 }
 
-// placed reduces the recorded fields of an entry to the existing ones. An entry may list any number of nonexistent
+// pruneNonexistent reduces the recorded fields of an entry to the existing ones. An entry may list any number of nonexistent
 // fields at any depth, and the merge code needs memory for their number times their depth. One of them is kept in each
 // parent, so that the parent still has this owner.
-func placed(recorded, existing *fieldpath.Set) *fieldpath.Set {
-	kept, others := fieldpath.NewSet(), false
+func pruneNonexistent(recorded, existing *fieldpath.Set) *fieldpath.Set {
+	kept, keptNonexistent := fieldpath.NewSet(), false
 	exists := func(field fieldpath.PathElement) bool {
 		return existing.Members.Has(field) || !existing.WithPrefix(field).Empty()
 	}
 	recorded.Members.Iterate(func(field fieldpath.PathElement) {
-		if isPlaced := exists(field); isPlaced || !others {
+		if isExisting := exists(field); isExisting || !keptNonexistent {
 			kept.Members.Insert(field)
-			others = others || !isPlaced
+			keptNonexistent = keptNonexistent || !isExisting
 		}
 	})
 	recorded.Children.Iterate(func(field fieldpath.PathElement) {
 		switch {
 		case exists(field):
-			*kept.Children.Descend(field) = *placed(recorded.WithPrefix(field), existing.WithPrefix(field))
-		case !others:
+			*kept.Children.Descend(field) = *pruneNonexistent(recorded.WithPrefix(field), existing.WithPrefix(field))
+		case !keptNonexistent:
 			kept.Members.Insert(field)
-			others = true
+			keptNonexistent = true
 		}
 	})
 	return kept

@@ -170,7 +170,7 @@ func TestConflicts(t *testing.T) {
 
 func wipe(d *appsv1.Deployment) { d.ManagedFields = nil }
 
-func TestConflictsLeavesLiveAlone(t *testing.T) {
+func TestConflictsDoesNotModifyLive(t *testing.T) {
 	live := newHistory(t).apply("gitops", container("image: a, env: [{name: A, value: x}]")).live()
 	before := live.DeepCopy()
 	intent := newTestIntent(t, container("image: b, env: [{name: A, value: v}]"))

@@ -90,9 +90,9 @@ func readRecordings(t testing.TB) map[string]recording {
 	return all
 }
 
-// TestRecorded checks the predictions against the responses that TestAgainstServer recorded with -update. It needs no
+// TestRecordedResponses checks the predictions against the responses that TestAgainstServer recorded with -update. It needs no
 // API server.
-func TestRecorded(t *testing.T) {
+func TestRecordedResponses(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {
 			intent, err := ownership.NewIntent(typesOf(r.Desired.GetKind()), r.Manager, r.Desired)

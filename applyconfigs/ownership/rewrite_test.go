@@ -147,7 +147,7 @@ func TestRewrite(t *testing.T) {
 	}
 }
 
-func TestRewriteNamesTheLosers(t *testing.T) {
+func TestDropReturnsAffectedManagers(t *testing.T) {
 	live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{
 		entry("kubectl", updated, "scale", replicasOnly), entry(us.Name, applied, "", replicasOnly),
 		entry("helm", applied, "", replicasOnly), entry("idle", applied, "", imageOnly),
@@ -164,7 +164,7 @@ func TestRewriteNamesTheLosers(t *testing.T) {
 	}
 }
 
-func TestRewriteNeedsARecord(t *testing.T) {
+func TestRewriteNeedsManagedFields(t *testing.T) {
 	for name, entries := range map[string][]metav1.ManagedFieldsEntry{
 		"none":       nil,
 		"unreadable": {entry("helm", applied, "", imageOnly), entry("kubectl", updated, "", notAnEntry)},
@@ -173,15 +173,15 @@ func TestRewriteNeedsARecord(t *testing.T) {
 		if !errors.Is(err, ErrNoRecord) {
 			t.Errorf("%s: got %v, want ErrNoRecord", name, err)
 		}
-		if tells := strings.Contains(err.Error(), "managedFields[1]"); tells != (name == "unreadable") {
+		if namesEntry := strings.Contains(err.Error(), "managedFields[1]"); namesEntry != (name == "unreadable") {
 			t.Errorf("%s: the error does not tell the entry: %v", name, err)
 		}
 	}
 }
 
-// TestRewriteLeavesValuesAlone sends a rewrite through the API server's field manager code. The dropped fields must no
+// TestRewriteResolvesConflicts sends a rewrite through the API server's field manager code. The dropped fields must no
 // longer conflict, and the rewriting client must own nothing.
-func TestRewriteLeavesValuesAlone(t *testing.T) {
+func TestRewriteResolvesConflicts(t *testing.T) {
 	server := managedfieldstest.NewTestFieldManager(applyconfigurations.NewTypeConverter(scheme.Scheme), appsv1.SchemeGroupVersion.WithKind("Deployment"))
 	apply := func(manager, config string) {
 		t.Helper()

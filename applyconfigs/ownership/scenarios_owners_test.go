@@ -101,7 +101,7 @@ var scenariosOfOwners = []scenario{
 		history: []step{
 			apply(us, withContainer("image: web:1")),
 			patch("a-first", inContainer("image: web:2")),
-			crowd(11),
+			manyUpdaters(11),
 		},
 		desired:   withContainer("image: web:1"),
 		conflicts: []string{app + `.image ("ancient-changes" by Update)`},

@@ -50,8 +50,8 @@ func randomConfig(random *rand.Rand) string {
 	}
 	return deployment{
 		metadata:  some(mapping("annotations", some("example.com/a.b: "+pick(random, "x", "z"), "c: x"))),
-		spec:      ending(some("replicas: "+pick(random, "0", "1", "2"), "paused: true", "minReadySeconds: "+pick(random, "3", "5"))),
-		pod:       ending(some("tolerations: [{key: "+pick(random, "a", "b")+", operator: Exists}]", "terminationGracePeriodSeconds: "+pick(random, "0", "30"))),
+		spec:      withTrailingComma(some("replicas: "+pick(random, "0", "1", "2"), "paused: true", "minReadySeconds: "+pick(random, "3", "5"))),
+		pod:       withTrailingComma(some("tolerations: [{key: "+pick(random, "a", "b")+", operator: Exists}]", "terminationGracePeriodSeconds: "+pick(random, "0", "30"))),
 		container: container,
 	}.yaml()
 }
@@ -69,7 +69,7 @@ func enclose(name, opening, content, closing string) string {
 	return fmt.Sprintf("%s: %s%s%s", name, opening, content, closing)
 }
 
-func ending(fields string) string {
+func withTrailingComma(fields string) string {
 	if fields == "" {
 		return ""
 	}

@@ -56,16 +56,16 @@ func TestAgainstServer(t *testing.T) {
 	server := startServer(t)
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
-			w := server.newWorld(t, s.name, s.kind)
+			w := server.newObject(t, s.name, s.kind)
 			for _, step := range s.history {
 				step(w)
 			}
 			seen := checkApply(w, s.manager(), s.desired)
-			var answered []string
+			var reported []string
 			for _, c := range seen.Conflicts {
-				answered = append(answered, c.String())
+				reported = append(reported, c.String())
 			}
-			wantEqual(t, "conflicts", answered, s.conflicts)
+			wantEqual(t, "conflicts", reported, s.conflicts)
 			if s.difference != "" {
 				wantEqual(t, "difference", seen.Difference, s.difference)
 			}
@@ -77,7 +77,7 @@ func TestAgainstServer(t *testing.T) {
 	for n := range *programs {
 		t.Run(fmt.Sprintf("program-%d", n), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(*seed, uint64(n)))
-			w := server.newWorld(t, fmt.Sprintf("program-%d", n), "Deployment")
+			w := server.newObject(t, fmt.Sprintf("program-%d", n), "Deployment")
 			for _, step := range randomHistory(random) {
 				step(w)
 			}
@@ -91,43 +91,43 @@ func TestAgainstServer(t *testing.T) {
 
 // checkApply predicts the result of an unforced apply, sends it, and compares the two. If the apply conflicts, it must
 // succeed without the conflicting fields.
-func checkApply(w *world, manager managedfields.Manager, desired string) recording {
+func checkApply(w *testObject, manager managedfields.Manager, desired string) recording {
 	t := w.t
 	t.Helper()
 	intent, err := ownership.NewIntent(typesOf(w.kind), manager, w.object(desired))
 	w.must(intent, err)
 	live, untyped := w.live()
-	foretold, diff := examine(t, intent, live)
-	foretoldToo, diffToo := examine(t, intent, untyped)
-	wantEqual(t, "conflicts foretold from the unstructured object", foretoldToo, foretold)
+	predicted, diff := examine(t, intent, live)
+	predictedToo, diffToo := examine(t, intent, untyped)
+	wantEqual(t, "conflicts foretold from the unstructured object", predictedToo, predicted)
 	wantEqual(t, "difference of the unstructured object", diffToo.String(), diff.String())
 
-	answer := w.send(intent.Object(), manager)
-	checkAnswer(t, answer, foretold)
-	seen := recording{Manager: manager, Live: untyped, Desired: intent.Object(), Conflicts: foretold, Difference: diff.String()}
-	if answer != nil {
-		intent, err = intent.Without(foretold)
+	response := w.send(intent.Object(), manager)
+	checkResponse(t, response, predicted)
+	seen := recording{Manager: manager, Live: untyped, Desired: intent.Object(), Conflicts: predicted, Difference: diff.String()}
+	if response != nil {
+		intent, err = intent.Without(predicted)
 		w.must(intent, err)
 		w.must(nil, w.send(intent.Object(), manager))
 	} else {
 		after, _ := w.live()
-		wantEqual(t, "the apply changed nothing", cmp.Equal(essence(after), essence(live)), diff.Empty())
+		wantEqual(t, "the apply changed nothing", cmp.Equal(withoutTimestamps(after), withoutTimestamps(live)), diff.Empty())
 		if !diff.Empty() && after.GetResourceVersion() == live.GetResourceVersion() {
 			t.Error("the apply was none, despite a difference")
 		}
 	}
-	checkRest(w, intent)
+	checkUpToDate(w, intent)
 	return seen
 }
 
-// checkAnswer asserts that the API server's response to an apply lists exactly the predicted conflicts.
-func checkAnswer(t testing.TB, answer error, foretold []ownership.Conflict) {
+// checkResponse asserts that the API server's response to an apply lists exactly the predicted conflicts.
+func checkResponse(t testing.TB, response error, predicted []ownership.Conflict) {
 	t.Helper()
-	if answer != nil && !apierrors.HasStatusCause(answer, metav1.CauseTypeFieldManagerConflict) {
-		t.Fatalf("answer is %v", answer)
+	if response != nil && !apierrors.HasStatusCause(response, metav1.CauseTypeFieldManagerConflict) {
+		t.Fatalf("answer is %v", response)
 	}
 	var want, got []string
-	for _, c := range foretold {
+	for _, c := range predicted {
 		message := fmt.Sprintf("%s: conflict with %q", c.Field, c.Manager)
 		if c.Subresource != "" {
 			message += fmt.Sprintf(" with subresource %q", c.Subresource)
@@ -137,7 +137,7 @@ func checkAnswer(t testing.TB, answer error, foretold []ownership.Conflict) {
 		}
 		want = append(want, message)
 	}
-	if status := apierrors.APIStatus(nil); errors.As(answer, &status) {
+	if status := apierrors.APIStatus(nil); errors.As(response, &status) {
 		for _, cause := range status.Status().Details.Causes {
 			got = append(got, cause.Field+": "+timeOfWrite.ReplaceAllString(cause.Message, ""))
 		}
@@ -149,8 +149,8 @@ func checkAnswer(t testing.TB, answer error, foretold []ownership.Conflict) {
 
 var timeOfWrite = regexp.MustCompile(` at [-:0-9TZ]+$`)
 
-// checkRest asserts that the object is up to date after an apply, and that a second apply is a no-op.
-func checkRest(w *world, intent *ownership.Intent) {
+// checkUpToDate asserts that the object is up to date after an apply, and that a second apply is a no-op.
+func checkUpToDate(w *testObject, intent *ownership.Intent) {
 	t := w.t
 	t.Helper()
 	live, _ := w.live()
@@ -160,13 +160,13 @@ func checkRest(w *world, intent *ownership.Intent) {
 	wantEqual(t, "owned fields", owned(live, intent.Manager()), intent.Fields(), cmp.Comparer((*fieldpath.Set).Equals))
 	w.must(nil, w.send(intent.Object(), intent.Manager()))
 	again, _ := w.live()
-	wantEqual(t, "object after a second apply", essence(again), essence(live))
+	wantEqual(t, "object after a second apply", withoutTimestamps(again), withoutTimestamps(live))
 }
 
-// essence returns the object without the metadata that a no-op apply may change. If an apply has an empty value that is
+// withoutTimestamps returns the object without the metadata that a no-op apply may change. If an apply has an empty value that is
 // not stored, the API server sees a change and updates the entry's timestamp. Entries are sorted by timestamp, so their
 // order may change too, and in that case the object is written.
-func essence(live ownership.Object) ownership.Object {
+func withoutTimestamps(live ownership.Object) ownership.Object {
 	object := live.DeepCopyObject().(ownership.Object)
 	object.SetResourceVersion("")
 	managed := object.GetManagedFields()
@@ -201,9 +201,9 @@ func checkFits(t testing.TB, intent *ownership.Intent, live ownership.Object, co
 		return
 	}
 	if !changed.Empty() {
-		told := ownership.UpToDate()
-		if told.Changed = changed; told.String() != diff.String() || !diff.Omitted.Empty() {
-			t.Errorf("it fits but for %s, and yet differs by %s", told, diff)
+		expected := ownership.UpToDate()
+		if expected.Changed = changed; expected.String() != diff.String() || !diff.Omitted.Empty() {
+			t.Errorf("it fits but for %s, and yet differs by %s", expected, diff)
 		}
 		return
 	}
@@ -221,10 +221,10 @@ func owned(live ownership.Object, manager managedfields.Manager) *fieldpath.Set 
 	return managed.Fields(manager)
 }
 
-func wantEqual[T any](t testing.TB, what string, got, want T, options ...cmp.Option) {
+func wantEqual[T any](t testing.TB, subject string, got, want T, options ...cmp.Option) {
 	t.Helper()
 	options = append(options, cmpopts.IgnoreFields(ownership.Conflict{}, "Path", "AgainstPath"))
 	if diff := cmp.Diff(want, got, options...); diff != "" {
-		t.Errorf("%s differs (-want +got):\n%s", what, diff)
+		t.Errorf("%s differs (-want +got):\n%s", subject, diff)
 	}
 }

@@ -68,8 +68,8 @@ func startServer(t testing.TB) server {
 	return s
 }
 
-// world is one object on the API server, with the clients that a scenario uses to write it.
-type world struct {
+// testObject is one object on the API server, with the clients that a scenario uses to write it.
+type testObject struct {
 	t        testing.TB
 	clients  *kubernetes.Clientset
 	objects  dynamic.ResourceInterface
@@ -78,9 +78,9 @@ type world struct {
 	resource schema.GroupVersionResource
 }
 
-func (s server) newWorld(t testing.TB, name, kind string) *world {
+func (s server) newObject(t testing.TB, name, kind string) *testObject {
 	t.Helper()
-	w := &world{t: t, clients: s.clients, kind: kind, name: name}
+	w := &testObject{t: t, clients: s.clients, kind: kind, name: name}
 	switch kind {
 	case "Deployment", "":
 		w.kind, w.resource = "Deployment", appsv1.SchemeGroupVersion.WithResource("deployments")
@@ -95,7 +95,7 @@ func (s server) newWorld(t testing.TB, name, kind string) *world {
 	return w
 }
 
-func (w *world) object(config string) *unstructured.Unstructured {
+func (w *testObject) object(config string) *unstructured.Unstructured {
 	w.t.Helper()
 	u := &unstructured.Unstructured{}
 	if err := yaml.Unmarshal([]byte(config), &u.Object); err != nil {
@@ -108,14 +108,14 @@ func (w *world) object(config string) *unstructured.Unstructured {
 	return u
 }
 
-func (w *world) must(_ any, err error) {
+func (w *testObject) must(_ any, err error) {
 	w.t.Helper()
 	if err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func (w *world) send(u *unstructured.Unstructured, manager managedfields.Manager) error {
+func (w *testObject) send(u *unstructured.Unstructured, manager managedfields.Manager) error {
 	var subresources []string
 	if manager.Subresource != "" {
 		subresources = append(subresources, manager.Subresource)
@@ -125,7 +125,7 @@ func (w *world) send(u *unstructured.Unstructured, manager managedfields.Manager
 }
 
 // live reads the object in both forms that callers hold: as its Go type and unstructured.
-func (w *world) live() (typed, untyped ownership.Object) {
+func (w *testObject) live() (typed, untyped ownership.Object) {
 	w.t.Helper()
 	u, err := w.objects.Get(w.t.Context(), w.name, metav1.GetOptions{})
 	w.must(u, err)
@@ -143,24 +143,24 @@ func (w *world) live() (typed, untyped ownership.Object) {
 }
 
 // step is one write to the object by some manager.
-type step func(*world)
+type step func(*testObject)
 
 func apply(manager, config string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		w.must(nil, w.send(w.object(config), managedfields.Applier(manager)))
 	}
 }
 
 func applyStatus(manager, config string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		w.must(nil, w.send(w.object(config), managedfields.Manager{Name: manager, Subresource: "status"}))
 	}
 }
 
 func forceApply(manager, config string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		options := metav1.ApplyOptions{FieldManager: manager, Force: true}
 		w.must(w.objects.Apply(w.t.Context(), w.name, w.object(config), options))
@@ -168,7 +168,7 @@ func forceApply(manager, config string) step {
 }
 
 func create(manager, config string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		w.must(w.objects.Create(w.t.Context(), w.object(config), metav1.CreateOptions{FieldManager: manager}))
 	}
@@ -187,7 +187,7 @@ func mergePatch(manager, body string, subresources ...string) step {
 func jsonPatch(manager, body string) step { return patchAs(apitypes.JSONPatchType, manager, body) }
 
 func patchAs(kind apitypes.PatchType, manager, body string, subresources ...string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		encoded, err := yaml.YAMLToJSON([]byte(body))
 		w.must(nil, err)
@@ -197,7 +197,7 @@ func patchAs(kind apitypes.PatchType, manager, body string, subresources ...stri
 }
 
 func scale(manager string, replicas int32) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		body := &autoscalingv1.Scale{
 			ObjectMeta: metav1.ObjectMeta{Name: w.name, Namespace: namespace},
@@ -212,10 +212,10 @@ func wipe() step {
 	return jsonPatch("wiper", `[{op: replace, path: /metadata/managedFields, value: [{}]}]`)
 }
 
-// crowd updates the object under size different manager names. Beyond ten, the API server merges the oldest into
+// manyUpdaters updates the object under size different manager names. Beyond ten, the API server merges the oldest into
 // ancient-changes.
-func crowd(size int) step {
-	return func(w *world) {
+func manyUpdaters(size int) step {
+	return func(w *testObject) {
 		w.t.Helper()
 		for n := range size {
 			patch(fmt.Sprintf("crowd-%02d", n), fmt.Sprintf("metadata: {annotations: {crowd-%02d: x}}", n))(w)
@@ -225,7 +225,7 @@ func crowd(size int) step {
 
 // rewriteVersion makes an entry look as if it had been written at another API version.
 func rewriteVersion(manager, version string) step {
-	return func(w *world) {
+	return func(w *testObject) {
 		w.t.Helper()
 		_, untyped := w.live()
 		entries := untyped.GetManagedFields()

@@ -9,7 +9,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-func TestValues(t *testing.T) {
+func TestDesiredAndLiveValues(t *testing.T) {
 	intent := newTestIntent(t, `
 spec:
   replicas: 0
@@ -36,7 +36,7 @@ spec:
         ports: [{containerPort: 8080, protocol: TCP, name: theirs}, {containerPort: 8080, protocol: UDP, name: udp}]
 `).live()
 	const app = `.spec.template.spec.containers[name="app"]`
-	for path, want := range map[string]struct{ wanted, live any }{
+	for path, want := range map[string]struct{ desired, live any }{
 		".spec.replicas":                          {int64(0), int64(5)},
 		".spec.paused":                            {nil, nil},
 		app + ".args":                             {[]any{"a", "b"}, []any{"c"}},
@@ -52,9 +52,9 @@ spec:
 		".spec.template":                                       {nil, nil}, // only the fields inside it can be owned
 	} {
 		parsed := fixture.Path(path)
-		wanted, wants := intent.Value(parsed)
-		wantEqual(t, path+": wanted", wanted, want.wanted)
-		wantEqual(t, path+": is wanted", wants, want.wanted != nil)
+		desired, wants := intent.Value(parsed)
+		wantEqual(t, path+": wanted", desired, want.desired)
+		wantEqual(t, path+": is wanted", wants, want.desired != nil)
 		for _, form := range forms {
 			value, exists, err := intent.LiveValue(inForm(t, form, live), parsed)
 			if err != nil {

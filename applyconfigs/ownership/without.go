@@ -13,7 +13,7 @@ import (
 // Without returns the intent without the conflicting fields; see [Intent.WithoutFields]. A conflict without a Path is
 // identified by its Field, which must then be a field of the intent's kind.
 func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
-	contested := fieldpath.NewSet()
+	conflicting := fieldpath.NewSet()
 	for _, conflict := range conflicts {
 		path := conflict.Path
 		if path == nil {
@@ -22,9 +22,9 @@ func (i *Intent) Without(conflicts []Conflict) (*Intent, error) {
 				return nil, err
 			}
 		}
-		contested.Insert(path)
+		conflicting.Insert(path)
 	}
-	return i.WithoutFields(contested)
+	return i.WithoutFields(conflicting)
 }
 
 // WithoutFields returns the intent without the given fields and all fields inside them. Maps and lists that become
@@ -68,7 +68,7 @@ func (i *Intent) WithoutFields(fields *fieldpath.Set) (*Intent, error) {
 //
 // It returns an error if live does not match the schema of the intent's kind.
 func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
-	if !holdsEmpty(i.content()) {
+	if !containsEmpty(i.content()) {
 		return i, nil
 	}
 	object, shown, err := i.kind.liveFields(live)
@@ -76,7 +76,7 @@ func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
 		return nil, err
 	}
 	absent := managedfields.Recorded(live).OtherFields(i.manager).Intersection(i.fields).Difference(shown)
-	texts := i.fieldsWith(absent, func(wanted any) bool { return wanted == "" })
+	texts := i.fieldsWith(absent, func(desired any) bool { return desired == "" })
 	if texts.Empty() {
 		return i, nil
 	}
@@ -87,13 +87,13 @@ func (i *Intent) WithoutOmitted(live Object) (*Intent, error) {
 	return i.WithoutFields(i.omitted(texts, live, object, merged))
 }
 
-// holdsEmpty reports whether v is empty, or contains an empty value at any depth.
-func holdsEmpty(v any) bool {
+// containsEmpty reports whether v is empty, or contains an empty value at any depth.
+func containsEmpty(v any) bool {
 	switch v := v.(type) {
 	case map[string]any:
-		return len(v) == 0 || slices.ContainsFunc(slices.Collect(maps.Values(v)), holdsEmpty)
+		return len(v) == 0 || slices.ContainsFunc(slices.Collect(maps.Values(v)), containsEmpty)
 	case []any:
-		return len(v) == 0 || slices.ContainsFunc(v, holdsEmpty)
+		return len(v) == 0 || slices.ContainsFunc(v, containsEmpty)
 	default:
 		return IsEmpty(v)
 	}

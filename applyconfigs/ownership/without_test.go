@@ -149,7 +149,7 @@ func TestWithoutTheOnlyFieldOfAnItem(t *testing.T) {
 }
 
 // Without must remove exactly the conflicting fields, after which the intent has no conflicts.
-func TestWithoutConflictsHasNone(t *testing.T) {
+func TestWithoutRemovesAllConflicts(t *testing.T) {
 	live := newHistory(t).
 		apply("gitops", container("image: a, args: [a], env: [{name: A, value: x}], resources: {limits: {cpu: '1'}}")).
 		update("kubectl", setReplicas(5)).live(through("scale", "kubectl"))
@@ -158,8 +158,8 @@ func TestWithoutConflictsHasNone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	contested := []string{".spec.replicas", inApp + ".args", inApp + `.env[name="A"].value`, inApp + ".image", inApp + ".resources.limits.cpu"}
-	wantEqual(t, "contested", len(conflicts), len(contested))
+	conflicting := []string{".spec.replicas", inApp + ".args", inApp + `.env[name="A"].value`, inApp + ".image", inApp + ".resources.limits.cpu"}
+	wantEqual(t, "contested", len(conflicts), len(conflicting))
 	rest, err := desired.Without(conflicts)
 	if err != nil {
 		t.Fatal(err)
@@ -169,7 +169,7 @@ func TestWithoutConflictsHasNone(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantEqual(t, "conflicts left", left, nil)
-	wantEqual(t, "fields given up", paths(desired.Fields().Difference(rest.Fields())), contested)
+	wantEqual(t, "fields given up", paths(desired.Fields().Difference(rest.Fields())), conflicting)
 }
 
 func TestWithLive(t *testing.T) {
@@ -237,8 +237,8 @@ func TestWithoutOmitted(t *testing.T) {
 	}
 }
 
-func TestHoldsEmpty(t *testing.T) {
+func TestContainsEmpty(t *testing.T) {
 	for content, want := range map[string]bool{`a: [{b: c}]`: false, `a: [{b: ""}]`: true, `a: [{}]`: true, `a: []`: true} {
-		wantEqual(t, content, holdsEmpty(fromYAML(t, content).Object), want)
+		wantEqual(t, content, containsEmpty(fromYAML(t, content).Object), want)
 	}
 }
