@@ -11,11 +11,11 @@ func (m Manager) IsAutoscaler() bool {
 	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople()
 }
 
-// peoplesTools are substrings of the names of managers that write on a person's request. The last two match dashboards.
-var peoplesTools = []string{"kubectl", "helm", "argocd", AncientChanges, "mozilla", "node-fetch"}
+// userToolNames are substrings of the names of managers that write on a person's request. The last two match dashboards.
+var userToolNames = []string{"kubectl", "helm", "argocd", AncientChanges, "mozilla", "node-fetch"}
 
 // ActsForPeople reports whether a manager's name is that of a well-known command, deployment tool or dashboard, and not of a controller
 // that chooses its own values.
 func (m Manager) ActsForPeople() bool {
-	return slices.ContainsFunc(peoplesTools, func(tool string) bool { return strings.Contains(strings.ToLower(m.Name), tool) })
+	return slices.ContainsFunc(userToolNames, func(tool string) bool { return strings.Contains(strings.ToLower(m.Name), tool) })
 }

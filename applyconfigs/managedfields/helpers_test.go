@@ -32,9 +32,9 @@ func paths(s *fieldpath.Set) []string {
 	return all
 }
 
-func wantEqual[T any](t testing.TB, what string, got, want T) {
+func wantEqual[T any](t testing.TB, subject string, got, want T) {
 	t.Helper()
 	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("%s differs (-want +got):\n%s", what, diff)
+		t.Errorf("%s differs (-want +got):\n%s", subject, diff)
 	}
 }

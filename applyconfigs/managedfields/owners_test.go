@@ -18,8 +18,8 @@ func TestFieldsByManager(t *testing.T) {
 	wantEqual(t, "those of others", entries.OtherFields(manager).String(), ".scaled")
 }
 
-// TestParts checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a part of an object.
-func TestParts(t *testing.T) {
+// TestIsWithinHoldsAndLeavesWithinAgree checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a part of an object.
+func TestIsWithinHoldsAndLeavesWithinAgree(t *testing.T) {
 	path := fieldpath.MakePathOrDie
 	leaf := path("spec", "strategy", "type")
 	fields := fieldpath.NewSet(leaf[:2], leaf)
