@@ -38,9 +38,9 @@ func pod(spec map[string]any) map[string]any {
 	return map[string]any{"spec": map[string]any{"template": map[string]any{"spec": spec}}}
 }
 
-// TestC4Messages checks that messages about a huge or malformed object stay short: long names are truncated, and
+// TestMessagesAreShortAndPrintable checks that messages about a huge or malformed object stay short: long names are truncated, and
 // unprintable characters are escaped.
-func TestC4Messages(t *testing.T) {
+func TestMessagesAreShortAndPrintable(t *testing.T) {
 	long := strings.Repeat("n", 1_400_000)
 	nested := any(nil)
 	for range 33 {
@@ -93,7 +93,7 @@ func TestC4Messages(t *testing.T) {
 	}
 }
 
-func TestMoreProblems(t *testing.T) {
+func TestExcessProblemsAreCounted(t *testing.T) {
 	fields := map[string]any{}
 	for n := range 1000 {
 		fields[fmt.Sprintf("unheardOf%04d", n)] = 1

@@ -24,10 +24,10 @@ const (
 
 // check validates content against a type of the schema. It returns the content without its invalid parts, and an error
 // that lists them. It modifies content.
-func check(schema *smdschema.Schema, ref smdschema.TypeRef, root string, content any) (fitting any, problems error) {
+func check(schema *smdschema.Schema, ref smdschema.TypeRef, root string, content any) (valid any, problems error) {
 	c := checker{schema: schema, ref: ref, root: root}
-	fitting, _ = c.value(make(fieldpath.Path, 0, maxDepth+1), content, ref)
-	return fitting, c.problems.OrNil()
+	valid, _ = c.value(make(fieldpath.Path, 0, maxDepth+1), content, ref)
+	return valid, c.problems.OrNil()
 }
 
 type checker struct {
@@ -67,7 +67,7 @@ func (c *checker) value(path fieldpath.Path, v any, ref smdschema.TypeRef) (any,
 			return v, c.scalar(path, v, ref, *atom.Scalar)
 		}
 	}
-	return nil, c.report(path, "it must be %s, not %s", nameAtom(atom), nameValue(v))
+	return nil, c.report(path, "it must be %s, not %s", describeType(atom), describeValue(v))
 }
 
 // fields deletes the invalid fields from content. It returns false if the map is invalid as a whole.
@@ -88,8 +88,8 @@ func (c *checker) fields(path fieldpath.Path, content map[string]any, t *smdsche
 			c.report(at, "there is no such field%s", hint)
 			continue
 		}
-		if fitting, fits := c.value(at, v, ref); fits {
-			content[name] = fitting
+		if valid, fits := c.value(at, v, ref); fits {
+			content[name] = valid
 		}
 	}
 	return true
@@ -99,7 +99,7 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 	if t.ElementRelationship == smdschema.Associative && len(content) > MaxEntries {
 		return nil, c.report(path, "%s", TooMany(len(content)))
 	}
-	fitting := content[:0]
+	valid := content[:0]
 	seen := make(map[string]struct{}, len(content))
 	for i, item := range content {
 		element := fieldpath.IndexElement(i)
@@ -118,15 +118,15 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 		at := child(path, element)
 		name := element.String()
 		if _, twice := seen[name]; twice {
-			c.report(at, "there are two such entries, and lists like this one tell their entries apart by %s: remove one", nameKeys(t))
+			c.report(at, "there are two such entries, and lists like this one tell their entries apart by %s: remove one", describeKeys(t))
 			continue
 		}
 		seen[name] = struct{}{}
 		if item, fits := c.value(at, item, t.ElementType); fits {
-			fitting = append(fitting, item)
+			valid = append(valid, item)
 		}
 	}
-	return fitting, true
+	return valid, true
 }
 
 // key returns the path element that selects an entry of a keyed list. If a key is missing or invalid, it reports a
@@ -134,15 +134,15 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 func (c *checker) key(path fieldpath.Path, item any, t *smdschema.List) (fieldpath.PathElement, bool) {
 	fields, ok := item.(map[string]any)
 	if !ok {
-		c.report(path, "it must be an object, not %s", nameValue(item))
+		c.report(path, "it must be an object, not %s", describeValue(item))
 		return fieldpath.PathElement{}, false
 	}
 	element, _ := c.schema.Resolve(t.ElementType)
 	var keys value.FieldList
 	for _, name := range t.Keys {
 		key := fields[name]
-		if usual := keyDefault(element, name); usual != nil && ownership.IsEmpty(key) {
-			key = usual
+		if defaultKey := keyDefault(element, name); defaultKey != nil && ownership.IsEmpty(key) {
+			key = defaultKey
 		}
 		if key == "" {
 			// In imagePullSecrets, the API server would accept an empty key, and then return the entry without it.
@@ -176,14 +176,14 @@ func (c *checker) scalar(path fieldpath.Path, v any, ref smdschema.TypeRef, t sm
 		}
 	case ref.NamedType != nil && *ref.NamedType == intOrStringType:
 		if !isString && !isInt {
-			return c.report(path, "it must be a whole number or a string, not %s", nameValue(v))
+			return c.report(path, "it must be a whole number or a string, not %s", describeValue(v))
 		}
 	case t == smdschema.String && !isString:
-		return c.report(path, "it must be a string, not %s: put it in quotes", nameValue(v))
+		return c.report(path, "it must be a string, not %s: put it in quotes", describeValue(v))
 	case t == smdschema.Boolean && !isBool:
-		return c.report(path, "it must be true or false, not %s", nameValue(v))
+		return c.report(path, "it must be true or false, not %s", describeValue(v))
 	case t == smdschema.Numeric && !isFloat && !isInt:
-		return c.report(path, "it must be a number, not %s", nameValue(v))
+		return c.report(path, "it must be a number, not %s", describeValue(v))
 	case t == smdschema.Numeric && isFloat && number != math.Trunc(number):
 		return c.report(path, "it must be a whole number")
 	}
@@ -206,7 +206,7 @@ func isQuantity(v any) bool {
 	return err == nil
 }
 
-func nameAtom(atom smdschema.Atom) string {
+func describeType(atom smdschema.Atom) string {
 	switch {
 	case atom.Map != nil:
 		return "an object"
@@ -223,7 +223,7 @@ func nameAtom(atom smdschema.Atom) string {
 	}
 }
 
-func nameValue(v any) string {
+func describeValue(v any) string {
 	switch v.(type) {
 	case map[string]any:
 		return "an object"
@@ -238,7 +238,7 @@ func nameValue(v any) string {
 	}
 }
 
-func nameKeys(t *smdschema.List) string {
+func describeKeys(t *smdschema.List) string {
 	if len(t.Keys) == 0 {
 		return "their values"
 	}

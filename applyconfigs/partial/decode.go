@@ -22,7 +22,7 @@ func decode(kind Kind, root string, content any) (any, error) {
 	if err := json.Unmarshal(raw, object); err != nil {
 		mismatch := &json.UnmarshalTypeError{}
 		if errors.As(err, &mismatch) {
-			return nil, invalid(Problem{Path: root + "." + printable.Bound(mismatch.Field, maxMessage), Message: nameRange(mismatch.Type)})
+			return nil, invalid(Problem{Path: root + "." + printable.Bound(mismatch.Field, maxMessage), Message: describeRange(mismatch.Type)})
 		}
 		return nil, invalid(Problem{Path: root, Message: printable.Bound(fmt.Sprintf("it cannot be read as a %s: %v", kind.Kind, err), maxMessage)})
 	}
@@ -37,7 +37,7 @@ func decode(kind Kind, root string, content any) (any, error) {
 	return stored, nil
 }
 
-func nameRange(t reflect.Type) string {
+func describeRange(t reflect.Type) string {
 	switch t.Kind() {
 	case reflect.Int32, reflect.Int64, reflect.Uint32, reflect.Uint64:
 		return fmt.Sprintf("it must be a whole number of at most %d bits", t.Bits())

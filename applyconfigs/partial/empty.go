@@ -6,14 +6,14 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// isNothing reports whether v is null, or a non-empty object that contains only nulls at any depth.
-func isNothing(v any) bool {
+// isAllNull reports whether v is null, or a non-empty object that contains only nulls at any depth.
+func isAllNull(v any) bool {
 	fields, ok := v.(map[string]any)
 	if !ok || len(fields) == 0 {
 		return v == nil
 	}
 	for _, field := range fields {
-		if !isNothing(field) {
+		if !isAllNull(field) {
 			return false
 		}
 	}

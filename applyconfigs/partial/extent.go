@@ -10,9 +10,9 @@ const (
 	maxValues = 50_000
 )
 
-// checkExtent returns a problem if JSON is nested too deeply or has too many values. It only scans the text, because
+// checkSize returns a problem if JSON is nested too deeply or has too many values. It only scans the text, because
 // decoding is the expensive step. It does not detect invalid JSON.
-func checkExtent(root string, raw []byte) error {
+func checkSize(root string, raw []byte) error {
 	depth, values, inString := 0, 1, false
 	for i := 0; i < len(raw); i++ {
 		switch c := raw[i]; {

@@ -74,29 +74,29 @@ func (n normalizer) value(v, stored, bare any, ref smdschema.TypeRef) any {
 func (n normalizer) fields(v, stored, bare map[string]any, t *smdschema.Map, ref smdschema.TypeRef) map[string]any {
 	normal := make(map[string]any, len(v))
 	for name, child := range v {
-		if isNothing(child) {
+		if isAllNull(child) {
 			continue
 		}
-		if !ownership.IsEmpty(child) || isTold(stored, bare, name) || isEmptyValue(ref, v, name) {
+		if !ownership.IsEmpty(child) || distinguishesEmpty(stored, bare, name) || keepsEmptyValue(ref, v, name) {
 			normal[name] = n.value(child, stored[name], bare[name], fieldType(t, name))
 		}
 	}
 	return normal
 }
 
-// isTold reports whether the Go type distinguishes an empty value of the named field from an unset field.
-func isTold(stored, bare map[string]any, name string) bool {
+// distinguishesEmpty reports whether the Go type distinguishes an empty value of the named field from an unset field.
+func distinguishesEmpty(stored, bare map[string]any, name string) bool {
 	without, always := bare[name]
 	return (!always || !ownership.IsEmpty(without)) && !reflect.DeepEqual(stored[name], without)
 }
 
-// isEmptyValue reports whether the named field, which is empty, must be kept according to emptyValues.
-func isEmptyValue(ref smdschema.TypeRef, fields map[string]any, name string) bool {
+// keepsEmptyValue reports whether the named field, which is empty, must be kept according to emptyValues.
+func keepsEmptyValue(ref smdschema.TypeRef, fields map[string]any, name string) bool {
 	if ref.NamedType == nil {
 		return false
 	}
 	known, exists := emptyValues[*ref.NamedType]
-	return exists && name == known.field && isNothing(fields[known.unless])
+	return exists && name == known.field && isAllNull(fields[known.unless])
 }
 
 // item normalizes a list entry, but keeps the keys that identify it.

@@ -49,15 +49,15 @@ func Parse(types apimanagedfields.TypeConverter, kind Kind, root string, raw []b
 	if err != nil {
 		return nil, err
 	}
-	if err := checkExtent(root, raw); err != nil {
+	if err := checkSize(root, raw); err != nil {
 		return nil, err
 	}
 	var content any
 	if err := utiljson.Unmarshal(raw, &content); err != nil {
 		return nil, invalid(Problem{Path: root, Message: "it is not valid JSON"})
 	}
-	fitting, problems := check(empty.Schema(), empty.TypeRef(), root, content)
-	fields, ok := fitting.(map[string]any)
+	valid, problems := check(empty.Schema(), empty.TypeRef(), root, content)
+	fields, ok := valid.(map[string]any)
 	if !ok || len(fields) == 0 {
 		return nil, problems
 	}

@@ -20,9 +20,9 @@ import (
 // unknownField is the message for an unknown field for which there is no suggestion.
 const unknownField = "there is no such field in Kubernetes " + version.DefaultKubeBinaryVersion + ": for a newer one, update the operator"
 
-// TestProblems checks that each problem is reported with its path and, where possible, a suggestion, and never quotes a
+// TestParseReportsProblems checks that each problem is reported with its path and, where possible, a suggestion, and never quotes a
 // value.
-func TestProblems(t *testing.T) {
+func TestParseReportsProblems(t *testing.T) {
 	pod := func(spec string) string { return "{spec: {template: {spec: {" + spec + "}}}}" }
 	app := func(fields string) string { return pod("containers: [{name: app, " + fields + "}]") }
 	const container = `it.spec.template.spec.containers[name="app"]`
@@ -105,8 +105,8 @@ func TestProblems(t *testing.T) {
 	}
 }
 
-// TestFittingRest checks that Parse returns the valid part of an object together with the error.
-func TestFittingRest(t *testing.T) {
+// TestParseReturnsValidPart checks that Parse returns the valid part of an object together with the error.
+func TestParseReturnsValidPart(t *testing.T) {
 	const containers = ".spec.template.spec.containers"
 	for manifest, want := range map[string][]string{
 		"{spec: {replicas: 2, paussed: true}}": {".spec.replicas"},
@@ -133,7 +133,7 @@ func TestFittingRest(t *testing.T) {
 	}
 }
 
-func TestManyProblems(t *testing.T) {
+func TestErrorListsOnlyFirstProblems(t *testing.T) {
 	fields := make([]string, 0, 20)
 	for n := range 20 {
 		fields = append(fields, fmt.Sprintf("unheardOf%02d: 1", n))
@@ -144,7 +144,7 @@ func TestManyProblems(t *testing.T) {
 	}
 }
 
-func TestNothing(t *testing.T) {
+func TestEmptyObjectParsesToNil(t *testing.T) {
 	for _, manifest := range []string{"null", "{}", "{spec: null}", "{spec: {strategy: {type: null}}}"} {
 		if object, err := parse(t, deployments, manifest); object != nil || err != nil {
 			t.Errorf("%s: got %v, %v", manifest, object, err)
@@ -152,7 +152,7 @@ func TestNothing(t *testing.T) {
 	}
 }
 
-func TestWaysToWriteANumber(t *testing.T) {
+func TestNumberNotationsAreAccepted(t *testing.T) {
 	for _, raw := range []string{
 		`{"spec":{"replicas":2.0}}`,
 		`{"spec":{"strategy":{"rollingUpdate":{"maxSurge":2,"maxUnavailable":"25%"}}}}`,
