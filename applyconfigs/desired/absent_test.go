@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestNothingDefaulted checks that the children contain none of the API server's defaults. The operator would own such
+// TestChildrenOmitServerDefaults checks that the children contain none of the API server's defaults. The operator would own such
 // a field, and conflict with any manager that sets it. The spec uses many features, each with only its required fields.
-func TestNothingDefaulted(t *testing.T) {
+func TestChildrenOmitServerDefaults(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image:  "registry.example/web:1.4",
 		Port:   new(int32(8080)),
@@ -52,8 +52,8 @@ func TestNothingDefaulted(t *testing.T) {
 	}
 }
 
-// TestSmallest lists every field that the operator applies for a spec with only an image.
-func TestSmallest(t *testing.T) {
+// TestMinimalSpecOwnsFewFields lists every field that the operator applies for a spec with only an image.
+func TestMinimalSpecOwnsFewFields(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "registry.example/web:1.4"})
 	if service := desired.Service(app); service != nil {
 		t.Errorf("a Service that nobody asked for: %v", serviceOf(t, app))
@@ -76,7 +76,7 @@ func TestSmallest(t *testing.T) {
 	}
 }
 
-func TestServiceNeedsType(t *testing.T) {
+func TestNoServiceWithoutExpose(t *testing.T) {
 	for name, spec := range map[string]v1alpha1.ApplicationSpec{
 		"neither":   {Image: "i"},
 		"port only": {Image: "i", Port: new(int32(80))},
@@ -87,19 +87,19 @@ func TestServiceNeedsType(t *testing.T) {
 	}
 }
 
-// TestMetadataStaysBehind checks that an Application's labels and annotations are not copied to its children. Otherwise
+// TestApplicationMetadataIsNotCopied checks that an Application's labels and annotations are not copied to its children. Otherwise
 // each change to them would restart the pods or alter the selector.
-func TestMetadataStaysBehind(t *testing.T) {
-	plain := application(newDice(7).spec())
-	adorned := plain.DeepCopy()
-	adorned.Labels = map[string]string{"team": "blue", "app": "other", "app.kubernetes.io/version": "12"}
-	adorned.Annotations = map[string]string{"example.com/note": "hello"}
-	adorned.Finalizers = []string{"example.com/guard"}
-	adorned.Generation, adorned.ResourceVersion = 12, "4711"
-	if diff := cmp.Diff(deploymentOf(t, plain), deploymentOf(t, adorned)); diff != "" {
+func TestApplicationMetadataIsNotCopied(t *testing.T) {
+	plain := application(newSpecGenerator(7).spec())
+	withMetadata := plain.DeepCopy()
+	withMetadata.Labels = map[string]string{"team": "blue", "app": "other", "app.kubernetes.io/version": "12"}
+	withMetadata.Annotations = map[string]string{"example.com/note": "hello"}
+	withMetadata.Finalizers = []string{"example.com/guard"}
+	withMetadata.Generation, withMetadata.ResourceVersion = 12, "4711"
+	if diff := cmp.Diff(deploymentOf(t, plain), deploymentOf(t, withMetadata)); diff != "" {
 		t.Errorf("Deployment (-plain +adorned):\n%s", diff)
 	}
-	if diff := cmp.Diff(serviceOf(t, plain), serviceOf(t, adorned)); diff != "" {
+	if diff := cmp.Diff(serviceOf(t, plain), serviceOf(t, withMetadata)); diff != "" {
 		t.Errorf("Service (-plain +adorned):\n%s", diff)
 	}
 }

@@ -39,13 +39,13 @@ var autoscalerRow = &Child{
 }
 
 func buildAutoscaler(app *v1alpha1.Application, _ builtChildren) (any, error) {
-	wanted := app.Spec.Autoscaling
+	autoscaling := app.Spec.Autoscaling
 	spec := autoscalingv2.HorizontalPodAutoscalerSpec{
 		ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: DeploymentKind.GroupVersion().String(), Kind: DeploymentKind.Kind, Name: app.Name},
-		MinReplicas:    wanted.MinReplicas, MaxReplicas: wanted.MaxReplicas, Metrics: wanted.Metrics, Behavior: wanted.Behavior,
+		MinReplicas:    autoscaling.MinReplicas, MaxReplicas: autoscaling.MaxReplicas, Metrics: autoscaling.Metrics, Behavior: autoscaling.Behavior,
 	}
-	if wanted.TargetCPUUtilizationPercentage != nil {
-		spec.Metrics = cpuMetrics(wanted.TargetCPUUtilizationPercentage)
+	if autoscaling.TargetCPUUtilizationPercentage != nil {
+		spec.Metrics = cpuMetrics(autoscaling.TargetCPUUtilizationPercentage)
 	}
 	config, err := convert[autoscalingv2ac.HorizontalPodAutoscalerSpecApplyConfiguration](spec)
 	return autoscalingv2ac.HorizontalPodAutoscaler(app.Name, app.Namespace).

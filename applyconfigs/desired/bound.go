@@ -7,10 +7,10 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// beyondApply reports the problems outside the partial objects that the CRD's validation lets through: an invalid or
+// validateSpec reports the problems outside the partial objects that the CRD's validation lets through: an invalid or
 // oversized selector, a probe without a positive grace period, a request above its limit, and too many resources or
 // arguments. Long argument lists are rejected only to limit memory use.
-func beyondApply(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
+func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 	problems := &partial.InvalidError{}
 	for path, list := range map[string][]string{"spec.args": spec.Args, "spec.command": spec.Command} {
 		if n := len(list); n > partial.MaxEntries {

@@ -31,12 +31,12 @@ var budgetRow = &Child{
 }
 
 func buildBudget(app *v1alpha1.Application, _ builtChildren) (any, error) {
-	wanted := app.Spec.DisruptionBudget
-	spec := policyv1.PodDisruptionBudgetSpec{Selector: app.Selector(), MinAvailable: wanted.MinAvailable, MaxUnavailable: wanted.MaxUnavailable}
+	budget := app.Spec.DisruptionBudget
+	spec := policyv1.PodDisruptionBudgetSpec{Selector: app.Selector(), MinAvailable: budget.MinAvailable, MaxUnavailable: budget.MaxUnavailable}
 	if spec.MinAvailable == nil && spec.MaxUnavailable == nil {
 		spec.MaxUnavailable = new(intstr.FromInt32(1))
 	}
-	if policy := ptr.Deref(wanted.UnhealthyPodEvictionPolicy, string(policyv1.AlwaysAllow)); policy != "" {
+	if policy := ptr.Deref(budget.UnhealthyPodEvictionPolicy, string(policyv1.AlwaysAllow)); policy != "" {
 		spec.UnhealthyPodEvictionPolicy = new(policyv1.UnhealthyPodEvictionPolicyType(policy))
 	}
 	config, err := convert[policyv1ac.PodDisruptionBudgetSpecApplyConfiguration](spec)

@@ -45,7 +45,7 @@ type builtChild struct {
 //
 // If the spec is invalid, the error is a *partial.InvalidError with every problem.
 func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Application) (*Children, error) {
-	invalid, built := beyondApply(&app.Spec), builtChildren{}
+	invalid, built := validateSpec(&app.Spec), builtChildren{}
 	for _, child := range Table {
 		if child.partial == nil && !child.Wanted(app) {
 			continue
@@ -65,11 +65,11 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 			return nil, err
 		}
 		if merged != nil {
-			_, defaults := byDefault(app, child.Kind.Kind)
+			_, defaults := operatorDefaults(app, child.Kind.Kind)
 			built[child.ID] = builtChild{config: merged, stated: stated, defaults: defaults.Difference(stated).Union(rewrittenIn(stated))}
 		}
 	}
-	if service, wanted := built[ServiceID]; wanted && isPortless(service.config) {
+	if service, wanted := built[ServiceID]; wanted && lacksPorts(service.config) {
 		invalid.Add(partial.Problem{Path: "spec.expose", Message: "a Service needs a port: set spec.port, or ports in spec.service.spec.ports"})
 	}
 	if err := invalid.OrNil(); err != nil {
@@ -78,8 +78,8 @@ func ForApplication(types apimanagedfields.TypeConverter, app *v1alpha1.Applicat
 	return &Children{Deployment: built[DeploymentID].config, Service: built[ServiceID].config, built: &built}, nil
 }
 
-// isPortless reports whether a Service has no ports and is not headless.
-func isPortless(service any) bool {
+// lacksPorts reports whether a Service has no ports and is not headless.
+func lacksPorts(service any) bool {
 	if merged, isMerged := service.(*unstructured.Unstructured); isMerged {
 		return ownership.ValueAt(merged.Object, fieldpath.MakePathOrDie("spec", "ports")) == nil &&
 			ownership.ValueAt(merged.Object, fieldpath.MakePathOrDie("spec", "clusterIP")) != corev1.ClusterIPNone
@@ -182,11 +182,11 @@ func contradictions(app *v1alpha1.Application, intent *ownership.Intent, stated 
 			problems.More++
 			continue
 		}
-		here, _ := sources.Of(intent.Kind(), c.Field)
-		there, _ := sources.Of(intent.Kind(), c.Beside)
+		fieldSource, _ := sources.Of(intent.Kind(), c.Field)
+		otherSource, _ := sources.Of(intent.Kind(), c.Beside)
 		problems.Add(partial.Problem{
-			Path:    strings.TrimPrefix(here.Path.String(), "."),
-			Message: fmt.Sprintf("it cannot be combined with %s: change or remove one of the two", strings.TrimPrefix(there.Path.String(), ".")),
+			Path:    strings.TrimPrefix(fieldSource.Path.String(), "."),
+			Message: fmt.Sprintf("it cannot be combined with %s: change or remove one of the two", strings.TrimPrefix(otherSource.Path.String(), ".")),
 		})
 	}
 }

@@ -45,9 +45,9 @@ func withPartials(t *testing.T, app *v1alpha1.Application, deployment, service s
 	return app
 }
 
-// TestOneFieldOrTheOther checks that a partial object must not set a field that a short field sets, and that the error
+// TestFieldSetTwiceIsRejected checks that a partial object must not set a field that a short field sets, and that the error
 // names both.
-func TestOneFieldOrTheOther(t *testing.T) {
+func TestFieldSetTwiceIsRejected(t *testing.T) {
 	const (
 		container = `spec.deployment.spec.template.spec.containers[name="app"].`
 		both      = " sets this field as well: keep one of the two"
@@ -200,7 +200,7 @@ func TestIgnoredFields(t *testing.T) {
 	}
 }
 
-func TestProblemsOfBoth(t *testing.T) {
+func TestProblemsOfBothPartialsAreReported(t *testing.T) {
 	app := withPartials(t, application(v1alpha1.ApplicationSpec{Image: "web:1"}), "{spec: {pausd: true}, status: 1}", "{metadata: {annotations: {a: b}}}")
 	want := []string{
 		"spec.deployment.spec.pausd: there is no such field; did you mean paused?",
@@ -264,14 +264,14 @@ func TestWithPartials(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	container := descend(t, wire(t, children.Deployment), "spec", "template", "spec")["containers"].([]any)[0].(map[string]any)
+	container := descend(t, toJSONMap(t, children.Deployment), "spec", "template", "spec")["containers"].([]any)[0].(map[string]any)
 	if probe := descend(t, container, "livenessProbe"); len(probe) != 2 {
 		t.Errorf("probe %v", probe)
 	}
 	if limits := descend(t, container, "resources", "limits"); len(limits) != 2 {
 		t.Errorf("limits %v", limits)
 	}
-	if ports := descend(t, wire(t, children.Service), "spec")["ports"].([]any); len(ports) != 2 {
+	if ports := descend(t, toJSONMap(t, children.Service), "spec")["ports"].([]any); len(ports) != 2 {
 		t.Errorf("ports %v", ports)
 	}
 }

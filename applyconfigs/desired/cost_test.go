@@ -230,9 +230,9 @@ func intents(t testing.TB, app *v1alpha1.Application) ([]*ownership.Intent, erro
 	return all, nil
 }
 
-// TestC4 checks that the memory needed to build the children grows linearly with the size of any spec, and that error
+// TestMemoryIsLinearInSpecSize checks that the memory needed to build the children grows linearly with the size of any spec, and that error
 // messages stay short.
-func TestC4(t *testing.T) {
+func TestMemoryIsLinearInSpecSize(t *testing.T) {
 	_, _ = intents(t, application(v1alpha1.ApplicationSpec{Image: "a"})) // exclude one-time initialisation from the measurements
 	for _, c := range costs {
 		t.Run(c.name, func(t *testing.T) {
@@ -291,8 +291,8 @@ func BenchmarkIntents(b *testing.B) {
 	}
 }
 
-// BenchmarkTwelveLarge reports the memory that the intents of twelve Applications of 1.4 MB retain together.
-func BenchmarkTwelveLarge(b *testing.B) {
+// BenchmarkTwelveLargeApplications reports the memory that the intents of twelve Applications of 1.4 MB retain together.
+func BenchmarkTwelveLargeApplications(b *testing.B) {
 	for _, c := range costs {
 		if c.retained == 0 {
 			continue // an invalid spec retains nothing

@@ -6,17 +6,17 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// byDefault returns the fields of a child that the operator sets although the spec does not ask for them, because the
+// operatorDefaults returns the fields of a child that the operator sets although the spec does not ask for them, because the
 // child needs them or tools expect them. spec.deployment and spec.service may override all of these fields.
 //
 // The second result is the subset that also gives way to other field managers, because nothing depends on it. The
 // caller must still exclude a port name to which a probe or hook refers.
-func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpath.Set) {
-	all, decoration = fieldpath.NewSet(), fieldpath.NewSet()
+func operatorDefaults(app *v1alpha1.Application, kind string) (all, yielding *fieldpath.Set) {
+	all, yielding = fieldpath.NewSet(), fieldpath.NewSet()
 	for _, name := range []string{v1alpha1.LabelApp, v1alpha1.LabelOwner, v1alpha1.LabelName, v1alpha1.LabelInstance, v1alpha1.LabelManagedBy} {
-		decoration.Insert(fieldpath.MakePathOrDie("metadata", "labels", name))
+		yielding.Insert(fieldpath.MakePathOrDie("metadata", "labels", name))
 		if kind == DeploymentKind.Kind && app.Spec.Selector == nil && name != v1alpha1.LabelApp && name != v1alpha1.LabelOwner {
-			decoration.Insert(fieldpath.MakePathOrDie("spec", "template", "metadata", "labels", name))
+			yielding.Insert(fieldpath.MakePathOrDie("spec", "template", "metadata", "labels", name))
 		}
 	}
 	switch {
@@ -28,16 +28,16 @@ func byDefault(app *v1alpha1.Application, kind string) (all, decoration *fieldpa
 			all.Insert(append(port.Copy(), fieldpath.MakePathOrDie("targetPort")...))
 			all.Insert(append(port.Copy(), nameField))
 			if app.Spec.PortName == nil {
-				decoration.Insert(append(port.Copy(), nameField))
+				yielding.Insert(append(port.Copy(), nameField))
 			}
 		}
 	case kind == DeploymentKind.Kind && app.Spec.Port != nil && app.Spec.PortName == nil:
 		if app.Spec.Expose == "" {
-			decoration.Insert(portNamePath(app))
+			yielding.Insert(portNamePath(app))
 		}
 		all.Insert(portNamePath(app)) // the Service's targetPort refers to this name
 	}
-	return all.Union(decoration), decoration
+	return all.Union(yielding), yielding
 }
 
 // portNamePath returns the path of the name of spec.port in the Deployment.

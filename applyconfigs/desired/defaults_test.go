@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestR1 checks that partial objects override the operator's defaults, and that all their problems are reported at once.
-func TestR1(t *testing.T) {
+// TestPartialsOverrideDefaults checks that partial objects override the operator's defaults, and that all their problems are reported at once.
+func TestPartialsOverrideDefaults(t *testing.T) {
 	app := withPartials(t, everyShortField(), `
 metadata: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: application-operator, app: shop}}
 spec:
@@ -29,7 +29,7 @@ spec: {selector: {app: other}, ports: [{port: 8080, name: web}]}`)
 		"app.kubernetes.io/name": "shop", "app.kubernetes.io/instance": "web", "app.kubernetes.io/managed-by": "application-operator",
 	}
 	for _, c := range []struct {
-		what      string
+		name      string
 		want, got any
 	}{
 		{"labels", labels, descend(t, deployment, "metadata")["labels"]},
@@ -39,7 +39,7 @@ spec: {selector: {app: other}, ports: [{port: 8080, name: web}]}`)
 		{"ports of the Service", []any{map[string]any{"name": "web", "port": 8080.0, "targetPort": "http"}}, descend(t, service, "spec")["ports"]},
 	} {
 		if diff := cmp.Diff(c.want, c.got); diff != "" {
-			t.Errorf("%s (-want +got):\n%s", c.what, diff)
+			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
 	}
 
@@ -67,8 +67,8 @@ spec:
 	}
 }
 
-// TestR2 checks the ports of the Service for combinations of spec.servicePort, spec.portName and spec.service.
-func TestR2(t *testing.T) {
+// TestServicePorts checks the ports of the Service for combinations of spec.servicePort, spec.portName and spec.service.
+func TestServicePorts(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		change  func(*v1alpha1.ApplicationSpec)
@@ -115,8 +115,8 @@ func TestR2(t *testing.T) {
 	}
 }
 
-// TestPortsInUse checks that a port's default name gives way to other managers only if no probe or hook refers to it.
-func TestPortsInUse(t *testing.T) {
+// TestReferencedPortNameDoesNotGiveWay checks that a port's default name gives way to other managers only if no probe or hook refers to it.
+func TestReferencedPortNameDoesNotGiveWay(t *testing.T) {
 	for _, c := range []struct {
 		name, spec string
 		inUse      bool
@@ -152,12 +152,12 @@ func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service ma
 	if err != nil {
 		t.Fatal(err)
 	}
-	return wire(t, children.Deployment), wire(t, children.Service)
+	return toJSONMap(t, children.Deployment), toJSONMap(t, children.Service)
 }
 
-// TestWhatGivesWay checks that other managers may change an operator default, unless the spec asks for the field or
+// TestDefaultsGiveWayToOtherManagers checks that other managers may change an operator default, unless the spec asks for the field or
 // another field depends on it.
-func TestWhatGivesWay(t *testing.T) {
+func TestDefaultsGiveWayToOtherManagers(t *testing.T) {
 	const podLabel, portName = ".spec.template.metadata.labels.", `.spec.ports[port=8080,protocol="TCP"].name`
 	byName := &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelName: "web"}}
 	for _, c := range []struct {

@@ -136,7 +136,7 @@ func checkEmptyValue(t *testing.T, objects dynamic.ResourceInterface, kind, mani
 	}
 	intent := childOf(t, app, kind)
 	options := metav1.ApplyOptions{FieldManager: "operator", DryRun: []string{metav1.DryRunAll}}
-	answer, err := objects.Apply(t.Context(), app.Name, intent.Object(), options)
+	response, err := objects.Apply(t.Context(), app.Name, intent.Object(), options)
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
 		return false
 	}
@@ -144,10 +144,10 @@ func checkEmptyValue(t *testing.T, objects dynamic.ResourceInterface, kind, mani
 		t.Errorf("%s: %v", manifest, err)
 		return false
 	}
-	if difference, err := intent.Compare(answer); err != nil || !difference.Empty() {
+	if difference, err := intent.Compare(response); err != nil || !difference.Empty() {
 		t.Errorf("%s: once applied, the merged object differs from the live one: %v, %v", manifest, difference, err)
 	}
-	managed, err := managedfields.Parse(answer.GetManagedFields())
+	managed, err := managedfields.Parse(response.GetManagedFields())
 	if err != nil || !managed.Fields(managedfields.Applier("operator")).Equals(intent.Fields()) {
 		t.Errorf("%s: the operator owns %v, %v", manifest, managed, err)
 	}

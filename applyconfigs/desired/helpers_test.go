@@ -75,11 +75,11 @@ func sent(t *testing.T, config any) map[string]any {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return wire(t, intent.Object())
+	return toJSONMap(t, intent.Object())
 }
 
-// wire encodes a value as JSON and decodes it into a map.
-func wire(t *testing.T, v any) map[string]any {
+// toJSONMap encodes a value as JSON and decodes it into a map.
+func toJSONMap(t *testing.T, v any) map[string]any {
 	t.Helper()
 	encoded, err := json.Marshal(v)
 	if err != nil {

@@ -64,7 +64,7 @@ func (c *Child) Pinned(types apimanagedfields.TypeConverter, app *v1alpha1.Appli
 	if err != nil {
 		return nil, err
 	}
-	_, defaults := byDefault(app, c.Kind.Kind)
+	_, defaults := operatorDefaults(app, c.Kind.Kind)
 	return intentOf(types, config, defaults)
 }
 

@@ -37,11 +37,11 @@ const (
 
 var (
 	deploymentOverride = override{
-		kind: DeploymentKind, field: deploymentField, ignored: ignoredOfDeployment,
+		kind: DeploymentKind, field: deploymentField, ignored: ignoredDeploymentFields,
 		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Deployment },
 	}
 	serviceOverride = override{
-		kind: ServiceKind, field: serviceField, needs: "spec.expose", ignored: ignoredOfService,
+		kind: ServiceKind, field: serviceField, needs: "spec.expose", ignored: ignoredServiceFields,
 		raw: func(spec *v1alpha1.ApplicationSpec) *runtime.RawExtension { return spec.Service },
 	}
 )
@@ -92,17 +92,17 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 		overlap = overlap.Difference(emptyVariables(app))
 		dropEmptyValuesBesideSources(app, child)
 	}
-	problems.Join(o.taken(app, object))
-	problems.Join(o.overlapping(app, overlap))
+	problems.Join(o.checkReserved(app, object))
+	problems.Join(o.checkOverlap(app, overlap))
 	for _, problem := range o.ignored(child.Object) {
 		problems.Add(problem)
 	}
 	return child, object.Fields(), problems.OrNil()
 }
 
-// ignoredOfDeployment reports the deprecated field serviceAccount if it differs from serviceAccountName, which takes
+// ignoredDeploymentFields reports the deprecated field serviceAccount if it differs from serviceAccountName, which takes
 // precedence.
-func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
+func ignoredDeploymentFields(deployment map[string]any) []partial.Problem {
 	name := ownership.ValueAt(deployment, fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName"))
 	old := fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
 	if value := ownership.ValueAt(deployment, old); name == nil || value == nil || value == name {
@@ -114,22 +114,22 @@ func ignoredOfDeployment(deployment map[string]any) []partial.Problem {
 	}}
 }
 
-// taken reports the reserved fields that the partial object sets.
-func (o *override) taken(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
+// checkReserved reports the reserved fields that the partial object sets.
+func (o *override) checkReserved(app *v1alpha1.Application, object *partial.Object) *partial.InvalidError {
 	problems := &partial.InvalidError{}
-	for _, r := range reservedOf(app, o.kind.Kind) {
-		if managedfields.Holds(object.Fields(), r.path) && (r.is == nil || !reflect.DeepEqual(object.Value(r.path), r.is)) {
-			problems.Add(partial.Problem{Path: o.field + r.path.String(), Message: r.why})
+	for _, r := range reservedFields(app, o.kind.Kind) {
+		if managedfields.Holds(object.Fields(), r.path) && (r.fixedValue == nil || !reflect.DeepEqual(object.Value(r.path), r.fixedValue)) {
+			problems.Add(partial.Problem{Path: o.field + r.path.String(), Message: r.message})
 		}
 	}
 	return problems
 }
 
-// overlapping reports the fields that both the partial object and a short field set. They are rejected so that users
+// checkOverlap reports the fields that both the partial object and a short field set. They are rejected so that users
 // need not remember a precedence rule. The operator's own defaults may be overridden.
-func (o *override) overlapping(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
+func (o *override) checkOverlap(app *v1alpha1.Application, fields *fieldpath.Set) *partial.InvalidError {
 	problems := &partial.InvalidError{}
-	defaults, _ := byDefault(app, o.kind.Kind)
+	defaults, _ := operatorDefaults(app, o.kind.Kind)
 	fields.Iterate(func(path fieldpath.Path) {
 		short, exists := shortSource(app, o.kind.Kind, path)
 		switch {

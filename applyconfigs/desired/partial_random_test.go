@@ -14,7 +14,7 @@ import (
 // randomPartialDeployment returns an Application and a valid partial Deployment for it. Many of its values are not
 // stored as written: they are empty, lack defaults, or are non-canonical quantities.
 func randomPartialDeployment(random *rand.Rand) (*v1alpha1.Application, string) {
-	p := pieces{random}
+	p := fragments{random}
 	app := application(v1alpha1.ApplicationSpec{Image: "web:1"})
 	if p.coin() {
 		app.Spec.Replicas = new(int32(2))
@@ -79,7 +79,7 @@ func randomPartialDeployment(random *rand.Rand) (*v1alpha1.Application, string) 
 
 // randomPartialService returns an Application and a valid partial Service for it.
 func randomPartialService(random *rand.Rand) (*v1alpha1.Application, string) {
-	p := pieces{random}
+	p := fragments{random}
 	app := application(v1alpha1.ApplicationSpec{Image: "web:1", Port: new(int32(8080))})
 	app.Spec.Expose = v1alpha1.ExposeType(p.pick("ClusterIP", "NodePort", "LoadBalancer"))
 	ports := p.some("{name: metrics, port: 9090}", "{name: dns, port: 53, protocol: UDP}", "{name: dns-tcp, port: 53, targetPort: dns}",
@@ -96,49 +96,49 @@ func randomPartialService(random *rand.Rand) (*v1alpha1.Application, string) {
 	return app, "{" + p.join(p.mapping("metadata", metadata), p.mapping("spec", p.join(spec, p.list("ports", ports)))) + "}"
 }
 
-// pieces builds random fragments of flow-style YAML.
-type pieces struct{ *rand.Rand }
+// fragments builds random fragments of flow-style YAML.
+type fragments struct{ *rand.Rand }
 
-func (p pieces) coin() bool { return p.IntN(2) == 0 }
+func (p fragments) coin() bool { return p.IntN(2) == 0 }
 
-func (p pieces) pick(choices ...string) string { return choices[p.IntN(len(choices))] }
+func (p fragments) pick(choices ...string) string { return choices[p.IntN(len(choices))] }
 
 // some joins a random subset of the fragments in random order. It picks at most one fragment for each field name.
-func (p pieces) some(all ...string) string {
+func (p fragments) some(all ...string) string {
 	p.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	var chosen []string
 	names := map[string]bool{}
-	for _, piece := range all {
-		name, _, _ := strings.Cut(piece, ":")
-		if strings.HasPrefix(piece, "{") {
-			name = piece
+	for _, fragment := range all {
+		name, _, _ := strings.Cut(fragment, ":")
+		if strings.HasPrefix(fragment, "{") {
+			name = fragment
 		}
-		if piece != "" && !names[name] && p.IntN(3) == 0 {
-			chosen = append(chosen, piece)
+		if fragment != "" && !names[name] && p.IntN(3) == 0 {
+			chosen = append(chosen, fragment)
 			names[name] = true
 		}
 	}
 	return p.join(chosen...)
 }
 
-func (p pieces) join(all ...string) string {
+func (p fragments) join(all ...string) string {
 	var some []string
-	for _, piece := range all {
-		if piece != "" {
-			some = append(some, piece)
+	for _, fragment := range all {
+		if fragment != "" {
+			some = append(some, fragment)
 		}
 	}
 	return strings.Join(some, ", ")
 }
 
-func (p pieces) mapping(name, content string) string {
+func (p fragments) mapping(name, content string) string {
 	if content == "" {
 		return ""
 	}
 	return fmt.Sprintf("%s: {%s}", name, content)
 }
 
-func (p pieces) list(name, content string) string {
+func (p fragments) list(name, content string) string {
 	if content == "" {
 		return ""
 	}
@@ -146,7 +146,7 @@ func (p pieces) list(name, content string) string {
 }
 
 // volumes returns up to three random volumes, and a mount for each.
-func (p pieces) volumes() (volumes, mounts string) {
+func (p fragments) volumes() (volumes, mounts string) {
 	sources := []string{
 		"emptyDir: {}", "emptyDir: {sizeLimit: 1024Mi, medium: ''}", "configMap: {name: c, items: [{key: a, path: b}]}", "secret: {secretName: s, items: []}",
 		"hostPath: {path: /data}", "persistentVolumeClaim: {claimName: data, readOnly: false}", "emptyDir: null",

@@ -16,7 +16,7 @@ import (
 // TestProperties checks the invariants of the generated children for many random specs.
 func TestProperties(t *testing.T) {
 	for seed := range uint64(200) {
-		if checkProperties(t, application(newDice(seed).spec())); t.Failed() {
+		if checkProperties(t, application(newSpecGenerator(seed).spec())); t.Failed() {
 			t.Fatalf("first failure with seed %d", seed)
 		}
 	}
@@ -25,7 +25,7 @@ func TestProperties(t *testing.T) {
 // FuzzProperties runs the checks of TestProperties with further seeds.
 func FuzzProperties(f *testing.F) {
 	f.Add(uint64(1) << 40)
-	f.Fuzz(func(t *testing.T, seed uint64) { checkProperties(t, application(newDice(seed).spec())) })
+	f.Fuzz(func(t *testing.T, seed uint64) { checkProperties(t, application(newSpecGenerator(seed).spec())) })
 }
 
 func checkProperties(t *testing.T, app *v1alpha1.Application) {
@@ -52,12 +52,12 @@ func checkProperties(t *testing.T, app *v1alpha1.Application) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	scribble(reflect.ValueOf(first))
+	overwrite(reflect.ValueOf(first))
 	if service != nil {
-		scribble(reflect.ValueOf(desired.Service(app)))
+		overwrite(reflect.ValueOf(desired.Service(app)))
 	}
 	if !reflect.DeepEqual(before, app) {
-		t.Errorf("the Application was changed (-before +after):\n%s", cmp.Diff(wire(t, before), wire(t, app)))
+		t.Errorf("the Application was changed (-before +after):\n%s", cmp.Diff(toJSONMap(t, before), toJSONMap(t, app)))
 	}
 	if diff := cmp.Diff(deployment, deploymentOf(t, app)); diff != "" {
 		t.Errorf("the next Deployment differs (-first +next):\n%s", diff)
@@ -71,7 +71,7 @@ func checkProperties(t *testing.T, app *v1alpha1.Application) {
 // the same names in the form that the API server stores, without empty values and defaults.
 func expectedContainer(t *testing.T, app *v1alpha1.Application) map[string]any {
 	t.Helper()
-	container := wire(t, app.Spec)
+	container := toJSONMap(t, app.Spec)
 	for _, notOfTheContainer := range []string{"replicas", "port", "expose", "paused"} {
 		delete(container, notOfTheContainer)
 	}
@@ -94,13 +94,13 @@ func completeAtomic(container map[string]any) {
 		if source != nil {
 			delete(variable, "value")
 		}
-		for selector, byDefault := range map[string]struct {
+		for selector, serverDefault := range map[string]struct {
 			field string
 			value any
 		}{"fieldRef": {"apiVersion", "v1"}, "resourceFieldRef": {"divisor", "0"}, "fileKeyRef": {"optional", false}} {
 			ref, found := source[selector].(map[string]any)
-			if _, set := ref[byDefault.field]; found && !set {
-				ref[byDefault.field] = byDefault.value
+			if _, set := ref[serverDefault.field]; found && !set {
+				ref[serverDefault.field] = serverDefault.value
 			}
 		}
 	}
@@ -196,22 +196,22 @@ func canonicalQuantities(t *testing.T, container map[string]any) {
 	check("container", container, false)
 }
 
-// scribble overwrites everything that can be reached from v.
-func scribble(v reflect.Value) {
+// overwrite overwrites everything that can be reached from v.
+func overwrite(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer, reflect.Interface:
 		if !v.IsNil() {
-			scribble(v.Elem())
+			overwrite(v.Elem())
 		}
 	case reflect.Struct:
 		for _, field := range v.Fields() {
 			if field.CanSet() {
-				scribble(field)
+				overwrite(field)
 			}
 		}
 	case reflect.Slice:
 		for i := range v.Len() {
-			scribble(v.Index(i))
+			overwrite(v.Index(i))
 		}
 	case reflect.Map:
 		if v.IsNil() {

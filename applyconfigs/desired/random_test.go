@@ -11,20 +11,22 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// dice generates random specs that the CRD accepts. Quantities are often not in canonical form, lists and maps are
+// specGenerator generates random specs that the CRD accepts. Quantities are often not in canonical form, lists and maps are
 // sometimes empty instead of absent, and two fields of one spec may share a pointer.
-type dice struct{ *rand.Rand }
+type specGenerator struct{ *rand.Rand }
 
-func newDice(seed uint64) dice { return dice{rand.New(rand.NewPCG(seed, 0))} }
+func newSpecGenerator(seed uint64) specGenerator {
+	return specGenerator{rand.New(rand.NewPCG(seed, 0))}
+}
 
-func (d dice) coin() bool { return d.IntN(2) == 0 }
+func (d specGenerator) coin() bool { return d.IntN(2) == 0 }
 
-func (d dice) word() string { return fmt.Sprintf("w%d", d.IntN(1000)) }
+func (d specGenerator) word() string { return fmt.Sprintf("w%d", d.IntN(1000)) }
 
-func pick[T any](d dice, choices ...T) T { return choices[d.IntN(len(choices))] }
+func pick[T any](d specGenerator, choices ...T) T { return choices[d.IntN(len(choices))] }
 
 // maybe returns nil half of the time.
-func maybe[T any](d dice, roll func() T) *T {
+func maybe[T any](d specGenerator, roll func() T) *T {
 	if d.coin() {
 		return nil
 	}
@@ -33,7 +35,7 @@ func maybe[T any](d dice, roll func() T) *T {
 }
 
 // some returns up to three random items. The list may be nil or empty.
-func some[T any](d dice, roll func() T) []T {
+func some[T any](d specGenerator, roll func() T) []T {
 	if d.coin() {
 		return nil
 	}
@@ -44,7 +46,7 @@ func some[T any](d dice, roll func() T) []T {
 	return list
 }
 
-func (d dice) spec() v1alpha1.ApplicationSpec {
+func (d specGenerator) spec() v1alpha1.ApplicationSpec {
 	spec := v1alpha1.ApplicationSpec{
 		Image:           "registry.example/" + d.word(),
 		ImagePullPolicy: pick(d, "", corev1.PullAlways, corev1.PullNever, corev1.PullIfNotPresent),
@@ -68,11 +70,11 @@ func (d dice) spec() v1alpha1.ApplicationSpec {
 	return spec
 }
 
-func (d dice) quantity() resource.Quantity {
+func (d specGenerator) quantity() resource.Quantity {
 	return resource.MustParse(pick(d, "1", "1000m", "1024Mi", "0.5Gi", "0.1", "1e3", "250m", "2.0", "+3", "2048"))
 }
 
-func (d dice) resources() corev1.ResourceRequirements {
+func (d specGenerator) resources() corev1.ResourceRequirements {
 	list := func() corev1.ResourceList {
 		return *pick(d, new(corev1.ResourceList), &corev1.ResourceList{},
 			&corev1.ResourceList{corev1.ResourceCPU: d.quantity()},
@@ -87,9 +89,9 @@ func (d dice) resources() corev1.ResourceRequirements {
 	}
 }
 
-func (d dice) optional() *bool { return pick(d, nil, new(true)) }
+func (d specGenerator) optional() *bool { return pick(d, nil, new(true)) }
 
-func (d dice) envVar(name string) v1alpha1.EnvVar {
+func (d specGenerator) envVar(name string) v1alpha1.EnvVar {
 	object := corev1.LocalObjectReference{Name: pick(d, "", d.word())}
 	source := pick(d,
 		nil,
@@ -109,7 +111,7 @@ func (d dice) envVar(name string) v1alpha1.EnvVar {
 	return v1alpha1.EnvVar{Name: name, Value: pick(d, nil, new(""), new(d.word()))}
 }
 
-func (d dice) envFrom() corev1.EnvFromSource {
+func (d specGenerator) envFrom() corev1.EnvFromSource {
 	object := corev1.LocalObjectReference{Name: d.word()}
 	source := corev1.EnvFromSource{Prefix: pick(d, "", "PREFIX_")}
 	if d.coin() {
@@ -120,7 +122,7 @@ func (d dice) envFrom() corev1.EnvFromSource {
 	return source
 }
 
-func (d dice) probe() corev1.Probe {
+func (d specGenerator) probe() corev1.Probe {
 	port := pick(d, intstr.FromString("app"), intstr.FromInt32(1+d.Int32N(65535)))
 	header := func() corev1.HTTPHeader { return corev1.HTTPHeader{Name: d.word(), Value: d.word()} }
 	return corev1.Probe{

@@ -13,77 +13,77 @@ import (
 // reservation is a field of a child that users must not set in a partial object.
 type reservation struct {
 	path fieldpath.Path
-	// why is the error message, with the reason and the remedy.
-	why string
-	// is holds the fixed value of the field, if it has one. A partial object may repeat that value.
-	is any
+	// message is the error message, with the reason and the remedy.
+	message string
+	// fixedValue holds the fixed value of the field, if it has one. A partial object may repeat that value.
+	fixedValue any
 }
 
-// isSet is the error message for most reserved fields.
-const isSet = "the operator or Kubernetes sets it: remove it"
+// setBySystem is the error message for most reserved fields.
+const setBySystem = "the operator or Kubernetes sets it: remove it"
 
 var (
 	metadata    = fieldpath.MakePathOrDie("metadata")
 	annotations = fieldpath.MakePathOrDie("metadata", "annotations")
 
-	// recorded are the fields of an object's metadata that only the API server writes.
-	recorded = []string{
+	// serverSetMetadata are the fields of an object's metadata that only the API server writes.
+	serverSetMetadata = []string{
 		"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation", "managedFields", "ownerReferences", "resourceVersion", "selfLink", "uid",
 	}
 )
 
-func reserve(why string, in fieldpath.Path, names ...string) []reservation {
+func reserve(message string, in fieldpath.Path, names ...string) []reservation {
 	list := make([]reservation, 0, len(names))
 	for _, name := range names {
-		list = append(list, reservation{path: append(in.Copy(), fieldpath.FieldNameElement(name)), why: why})
+		list = append(list, reservation{path: append(in.Copy(), fieldpath.FieldNameElement(name)), message: message})
 	}
 	return list
 }
 
-// reservedOfAll are the reserved fields of every kind of child.
-var reservedOfAll = slices.Concat(
-	reserve(isSet, nil, "apiVersion", "kind", "status"),
-	reserve(isSet, metadata, "name", "generateName", "namespace", "finalizers"),
-	reserve(isSet, metadata, recorded...),
+// reservedCommonFields are the reserved fields of every kind of child.
+var reservedCommonFields = slices.Concat(
+	reserve(setBySystem, nil, "apiVersion", "kind", "status"),
+	reserve(setBySystem, metadata, "name", "generateName", "namespace", "finalizers"),
+	reserve(setBySystem, metadata, serverSetMetadata...),
 	reserve("only somebody who may write the object itself can consent to its adoption: remove it", annotations, v1alpha1.AnnotationAdopt),
 	[]reservation{{
-		path: append(metadata.Copy(), fieldpath.MakePathOrDie("labels", v1alpha1.LabelOwner)...),
-		why:  "by this label the operator finds its objects: remove it",
-		is:   v1alpha1.LabelOwnerValue,
+		path:       append(metadata.Copy(), fieldpath.MakePathOrDie("labels", v1alpha1.LabelOwner)...),
+		message:    "by this label the operator finds its objects: remove it",
+		fixedValue: v1alpha1.LabelOwnerValue,
 	}},
 )
 
-// reservedOfDeployment are the reserved fields of every Deployment. reservedOf adds those that depend on the spec.
-var reservedOfDeployment = slices.Concat(reservedOfAll,
+// reservedDeploymentFields are the reserved fields of every Deployment. reservedFields adds those that depend on the spec.
+var reservedDeploymentFields = slices.Concat(reservedCommonFields,
 	// The Deployment controller removes this annotation after each rollback, and the operator would apply it again.
 	reserve("it would roll the Deployment back at every apply: remove it", annotations, appsv1.DeprecatedRollbackTo),
-	reserve(isSet, fieldpath.MakePathOrDie("spec", "template", "metadata"), recorded...),
+	reserve(setBySystem, fieldpath.MakePathOrDie("spec", "template", "metadata"), serverSetMetadata...),
 )
 
-// reservedOf returns the fields of a child that users must not set in a partial object.
-func reservedOf(app *v1alpha1.Application, kind string) []reservation {
+// reservedFields returns the fields of a child that users must not set in a partial object.
+func reservedFields(app *v1alpha1.Application, kind string) []reservation {
 	if kind != DeploymentKind.Kind {
-		return reservedOfAll
+		return reservedCommonFields
 	}
 	selector := app.Selector()
 	content, _ := convert[map[string]any](selector) // labels are strings
-	reserved := append(slices.Clip(reservedOfDeployment), reservation{
-		path: fieldpath.MakePathOrDie("spec", "selector"),
-		why:  "spec.selector says what selects the pods: remove it",
-		is:   *content,
+	reserved := append(slices.Clip(reservedDeploymentFields), reservation{
+		path:       fieldpath.MakePathOrDie("spec", "selector"),
+		message:    "spec.selector says what selects the pods: remove it",
+		fixedValue: *content,
 	})
 	if app.Spec.Autoscaling != nil {
-		reserved = append(reserved, reservation{path: ReplicasPath, why: "spec.autoscaling decides the number of pods: keep one of the two"})
+		reserved = append(reserved, reservation{path: ReplicasPath, message: "spec.autoscaling decides the number of pods: keep one of the two"})
 	}
-	why := "the selector needs this label as it is: remove it"
+	message := "the selector needs this label as it is: remove it"
 	if app.Spec.Selector == nil {
-		why += ", or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
+		message += ", or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
 	}
 	for _, label := range slices.Sorted(maps.Keys(selector.MatchLabels)) {
 		reserved = append(reserved, reservation{
-			path: fieldpath.MakePathOrDie("spec", "template", "metadata", "labels", label),
-			why:  why,
-			is:   selector.MatchLabels[label],
+			path:       fieldpath.MakePathOrDie("spec", "template", "metadata", "labels", label),
+			message:    message,
+			fixedValue: selector.MatchLabels[label],
 		})
 	}
 	return reserved

@@ -35,8 +35,8 @@ var routeRow = &Child{
 // buildRoute includes the API server's defaults in the list items. The lists are atomic, so without the defaults they
 // would never equal the live lists.
 func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
-	wanted := app.Spec.Route
-	spec, err := convert[gatewayv1ac.HTTPRouteSpecApplyConfiguration](wanted)
+	route := app.Spec.Route
+	spec, err := convert[gatewayv1ac.HTTPRouteSpecApplyConfiguration](route)
 	if err != nil {
 		return nil, err
 	}
@@ -46,7 +46,7 @@ func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
 	}
 	spec.WithRules(gatewayv1ac.HTTPRouteRule().
 		WithMatches(gatewayv1ac.HTTPRouteMatch().
-			WithPath(gatewayv1ac.HTTPPathMatch().WithType(gatewayv1.PathMatchPathPrefix).WithValue(cmp.Or(wanted.PathPrefix, "/")))).
+			WithPath(gatewayv1ac.HTTPPathMatch().WithType(gatewayv1.PathMatchPathPrefix).WithValue(cmp.Or(route.PathPrefix, "/")))).
 		WithBackendRefs(gatewayv1ac.HTTPBackendRef().
 			WithGroup("").WithKind("Service").WithName(gatewayv1.ObjectName(app.ServiceName())).WithPort(ptr.Deref(app.ServicePort(), 0)).WithWeight(1)))
 	return gatewayv1ac.HTTPRoute(app.Name, app.Namespace).WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(spec), nil

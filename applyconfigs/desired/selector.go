@@ -45,12 +45,12 @@ func Selector(of *metav1.LabelSelector) (labels.Selector, error) {
 // checkLabel returns an error for an invalid label key or, if the key is valid, for the first invalid value.
 func checkLabel(key string, values ...string) error {
 	name := printable.Bound(key, validation.LabelValueMaxLength)
-	if faults := validation.IsQualifiedName(key); len(faults) > 0 {
-		return fmt.Errorf("%q is not a valid label key: %s", name, faults[0])
+	if errs := validation.IsQualifiedName(key); len(errs) > 0 {
+		return fmt.Errorf("%q is not a valid label key: %s", name, errs[0])
 	}
 	for _, value := range values {
-		if faults := validation.IsValidLabelValue(value); len(faults) > 0 {
-			return fmt.Errorf("a value of %q is not a valid label value: %s", name, faults[0])
+		if errs := validation.IsValidLabelValue(value); len(errs) > 0 {
+			return fmt.Errorf("a value of %q is not a valid label value: %s", name, errs[0])
 		}
 	}
 	return nil

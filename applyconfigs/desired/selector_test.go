@@ -9,9 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestSelectorFault checks that a selector with several errors always gets the same message. A changing message would
+// TestSelectorErrorIsStable checks that a selector with several errors always gets the same message. A changing message would
 // cause needless status writes.
-func TestSelectorFault(t *testing.T) {
+func TestSelectorErrorIsStable(t *testing.T) {
 	for name, c := range map[string]struct {
 		selector metav1.LabelSelector
 		want     string

@@ -110,7 +110,7 @@ func checkMerge(t *testing.T, objects dynamic.ResourceInterface, kind string, ap
 	}
 	separate := owners.Fields(managedfields.Applier("operator")).Union(owners.Fields(managedfields.Applier("somebody")))
 	unowned := map[string]bool{}
-	collectUntold(partial.Object, unowned)
+	collectUnsetEmpties(partial.Object, unowned)
 	separate.Difference(merged.Fields()).Iterate(func(path fieldpath.Path) {
 		if last := path[len(path)-1].FieldName; last == nil || !unowned[*last] {
 			t.Errorf("two managers own, beside ours, %v", path)
@@ -147,11 +147,11 @@ func childOf(t *testing.T, app *v1alpha1.Application, kind string) *ownership.In
 
 func apply(t *testing.T, objects dynamic.ResourceInterface, manager string, object *unstructured.Unstructured) *unstructured.Unstructured {
 	t.Helper()
-	answer, err := objects.Apply(t.Context(), object.GetName(), object, metav1.ApplyOptions{FieldManager: manager})
+	response, err := objects.Apply(t.Context(), object.GetName(), object, metav1.ApplyOptions{FieldManager: manager})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return answer
+	return response
 }
 
 // content returns the spec, labels and annotations of an object, without the values that differ for each creation.
@@ -190,26 +190,26 @@ func withoutNulls(object map[string]any) map[string]any {
 	return object
 }
 
-// told lists the fields of the random objects for which an empty value differs from an unset field.
-var told = []string{
+// meaningfulWhenEmpty lists the fields of the random objects for which an empty value differs from an unset field.
+var meaningfulWhenEmpty = []string{
 	"automountServiceAccountToken", "emptyDir", "enableServiceLinks", "example.com/a", "maxSurge", "replicas", "revisionHistoryLimit",
 	"runAsUser", "securityContext", "terminationGracePeriodSeconds", "value",
 }
 
-// collectUntold adds to names the empty fields of an object whose empty value counts as unset.
-func collectUntold(object any, names map[string]bool) {
+// collectUnsetEmpties adds to names the empty fields of an object whose empty value counts as unset.
+func collectUnsetEmpties(object any, names map[string]bool) {
 	switch object := object.(type) {
 	case map[string]any:
 		for name, field := range object {
 			switch fmt.Sprint(field) {
 			case "", "0", "false", "[]", "map[]":
-				names[name] = !slices.Contains(told, name)
+				names[name] = !slices.Contains(meaningfulWhenEmpty, name)
 			}
-			collectUntold(field, names)
+			collectUnsetEmpties(field, names)
 		}
 	case []any:
 		for _, item := range object {
-			collectUntold(item, names)
+			collectUnsetEmpties(item, names)
 		}
 	}
 }

@@ -9,9 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// ignoredOfService reports the fields that do not suit the type or the session affinity of a Service. The API server would accept a change
+// ignoredServiceFields reports the fields that do not suit the type or the session affinity of a Service. The API server would accept a change
 // of the type, drop these fields along with the load balancer, and reject them only in the next apply.
-func ignoredOfService(content map[string]any) (problems []partial.Problem) {
+func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	service := &corev1.Service{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, service); err != nil {
 		return nil // the API server names the field

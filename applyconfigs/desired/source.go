@@ -37,7 +37,7 @@ type Sources struct {
 	app *v1alpha1.Application
 	// content returns the Application as unstructured content, which is empty if a partial object is not valid JSON.
 	content func() map[string]any
-	// reserved caches the results of reservedOf by kind.
+	// reserved caches the results of reservedFields by kind.
 	reserved map[string][]reservation
 }
 
@@ -59,7 +59,7 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 		return Source{}, false
 	}
 	if child.partial == nil {
-		return s.ofField(child, path)
+		return s.ofOptionalChild(child, path)
 	}
 	part, given := child.partial, child.partial.raw(&s.app.Spec)
 	if len(path) == 0 || path[len(path)-1].Key != nil && path.Equals(mainContainer(s.app)) || ownership.IsKey(path) {
@@ -85,8 +85,8 @@ func (s *Sources) Of(kind string, path fieldpath.Path) (Source, bool) {
 	return Source{Path: long, Partial: part.field, Held: held, Copied: true, Settable: true, Removable: held && !s.hasFirmDefault(kind, path)}, true
 }
 
-// ofField implements Of for a child without a partial object, which is built from one field of the spec.
-func (s *Sources) ofField(child *Child, path fieldpath.Path) (Source, bool) {
+// ofOptionalChild implements Of for a child without a partial object, which is built from one field of the spec.
+func (s *Sources) ofOptionalChild(child *Child, path fieldpath.Path) (Source, bool) {
 	if !child.Wanted(s.app) || len(path) < 2 || !path[0].Equals(ReplicasPath[0]) || path[1].FieldName == nil {
 		return Source{}, false
 	}
@@ -102,8 +102,8 @@ func (s *Sources) hasFirmDefault(kind string, path fieldpath.Path) bool {
 	if kind != ServiceKind.Kind {
 		return false
 	}
-	all, decoration := byDefault(s.app, kind)
-	return all.Has(path) && !decoration.Has(path)
+	all, yielding := operatorDefaults(s.app, kind)
+	return all.Has(path) && !yielding.Has(path)
 }
 
 // ToSet returns the field of the spec to edit in order to change a desired field of a child. Usually that is the result
@@ -123,7 +123,7 @@ func (s *Sources) ToSet(kind string, path fieldpath.Path) (Source, bool) {
 // isReserved reports whether a field of a child is reserved, or is an annotation that another program keeps updating.
 func (s *Sources) isReserved(kind string, path fieldpath.Path) bool {
 	if s.reserved[kind] == nil {
-		s.reserved[kind] = reservedOf(s.app, kind)
+		s.reserved[kind] = reservedFields(s.app, kind)
 	}
 	return Rewriter(path) != "" || slices.ContainsFunc(s.reserved[kind], func(r reservation) bool { return managedfields.IsWithin(path, r.path) })
 }
@@ -201,13 +201,13 @@ func isRequired(path fieldpath.Path) bool {
 		return true
 	case "livenessProbe", "readinessProbe", "startupProbe":
 		last := path[len(path)-1]
-		return last.FieldName != nil && slices.Contains(requiredOfProbe, *last.FieldName)
+		return last.FieldName != nil && slices.Contains(requiredProbeFields, *last.FieldName)
 	}
 	return false
 }
 
-// requiredOfProbe lists the handlers, of which a probe needs one, and their required fields.
-var requiredOfProbe = []string{"command", "exec", "grpc", "httpGet", "port", "tcpSocket"}
+// requiredProbeFields lists the handlers, of which a probe needs one, and their required fields.
+var requiredProbeFields = []string{"command", "exec", "grpc", "httpGet", "port", "tcpSocket"}
 
 // portSource returns the source of a path that is relative to a list of ports. The list and its items come from the
 // field of the spec that number names. The given fields of an item are derived from spec.port; its other fields have no

@@ -78,8 +78,8 @@ var derived = []string{
 	".spec.template.metadata.labels.owner",
 }
 
-// made are the fields of the spec from which fields of the children are computed rather than copied.
-var made = []string{".spec.containerName", ".spec.port", ".spec.selector", ".spec.servicePort"}
+// computed are the fields of the spec from which fields of the children are computed rather than copied.
+var computed = []string{".spec.containerName", ".spec.port", ".spec.selector", ".spec.servicePort"}
 
 // TestSourceOfEveryField checks that each desired field of a child either has its value at the path that Sources.Of
 // returns, or is listed in derived. Conversely, each field of the spec must be the source of some field.
@@ -91,7 +91,7 @@ func TestSourceOfEveryField(t *testing.T) {
 	}
 	unseen := map[string]bool{}
 	spec.Fields().Leaves().Iterate(func(path fieldpath.Path) {
-		if !ownership.IsKey(path) && !slices.Contains(made, path.String()) {
+		if !ownership.IsKey(path) && !slices.Contains(computed, path.String()) {
 			unseen[path.String()] = true
 		}
 	})
@@ -120,10 +120,10 @@ func TestSourceOfEveryField(t *testing.T) {
 				return
 			}
 			delete(unseen, source.Path.String())
-			wanted, _ := intent.Value(path)
-			stands, is := spec.Value(source.Path)
-			if !is || !reflect.DeepEqual(stands, wanted) {
-				t.Errorf("%s: %s is %v, and %s is %v", kind, path, wanted, source.Path, stands)
+			inChild, _ := intent.Value(path)
+			inSpec, isSet := spec.Value(source.Path)
+			if !isSet || !reflect.DeepEqual(inSpec, inChild) {
+				t.Errorf("%s: %s is %v, and %s is %v", kind, path, inChild, source.Path, inSpec)
 			}
 		})
 	}
@@ -132,8 +132,8 @@ func TestSourceOfEveryField(t *testing.T) {
 	}
 }
 
-// TestMaximalIsMaximal checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new fields.
-func TestMaximalIsMaximal(t *testing.T) {
+// TestMaximalSetsEveryField checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new fields.
+func TestMaximalSetsEveryField(t *testing.T) {
 	app, _ := maximalApplication(t)
 	spec := reflect.ValueOf(app.Spec)
 	for i := range spec.NumField() {
@@ -229,9 +229,9 @@ func TestSourceOfPort(t *testing.T) {
 	}
 }
 
-// TestSourceBesideNothing checks that spec.args is the source of the arguments even if spec.deployment has an empty
+// TestSourceIgnoresEmptyPartialValue checks that spec.args is the source of the arguments even if spec.deployment has an empty
 // args list.
-func TestSourceBesideNothing(t *testing.T) {
+func TestSourceIgnoresEmptyPartialValue(t *testing.T) {
 	app := withPartials(t, everyShortField(), inContainer("args: []"), "")
 	source, _ := desired.SourcesOf(app).Of("Deployment", fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "args"))
 	if got := describe(source); got != ".spec.args copied settable removable" {

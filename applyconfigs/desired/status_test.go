@@ -22,7 +22,7 @@ func statusOf(t *testing.T, app *v1alpha1.Application, status *v1alpha1.Applicat
 	if err != nil {
 		t.Fatal(err)
 	}
-	return wire(t, config)
+	return toJSONMap(t, config)
 }
 
 // TestStatusRoundTrip fills every field of the status, at any depth, and expects each one in the apply configuration.
@@ -31,7 +31,7 @@ func TestStatusRoundTrip(t *testing.T) {
 	fill(reflect.ValueOf(status).Elem())
 	got := descend(t, statusOf(t, application(v1alpha1.ApplicationSpec{Image: "i"}), status), "status")
 
-	if diff := cmp.Diff(wire(t, status), got); diff != "" {
+	if diff := cmp.Diff(toJSONMap(t, status), got); diff != "" {
 		t.Errorf("status (-want +got):\n%s", diff)
 	}
 	for field := range reflect.TypeFor[v1alpha1.ApplicationStatus]().Fields() {
@@ -42,9 +42,9 @@ func TestStatusRoundTrip(t *testing.T) {
 	}
 }
 
-// TestStatusHoldsNothingElse checks that the configuration contains only the identity and the status, because the
+// TestStatusOmitsSpecAndMetadata checks that the configuration contains only the identity and the status, because the
 // status manager would own any other field.
-func TestStatusHoldsNothingElse(t *testing.T) {
+func TestStatusOmitsSpecAndMetadata(t *testing.T) {
 	app := readApplication(t, "everything.input.yaml")
 	before := app.DeepCopy()
 	config := statusOf(t, app, &v1alpha1.ApplicationStatus{Phase: v1alpha1.PhasePending})
@@ -62,9 +62,9 @@ func TestStatusHoldsNothingElse(t *testing.T) {
 	}
 }
 
-// TestStatusIsFresh checks that the configuration shares no memory with the status. The client overwrites the
+// TestStatusSharesNoMemory checks that the configuration shares no memory with the status. The client overwrites the
 // configuration with the response, and Events are built from the status afterwards.
-func TestStatusIsFresh(t *testing.T) {
+func TestStatusSharesNoMemory(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "i"})
 	status := &v1alpha1.ApplicationStatus{}
 	fill(reflect.ValueOf(status).Elem())
@@ -75,9 +75,9 @@ func TestStatusIsFresh(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	scribble(reflect.ValueOf(config))
+	overwrite(reflect.ValueOf(config))
 	if !reflect.DeepEqual(before, status) {
-		t.Errorf("the status was changed (-before +after):\n%s", cmp.Diff(wire(t, before), wire(t, status)))
+		t.Errorf("the status was changed (-before +after):\n%s", cmp.Diff(toJSONMap(t, before), toJSONMap(t, status)))
 	}
 	if diff := cmp.Diff(want, statusOf(t, app, status)); diff != "" {
 		t.Errorf("the next status differs (-first +next):\n%s", diff)

@@ -13,8 +13,8 @@ import (
 // The API server agrees: it accepts an empty value beside valueFrom, and uses the source.
 
 // variables returns the environment variables of spec.env.
-func variables(wanted []v1alpha1.EnvVar) ([]corev1ac.EnvVarApplyConfiguration, error) {
-	env, err := convert[[]corev1ac.EnvVarApplyConfiguration](wanted)
+func variables(specEnv []v1alpha1.EnvVar) ([]corev1ac.EnvVarApplyConfiguration, error) {
+	env, err := convert[[]corev1ac.EnvVarApplyConfiguration](specEnv)
 	if err != nil {
 		return nil, err
 	}

@@ -23,8 +23,8 @@ func specOf(t *testing.T, manifest string) v1alpha1.ApplicationSpec {
 	return spec
 }
 
-// TestR12 checks that a resource with a null quantity is dropped, whereas one with the quantity 0 is kept.
-func TestR12(t *testing.T) {
+// TestNullQuantityIsDropped checks that a resource with a null quantity is dropped, whereas one with the quantity 0 is kept.
+func TestNullQuantityIsDropped(t *testing.T) {
 	app := application(specOf(t, "{image: a, resources: {limits: {cpu: , memory: 0}, requests: {cpu: }}, env: [{name: A, value: }]}"))
 	container := containerOf(t, app)
 	if diff := cmp.Diff(map[string]any{"limits": map[string]any{"memory": "0"}}, container["resources"]); diff != "" {
@@ -35,8 +35,8 @@ func TestR12(t *testing.T) {
 	}
 }
 
-// TestR13 checks that quantities written as numbers are converted to canonical form, and are compared by value.
-func TestR13(t *testing.T) {
+// TestNumericQuantities checks that quantities written as numbers are converted to canonical form, and are compared by value.
+func TestNumericQuantities(t *testing.T) {
 	container := containerOf(t, application(specOf(t, "{image: a, resources: {requests: {cpu: 0.5, memory: 1e9}}}")))
 	if diff := cmp.Diff(map[string]any{"requests": map[string]any{"cpu": "500m", "memory": "1G"}}, container["resources"]); diff != "" {
 		t.Errorf("resources (-want +got):\n%s", diff)
@@ -54,9 +54,9 @@ func TestR13(t *testing.T) {
 	}
 }
 
-// TestProbeWithoutGrace checks that a probe's grace period of 0 is rejected, because the API server would reject the
+// TestZeroProbeGracePeriodIsRejected checks that a probe's grace period of 0 is rejected, because the API server would reject the
 // Deployment.
-func TestProbeWithoutGrace(t *testing.T) {
+func TestZeroProbeGracePeriodIsRejected(t *testing.T) {
 	for _, probe := range []string{"livenessProbe", "startupProbe"} {
 		for seconds, want := range map[string]string{"0": "spec." + probe + ".terminationGracePeriodSeconds: it must be 1 or more", "1": "", "": ""} {
 			problems := problemsOf(application(specOf(t, "{image: a, "+probe+": {tcpSocket: {port: 1}, terminationGracePeriodSeconds: "+seconds+"}}")))
@@ -101,7 +101,7 @@ func TestAnnotationsOfOtherProgramsGiveWay(t *testing.T) {
 	}
 }
 
-func TestEmptyVariableGivesWayWithinTheSpec(t *testing.T) {
+func TestEmptyEnvValueCanBeOverridden(t *testing.T) {
 	const source = "valueFrom: {secretKeyRef: {name: s, key: k}}"
 	for _, c := range []struct{ short, partial, want string }{
 		{`value: ""`, "value: x", "value: x"},
