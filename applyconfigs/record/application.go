@@ -41,12 +41,12 @@ func bounded(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 		entries[i].FieldsV1, bySize[i] = metav1.NewFieldsV1(statusAndFinalizers(entries[i].FieldsV1)), &entries[i]
 	}
 	slices.SortStableFunc(bySize, func(a, b *metav1.ManagedFieldsEntry) int { return sizeOf(a) - sizeOf(b) })
-	room := maxDecoded
+	remaining := maxDecoded
 	for _, entry := range bySize {
 		switch manager := managedfields.ManagerOf(entry); {
 		case (manager == Status || manager == Finalizer) && sizeOf(entry) <= maxDecoded: // other entries cannot displace these
-		case sizeOf(entry) <= room:
-			room -= sizeOf(entry)
+		case sizeOf(entry) <= remaining:
+			remaining -= sizeOf(entry)
 		default:
 			entry.FieldsV1 = metav1.NewFieldsV1(noFields)
 		}

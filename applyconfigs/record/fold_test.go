@@ -44,8 +44,8 @@ func TestFormerManagers(t *testing.T) {
 	}
 }
 
-// TestFoldWritesNothing checks that Fold does not modify its argument, which may belong to a cache.
-func TestFoldWritesNothing(t *testing.T) {
+// TestFoldDoesNotModifyLive checks that Fold does not modify its argument, which may belong to a cache.
+func TestFoldDoesNotModifyLive(t *testing.T) {
 	entry := func(name string, operation metav1.ManagedFieldsOperationType, fields string) metav1.ManagedFieldsEntry {
 		return metav1.ManagedFieldsEntry{Manager: name, Operation: operation, APIVersion: "apps/v1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields)}
 	}
@@ -62,9 +62,9 @@ func TestFoldWritesNothing(t *testing.T) {
 	}
 }
 
-// TestFoldLeavesPullPolicies checks that the operator does not inherit the default imagePullPolicy from the
+// TestFoldLeavesPullPoliciesUnowned checks that the operator does not inherit the default imagePullPolicy from the
 // Deployment's creator.
-func TestFoldLeavesPullPolicies(t *testing.T) {
+func TestFoldLeavesPullPoliciesUnowned(t *testing.T) {
 	live := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: "web", ManagedFields: []metav1.ManagedFieldsEntry{{
 		Manager: "old", Operation: metav1.ManagedFieldsOperationUpdate, APIVersion: "apps/v1", FieldsType: "FieldsV1",
 		FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{".":{},"f:image":{},"f:imagePullPolicy":{},"f:name":{}}}}}}}`),

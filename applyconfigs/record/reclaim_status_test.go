@@ -16,9 +16,9 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestReclaimedFromNobody checks that Reclaim takes the status fields that have no owner, as happens if the spec is
+// TestReclaimUnownedStatus checks that Reclaim takes the status fields that have no owner, as happens if the spec is
 // applied after managedFields were cleared.
-func TestReclaimedFromNobody(t *testing.T) {
+func TestReclaimUnownedStatus(t *testing.T) {
 	app := &v1alpha1.Application{}
 	if err := json.Unmarshal([]byte(`{"metadata": {"name": "web"}, "status": {
 		"phase": "Running", "selector": "app=web",

@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestWhoHasTheStatus checks IsWiped, HasAppliedStatus and HasStatusAlone for an Application that has a status.
-func TestWhoHasTheStatus(t *testing.T) {
+// TestStatusOwnership checks IsWiped, HasAppliedStatus and HasStatusAlone for an Application that has a status.
+func TestStatusOwnership(t *testing.T) {
 	const phase, image = `{"f:status":{"f:phase":{}}}`, `{"f:spec":{"f:image":{}}}`
 	own := fixture.StatusHeldBy(v1alpha1.FieldManagerStatus, phase)
 	own.Operation = metav1.ManagedFieldsOperationApply

@@ -59,9 +59,9 @@ func TestRelease(t *testing.T) {
 	}
 }
 
-// TestReleaseOfLabels checks that the operator's own labels are removed, unless another manager owns them or their
+// TestReleaseRemovesOwnLabels checks that the operator's own labels are removed, unless another manager owns them or their
 // value has changed.
-func TestReleaseOfLabels(t *testing.T) {
+func TestReleaseRemovesOwnLabels(t *testing.T) {
 	child := fixture.Deployment()
 	child.Labels = map[string]string{"owner": "operator", "example.com/ours": "a", "shared": "a", "changed": "b", "asked": "a"}
 	child.ManagedFields = []metav1.ManagedFieldsEntry{
