@@ -60,17 +60,17 @@ func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 // Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
 // Deployment must be passed as an *appsv1.Deployment, so that its selector and containers are checked.
 func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
-	owner, going := metav1.GetControllerOf(live), !live.GetDeletionTimestamp().IsZero()
+	owner, deleting := metav1.GetControllerOf(live), !live.GetDeletionTimestamp().IsZero()
 	rename := "give the Application another name"
 	if live.GetName() != app.Name {
 		rename = "choose another name in the spec"
 	}
 	switch objection := objection(live, owner, app); {
-	case metav1.IsControlledBy(live, app) && going:
+	case metav1.IsControlledBy(live, app) && deleting:
 		return Verdict{Wait, "is being deleted; another is created once it is gone"}
 	case metav1.IsControlledBy(live, app):
 		return Verdict{Own, ""}
-	case going:
+	case deleting:
 		return Verdict{Wait, "is being deleted and does not belong to this Application; another is created once it is gone"}
 	case owner != nil && owner.Kind == v1alpha1.Kind && owner.Name == app.Name && owner.APIVersion == v1alpha1.SchemeGroupVersion.String():
 		return Verdict{Wait, "belongs to an earlier Application of this name; another is created once the garbage collector has removed it"}
@@ -106,14 +106,14 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 	if !isDeployment {
 		return ""
 	}
-	is, wanted := deployment.Spec.Selector, app.Selector()
-	if is != nil && len(is.MatchLabels) == 0 {
-		return fmt.Sprintf("its selector %q has no matchLabels, which an Application needs, and the selector of a Deployment cannot be changed", metav1.FormatLabelSelector(is))
+	liveSelector, appSelector := deployment.Spec.Selector, app.Selector()
+	if liveSelector != nil && len(liveSelector.MatchLabels) == 0 {
+		return fmt.Sprintf("its selector %q has no matchLabels, which an Application needs, and the selector of a Deployment cannot be changed", metav1.FormatLabelSelector(liveSelector))
 	}
 	var objections []string
-	if !equality.Semantic.DeepEqual(is, wanted) {
+	if !equality.Semantic.DeepEqual(liveSelector, appSelector) {
 		objections = append(objections, fmt.Sprintf("its selector is %q where the Application's is %q, and the selector of a Deployment cannot be changed: set spec.selector to it",
-			metav1.FormatLabelSelector(is), desired.FormatSelector(wanted)))
+			metav1.FormatLabelSelector(liveSelector), desired.FormatSelector(appSelector)))
 	}
 	var containers []string
 	for i := range deployment.Spec.Template.Spec.Containers {

@@ -20,8 +20,8 @@ func TestVerdicts(t *testing.T) {
 			d.OwnerReferences = []metav1.OwnerReference{{APIVersion: apiVersion, Kind: kind, Name: name, UID: "another", Controller: new(true)}}
 		}
 	}
-	nobodys := func(d *appsv1.Deployment) { d.OwnerReferences = nil }
-	going := func(d *appsv1.Deployment) { d.DeletionTimestamp = new(metav1.Now()) }
+	unowned := func(d *appsv1.Deployment) { d.OwnerReferences = nil }
+	deleting := func(d *appsv1.Deployment) { d.DeletionTimestamp = new(metav1.Now()) }
 	consenting := func(d *appsv1.Deployment) { d.Annotations = map[string]string{v1alpha1.AnnotationAdopt: app.Name} }
 	fits := func(d *appsv1.Deployment) {
 		d.Spec.Selector = app.Selector()
@@ -35,10 +35,10 @@ func TestVerdicts(t *testing.T) {
 		reason  string
 	}{
 		{"its own", nil, Own, ""},
-		{"its own, deleted", []func(*appsv1.Deployment){going}, Wait, "is being deleted; another"},
-		{"nobody's", []func(*appsv1.Deployment){nobodys}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
-		{"nobody's, deleted", []func(*appsv1.Deployment){nobodys, going}, Wait, "does not belong to this Application"},
-		{"nobody's, with consent", []func(*appsv1.Deployment){nobodys, consenting}, Adopt, ""},
+		{"its own, deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; another"},
+		{"nobody's", []func(*appsv1.Deployment){unowned}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
+		{"nobody's, deleted", []func(*appsv1.Deployment){unowned, deleting}, Wait, "does not belong to this Application"},
+		{"nobody's, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
 		{"of an earlier Application of the name", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, app.Name)}, Wait, "earlier Application"},
 		{"of another Application", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, "other")}, Leave, "controlled by Application other"},
 		{"of another API's Application", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "through its owner"},
@@ -58,10 +58,10 @@ func TestVerdicts(t *testing.T) {
 // TestObjections checks that a Deployment with the consent annotation is adopted only if the spec has its selector and
 // container name. Otherwise the reason names every field that must be set.
 func TestObjections(t *testing.T) {
-	own := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
+	liveSelector := &metav1.LabelSelector{MatchLabels: map[string]string{"run": "catalog"}}
 	live := &appsv1.Deployment{
 		ObjectMeta: metav1.ObjectMeta{Name: "web", Annotations: map[string]string{v1alpha1.AnnotationAdopt: "web"}},
-		Spec: appsv1.DeploymentSpec{Selector: own, Template: corev1.PodTemplateSpec{
+		Spec: appsv1.DeploymentSpec{Selector: liveSelector, Template: corev1.PodTemplateSpec{
 			Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "proxy"}, {Name: "server"}}},
 		}},
 	}
@@ -75,14 +75,14 @@ func TestObjections(t *testing.T) {
 		want []string
 	}{
 		{"R3, R4: neither fits", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to it", container}},
-		{"R3: another container", v1alpha1.ApplicationSpec{Selector: own}, []string{container}},
+		{"R3: another container", v1alpha1.ApplicationSpec{Selector: liveSelector}, []string{container}},
 		{"R4: another selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to it"}},
 		{
 			"R4: another selector than the spec's own",
 			v1alpha1.ApplicationSpec{ContainerName: "server", Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}},
 			[]string{selector, "set spec.selector to it"},
 		},
-		{"both fit", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: own}, nil},
+		{"both fit", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector}, nil},
 	} {
 		verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: c.spec})
 		if verdict.MayTouch() != (c.want == nil) {
