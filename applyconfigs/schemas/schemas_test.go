@@ -20,8 +20,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/schemas"
 )
 
-// TestSameTypes checks that the generated schemas equal those of client-go and of the Application's apply configurations.
-func TestSameTypes(t *testing.T) {
+// TestSchemasMatchClientGo checks that the generated schemas equal those of client-go and of the Application's apply configurations.
+func TestSchemasMatchClientGo(t *testing.T) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
 		if err := add(scheme); err != nil {
@@ -39,11 +39,11 @@ func TestSameTypes(t *testing.T) {
 			t.Errorf("%s is a %s, want %s", kind.Kind, *got.TypeRef().NamedType, *want.TypeRef().NamedType)
 		}
 		compared := 0
-		for _, is := range got.Schema().Types {
-			if as, found := want.Schema().FindNamedType(is.Name); found {
+		for _, gotType := range got.Schema().Types {
+			if wantType, found := want.Schema().FindNamedType(gotType.Name); found {
 				compared++
-				if as = withoutObjects(as); !is.Equals(&as) {
-					t.Errorf("%s: %s is %+v, want %+v", kind.Kind, is.Name, is, as)
+				if wantType = withoutObjects(wantType); !gotType.Equals(&wantType) {
+					t.Errorf("%s: %s is %+v, want %+v", kind.Kind, gotType.Name, gotType, wantType)
 				}
 			}
 		}
