@@ -18,8 +18,8 @@ import (
 // It replaces client.ApplyConfigurationFromUnstructured. controller-runtime tracks a write through that one as
 // unstructured, so a later read of the Go type from the cache would not wait for the write to appear.
 type Configuration struct {
-	object *unstructured.Unstructured
-	answer metav1.Object
+	object   *unstructured.Unstructured
+	response metav1.Object
 	// ResourceVersion is the resourceVersion of the response. controller-runtime reads it from a field of this name.
 	ResourceVersion *string
 }
@@ -28,8 +28,8 @@ var _ runtime.ApplyConfiguration = &Configuration{}
 
 // NewConfiguration wraps object as an apply configuration. The API server's response is decoded into the second
 // argument; fields that its Go type lacks are dropped.
-func NewConfiguration(object *unstructured.Unstructured, answer metav1.Object) *Configuration {
-	return &Configuration{object: object, answer: answer}
+func NewConfiguration(object *unstructured.Unstructured, response metav1.Object) *Configuration {
+	return &Configuration{object: object, response: response}
 }
 
 // Object returns the object to apply.
@@ -56,21 +56,21 @@ func (c *Configuration) MarshalJSON() ([]byte, error) {
 	if err != nil || !bytes.ContainsFunc(encoded, func(r rune) bool { return r > '~' }) {
 		return encoded, err // fast path: the regular expression is slow, and rarely needed
 	}
-	return misread.ReplaceAllFunc(encoded, func(found []byte) []byte {
+	return yamlUnsafe.ReplaceAllFunc(encoded, func(found []byte) []byte {
 		r, _ := utf8.DecodeRune(found)
 		return fmt.Appendf(nil, `\u%04x`, r)
 	}), nil
 }
 
-// misread matches the characters that json.Marshal does not escape but a YAML parser rejects or changes: control
+// yamlUnsafe matches the characters that json.Marshal does not escape but a YAML parser rejects or changes: control
 // characters, U+0085, which YAML folds into a space, the byte order mark, and noncharacters.
-var misread = regexp.MustCompile(`[\x{7F}-\x{9F}\x{FEFF}\x{FFFE}\x{FFFF}]`)
+var yamlUnsafe = regexp.MustCompile(`[\x{7F}-\x{9F}\x{FEFF}\x{FFFE}\x{FFFF}]`)
 
 // UnmarshalJSON implements json.Unmarshaler. It decodes the API server's response.
-func (c *Configuration) UnmarshalJSON(answer []byte) error {
-	if err := utiljson.Unmarshal(answer, c.answer); err != nil {
+func (c *Configuration) UnmarshalJSON(response []byte) error {
+	if err := utiljson.Unmarshal(response, c.response); err != nil {
 		return err
 	}
-	c.ResourceVersion = new(c.answer.GetResourceVersion())
+	c.ResourceVersion = new(c.response.GetResourceVersion())
 	return nil
 }

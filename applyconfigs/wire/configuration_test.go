@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/wire"
 )
 
-func TestConfigurationReadsTheAnswer(t *testing.T) {
+func TestConfigurationDecodesResponse(t *testing.T) {
 	object := map[string]any{"apiVersion": "v1", "kind": "Service", "metadata": map[string]any{"namespace": "shop", "name": "web"}}
 	service := &corev1.Service{}
 	config := wire.NewConfiguration(&unstructured.Unstructured{Object: object}, service)
@@ -26,8 +26,8 @@ func TestConfigurationReadsTheAnswer(t *testing.T) {
 		t.Errorf("sent %s (%v), want %s", sent, err, want)
 	}
 
-	answer := `{"apiVersion":"v1","kind":"Service","metadata":{"namespace":"shop","name":"web","resourceVersion":"7"},"spec":{"ports":[{"port":80}]}}`
-	if err := json.Unmarshal([]byte(answer), config); err != nil {
+	response := `{"apiVersion":"v1","kind":"Service","metadata":{"namespace":"shop","name":"web","resourceVersion":"7"},"spec":{"ports":[{"port":80}]}}`
+	if err := json.Unmarshal([]byte(response), config); err != nil {
 		t.Fatal(err)
 	}
 	if *config.ResourceVersion != "7" {
@@ -41,8 +41,8 @@ func TestConfigurationReadsTheAnswer(t *testing.T) {
 	}
 }
 
-// TestEveryCharacter checks that every character, in keys and in values, decodes unchanged both as JSON and as YAML.
-func TestEveryCharacter(t *testing.T) {
+// TestEveryCharacterSurvivesJSONAndYAML checks that every character, in keys and in values, decodes unchanged both as JSON and as YAML.
+func TestEveryCharacterSurvivesJSONAndYAML(t *testing.T) {
 	const chunk = 512
 	for first := rune(0); first <= utf8.MaxRune; first += chunk {
 		if first >= 0x20000 && first < 0x10FC00 {

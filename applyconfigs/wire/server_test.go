@@ -26,9 +26,9 @@ import (
 
 const namespace = "characters"
 
-// TestC13 checks that a real API server stores every character of the Basic Multilingual Plane, and some beyond it,
+// TestServerStoresEveryCharacter checks that a real API server stores every character of the Basic Multilingual Plane, and some beyond it,
 // unchanged in values and in field names.
-func TestC13(t *testing.T) {
+func TestServerStoresEveryCharacter(t *testing.T) {
 	c := startServer(t)
 	t.Run("as any client sends it", func(t *testing.T) {
 		object := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"v": "a\u0085b"}}}
