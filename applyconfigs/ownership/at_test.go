@@ -21,16 +21,16 @@ func TestIndexOf(t *testing.T) {
 		element fieldpath.PathElement
 		want    int
 	}{
-		"with all keys, before one that lacks one": {[]any{udp, short}, port("UDP"), 0},
-		"with all keys, after one that lacks one":  {[]any{short, udp}, port("UDP"), 1},
-		"one that lacks a key with a default":      {[]any{other, udp, short}, port("TCP"), 2},
-		"none of that value":                       {[]any{other, udp}, port("TCP"), -1},
-		"none with any key":                        {[]any{map[string]any{}, "x", nil}, port("TCP"), -1},
-		"of a set":                                 {[]any{"a", "b"}, fieldpath.PathElement{Value: new(value.NewValueInterface("b"))}, 1},
-		"by its place":                             {[]any{other, udp}, fieldpath.IndexElement(1), 1},
-		"the first":                                {[]any{other, udp}, fieldpath.IndexElement(0), 0},
-		"beyond the end":                           {[]any{other, udp}, fieldpath.IndexElement(2), -1},
-		"a field":                                  {[]any{other}, fieldpath.FieldNameElement("port"), -1},
+		"exact match before an item that omits a key": {[]any{udp, short}, port("UDP"), 0},
+		"exact match after an item that omits a key":  {[]any{short, udp}, port("UDP"), 1},
+		"item that omits a defaulted key":             {[]any{other, udp, short}, port("TCP"), 2},
+		"no item with these key values":               {[]any{other, udp}, port("TCP"), -1},
+		"no item has any of the keys":                 {[]any{map[string]any{}, "x", nil}, port("TCP"), -1},
+		"value of a set":                              {[]any{"a", "b"}, fieldpath.PathElement{Value: new(value.NewValueInterface("b"))}, 1},
+		"index within the list":                       {[]any{other, udp}, fieldpath.IndexElement(1), 1},
+		"index zero":                                  {[]any{other, udp}, fieldpath.IndexElement(0), 0},
+		"index beyond the end":                        {[]any{other, udp}, fieldpath.IndexElement(2), -1},
+		"field name instead of a list element":        {[]any{other}, fieldpath.FieldNameElement("port"), -1},
 	} {
 		if got := ownership.IndexOf(c.items, c.element); got != c.want {
 			t.Errorf("%s: %d, want %d", name, got, c.want)

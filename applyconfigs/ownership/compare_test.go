@@ -21,12 +21,12 @@ func TestCompare(t *testing.T) {
 			desired: "spec: {replicas: 3}",
 			want:    "ownership is not recorded; value differs: .spec.replicas; not owned yet: .spec.replicas",
 		},
-		"as applied": {
+		"object unchanged since the apply": {
 			live:    newHistory(t).apply(us.Name, full).live(),
 			desired: full,
 			want:    "up to date",
 		},
-		"others beside us": {
+		"other managers own further fields": {
 			live: newHistory(t).apply(us.Name, full).apply("gitops", "spec: {paused: true}").apply("mesh", podSpec("containers: [{name: proxy, image: p}]")).
 				update("kubectl", func(c map[string]any) {
 					c["metadata"].(map[string]any)["annotations"] = map[string]any{"a": "b"}
@@ -34,12 +34,12 @@ func TestCompare(t *testing.T) {
 			desired: full,
 			want:    "up to date",
 		},
-		"shared with others": {
+		"all fields shared with another manager": {
 			live:    newHistory(t).apply("gitops", full).apply(us.Name, full).live(),
 			desired: full,
 			want:    "up to date",
 		},
-		"a legacy entry of ours beside it": {
+		"a legacy Update entry under the operator's name": {
 			live: newHistory(t).update(us.Name, func(c map[string]any) { c["spec"] = map[string]any{"replicas": int64(3)} }).
 				apply(us.Name, "spec: {replicas: 3}").live(),
 			desired: "spec: {replicas: 3}",
@@ -55,42 +55,42 @@ func TestCompare(t *testing.T) {
 			desired: "spec: {replicas: 3}",
 			want:    "value differs: .spec.replicas",
 		},
-		"right value, not ours": {
+		"equal value that only another manager owns": {
 			live:    newHistory(t).apply("gitops", "spec: {replicas: 3}").live(),
 			desired: "spec: {replicas: 3}",
 			want:    "not owned yet: .spec.replicas",
 		},
-		"seized": {
+		"field changed by another manager's update": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3, paused: true}").update("kubectl", setReplicas(5)).live(),
 			desired: "spec: {replicas: 3, paused: true}",
 			want:    "value differs: .spec.replicas; not owned yet: .spec.replicas",
 		},
-		"no longer desired": {
+		"list item that is no longer desired": {
 			live:    newHistory(t).apply(us.Name, full).live(),
 			desired: container("image: a, args: [x], env: [{name: A, value: x}], resources: {limits: {cpu: '1'}}"),
 			want:    "no longer desired: " + inApp + `.env[name="B"] ` + inApp + `.env[name="B"].name ` + inApp + `.env[name="B"].value`,
 		},
-		"only by update under our name": {
+		"field owned only by an Update entry under the operator's name": {
 			live:    newHistory(t).update(us.Name, func(c map[string]any) { c["spec"] = map[string]any{"replicas": int64(3)} }).live(),
 			desired: "spec: {replicas: 3}",
 			want:    "not owned yet: .spec.replicas",
 		},
-		"through another subresource": {
+		"field owned through another subresource": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3}").live(through("scale", us.Name)),
 			desired: "spec: {replicas: 3}",
 			want:    "not owned yet: .spec.replicas",
 		},
-		"order of list items": {
+		"reordered items of a keyed list": {
 			live:    newHistory(t).apply(us.Name, full).live(),
 			desired: container("image: a, args: [x], env: [{name: B, value: v}, {name: A, value: x}], resources: {limits: {cpu: 1000m}}"),
 			want:    "list order differs: " + inApp + ".env",
 		},
-		"order of an atomic list": {
+		"reordered items of an atomic list": {
 			live:    newHistory(t).apply(us.Name, container("args: [x, z]")).live(),
 			desired: container("args: [z, x]"),
 			want:    "value differs: " + inApp + ".args",
 		},
-		"item of another manager in between": {
+		"another manager's item between the desired items": {
 			live: newHistory(t).apply(us.Name, container("env: [{name: A, value: x}, {name: B, value: v}]")).
 				update("mesh", func(c map[string]any) {
 					setEnv(c, env("A", "x"), env("INJECTED", "z"), env("B", "v"))
@@ -115,7 +115,7 @@ func TestCompare(t *testing.T) {
 			desired: container("args: null"),
 			want:    "value differs: " + inApp + ".args",
 		},
-		"another order beside an empty list": {
+		"reordered list in an intent that also has an empty list": {
 			live:    newHistory(t).apply(us.Name, container("ports: [], env: [{name: A}, {name: B}]")).live(),
 			desired: container("ports: [], env: [{name: B}, {name: A}]"),
 			want:    "list order differs: " + inApp + ".env",
@@ -125,7 +125,7 @@ func TestCompare(t *testing.T) {
 			desired: empty,
 			want:    "value differs: " + inApp + ".workingDir " + inApp + `.env[name="A"].value`,
 		},
-		"empty values that somebody filled": {
+		"empty value that another manager has filled": {
 			live: newHistory(t).apply(us.Name, empty).update("kubectl", func(c map[string]any) {
 				setEnv(c, env("A", "x"))
 			}).live(),
@@ -142,7 +142,7 @@ func TestCompare(t *testing.T) {
 			desired: container("env: [{name: A, value: ''}]"),
 			want:    "value differs: " + inApp + `.env[name="A"].value; not owned yet: ` + inApp + `.env[name="A"].value`,
 		},
-		"owned but gone": {
+		"owned field that is missing from the object": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3}").live(func(d *appsv1.Deployment) { d.Spec.Replicas = nil }),
 			desired: "spec: {replicas: 3}",
 			want:    "value differs: .spec.replicas",
@@ -169,7 +169,7 @@ func TestCompare(t *testing.T) {
 			desired: "spec: {replicas: 3}",
 			want:    "ownership is not recorded; not owned yet: .spec.replicas",
 		},
-		"applied by others at another version": {
+		"another manager applied at another API version": {
 			live: newHistory(t).apply(us.Name, "spec: {replicas: 3}").apply("gitops", "spec: {paused: true}").live(func(d *appsv1.Deployment) {
 				for n := range d.ManagedFields {
 					if d.ManagedFields[n].Manager == "gitops" {
@@ -180,29 +180,29 @@ func TestCompare(t *testing.T) {
 			desired: "spec: {replicas: 3}",
 			want:    "up to date",
 		},
-		"applied at another version": {
+		"the operator applied at another API version": {
 			live: newHistory(t).apply(us.Name, "spec: {replicas: 3}").live(func(d *appsv1.Deployment) {
 				d.ManagedFields[0].APIVersion = "apps/v1beta2"
 			}),
 			desired: "spec: {replicas: 3}",
 			want:    "applied at version apps/v1beta2",
 		},
-		"number and text of one port": {
+		"the same port as a number and as a string": {
 			live:    newHistory(t).apply(us.Name, container("livenessProbe: {httpGet: {port: 80}}")).live(),
 			desired: container("livenessProbe: {httpGet: {port: '80'}}"),
 			want:    "value differs: " + inApp + ".livenessProbe.httpGet.port",
 		},
-		"owner reference": {
+		"unchanged owner reference": {
 			live:    newHistory(t).apply(us.Name, "  ownerReferences: [{apiVersion: v1, kind: A, name: web, uid: abc, controller: true}]").live(),
 			desired: "  ownerReferences: [{apiVersion: v1, kind: A, name: web, uid: abc, controller: true}]",
 			want:    "up to date",
 		},
-		"another owner reference": {
+		"changed owner reference": {
 			live:    newHistory(t).apply(us.Name, "  ownerReferences: [{apiVersion: v1, kind: A, name: web, uid: abc}]").live(),
 			desired: "  ownerReferences: [{apiVersion: v1, kind: A, name: web, uid: def}]",
 			want:    `value differs: .metadata.ownerReferences[uid="def"]; not owned yet: .metadata.ownerReferences[uid="def"]; no longer desired: .metadata.ownerReferences[uid="abc"]`,
 		},
-		"the known uid goes along": {
+		"intent with the live UID as a precondition": {
 			live:    newHistory(t).apply(us.Name, "  labels: {a: b}").live(),
 			desired: "  uid: 11111111-2222-3333-4444-555555555555\n  labels: {a: b}",
 			want:    "up to date",

@@ -27,7 +27,7 @@ func TestSortAndGroupConflicts(t *testing.T) {
 		{Field: ".a", Conflicts: []Conflict{aByOther, a, aOldVersion, aByUpdate, aByScale}},
 		{Field: ".b", Conflicts: []Conflict{b, bAgainstA, bAgainstC}},
 	})
-	wantEqual(t, "groups of nothing", GroupByField(nil), nil)
+	wantEqual(t, "groups of an empty list", GroupByField(nil), nil)
 }
 
 func TestSortConflictsDoesNotModifyItsArgument(t *testing.T) {

@@ -21,15 +21,15 @@ func TestYieldDefaults(t *testing.T) {
 		live Object
 		want []string
 	}{
-		"no object":       {},
-		"our own":         {live: newHistory(t).apply(us.Name, named+container(ports)).live()},
-		"an equal value":  {live: newHistory(t).apply("a", named+container(ports)).live()},
-		"another value":   {live: newHistory(t).apply("a", "  labels: {tool: theirs, team: theirs}").live(), want: []string{label}},
-		"in a list":       {live: newHistory(t).apply("a", container("ports: [{containerPort: 80, protocol: TCP, name: theirs}]")).live(), want: []string{port}},
-		"another item":    {live: newHistory(t).apply("a", container("ports: [{containerPort: 80, protocol: UDP, name: theirs}]")).live()},
-		"nobody's value":  {live: newHistory(t).apply("a", "spec: {replicas: 1}").live(func(d *appsv1.Deployment) { d.Labels = map[string]string{"tool": "b"} })},
-		"a record wiped":  {live: newHistory(t).apply(us.Name, "  labels: {tool: old}").live(func(d *appsv1.Deployment) { d.ManagedFields = nil }), want: []string{label}},
-		"no value at all": {live: newHistory(t).apply("a", "  labels: {}").live()},
+		"keeps defaults if the object does not exist":                {},
+		"keeps defaults that the operator owns":                      {live: newHistory(t).apply(us.Name, named+container(ports)).live()},
+		"keeps defaults that another manager owns with equal values": {live: newHistory(t).apply("a", named+container(ports)).live()},
+		"yields a label that another manager set differently":        {live: newHistory(t).apply("a", "  labels: {tool: theirs, team: theirs}").live(), want: []string{label}},
+		"yields a port name that another manager set differently":    {live: newHistory(t).apply("a", container("ports: [{containerPort: 80, protocol: TCP, name: theirs}]")).live(), want: []string{port}},
+		"keeps a port name if another manager owns a different port": {live: newHistory(t).apply("a", container("ports: [{containerPort: 80, protocol: UDP, name: theirs}]")).live()},
+		"keeps a default whose different live value has no owner":    {live: newHistory(t).apply("a", "spec: {replicas: 1}").live(func(d *appsv1.Deployment) { d.Labels = map[string]string{"tool": "b"} })},
+		"yields a different value if managedFields were cleared":     {live: newHistory(t).apply(us.Name, "  labels: {tool: old}").live(func(d *appsv1.Deployment) { d.ManagedFields = nil }), want: []string{label}},
+		"keeps a default that the object lacks":                      {live: newHistory(t).apply("a", "  labels: {}").live()},
 	} {
 		t.Run(name, func(t *testing.T) {
 			rest, err := intent.YieldDefaults(c.live)
@@ -39,7 +39,7 @@ func TestYieldDefaults(t *testing.T) {
 			var given []string
 			intent.Fields().Difference(rest.Fields()).Iterate(func(path fieldpath.Path) { given = append(given, path.String()) })
 			if diff := cmp.Diff(c.want, given); diff != "" {
-				t.Errorf("given up (-want +got):\n%s", diff)
+				t.Errorf("yielded fields (-want +got):\n%s", diff)
 			}
 		})
 	}
@@ -60,21 +60,21 @@ func TestYieldPodLabels(t *testing.T) {
 		live   Object
 		yields bool
 	}{
-		"no pods yet":              {},
-		"our own":                  {live: newHistory(t).apply(us.Name, labelled).live()},
-		"ours, which is dropped":   {live: newHistory(t).apply(us.Name, labelled).live(func(d *appsv1.Deployment) { delete(d.Spec.Template.Labels, "tool") })},
-		"an equal value":           {live: newHistory(t).apply("a", labelled).live()},
-		"nobody's equal value":     {live: newHistory(t).apply("a", bare).live(with("ours"))},
-		"nobody's other value":     {live: newHistory(t).apply("a", bare).live(with("theirs")), yields: true},
-		"none":                     {live: newHistory(t).apply("a", bare).live(), yields: true},
-		"none, and a record wiped": {live: newHistory(t).apply("a", bare).live(func(d *appsv1.Deployment) { d.ManagedFields = nil }), yields: true},
+		"keeps the label if the Deployment does not exist":            {},
+		"keeps a label that the operator owns":                        {live: newHistory(t).apply(us.Name, labelled).live()},
+		"keeps an owned label that is missing from the object":        {live: newHistory(t).apply(us.Name, labelled).live(func(d *appsv1.Deployment) { delete(d.Spec.Template.Labels, "tool") })},
+		"keeps a label that another manager owns with an equal value": {live: newHistory(t).apply("a", labelled).live()},
+		"keeps an unowned label with an equal value":                  {live: newHistory(t).apply("a", bare).live(with("ours"))},
+		"yields an unowned label with a different value":              {live: newHistory(t).apply("a", bare).live(with("theirs")), yields: true},
+		"does not add a missing label":                                {live: newHistory(t).apply("a", bare).live(), yields: true},
+		"does not add a missing label if managedFields were cleared":  {live: newHistory(t).apply("a", bare).live(func(d *appsv1.Deployment) { d.ManagedFields = nil }), yields: true},
 	} {
 		rest, err := intent.YieldDefaults(c.live)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if yields := !rest.Fields().Equals(intent.Fields()); yields != c.yields {
-			t.Errorf("%s: wants %v", name, paths(rest.Fields()))
+			t.Errorf("%s: the intent has %v", name, paths(rest.Fields()))
 		}
 	}
 }
@@ -87,6 +87,6 @@ func TestFitsWithoutDefaults(t *testing.T) {
 	intent := newTestIntent(t, desired).WithDefaults(set(t, ".metadata.labels.tool"))
 	rest, err := intent.YieldDefaults(live)
 	if err != nil || intent.Fits(live) || !rest.Fits(live) {
-		t.Errorf("%v, with the default %t, without %t", err, intent.Fits(live), rest.Fits(live))
+		t.Errorf("error %v; fits with the default: %t, without it: %t", err, intent.Fits(live), rest.Fits(live))
 	}
 }

@@ -38,7 +38,7 @@ func TestDeprecatedFromError(t *testing.T) {
 		{"no error", nil, nil, nil},
 		{"stale resourceVersion", fixture.StaleVersion(), nil, nil},
 		{
-			"wrapped", fmt.Errorf("applying: %w", conflictResponse(`conflict with "helm"`)),
+			"wrapped conflict error", fmt.Errorf("applying: %w", conflictResponse(`conflict with "helm"`)),
 			[]string{`.spec.replicas ("helm" by Apply) `}, []string{`.spec.replicas ("helm" by Apply) apps/v1`},
 		},
 		{

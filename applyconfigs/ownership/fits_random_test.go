@@ -43,14 +43,14 @@ func TestFitsOnRandomObjects(t *testing.T) {
 			}
 		}
 		if hasItemsOfOthers(t, intent, live) {
-			t.Errorf("it fits, although others have items beside its own")
+			t.Errorf("the object fits, although other managers own further list items")
 		}
 		if t.Failed() {
-			t.Fatalf("object %d, of which this is wanted:\n%s", n, config)
+			t.Fatalf("object %d, with the desired configuration:\n%s", n, config)
 		}
 	}
 	if fitting < objects/10 || changed < objects/10 {
-		t.Errorf("only %d of %d fit, and %d but for a value, which proves little", fitting, objects, changed)
+		t.Errorf("too few cases: %d of %d objects fit, and %d fit except for a value", fitting, objects, changed)
 	}
 }
 

@@ -19,34 +19,34 @@ func TestForeign(t *testing.T) {
 		defaulted Object
 		want      map[string][]string
 	}{
-		"nothing":                                {live: newHistory(t).apply(us.Name, desired).live(), desired: desired},
-		"no object":                              {desired: desired},
-		"our own, which is not desired any more": {live: newHistory(t).apply(us.Name, "spec: {replicas: 3, paused: true}").live(), desired: desired},
-		"what is shared":                         {live: newHistory(t).apply(us.Name, desired).apply("gitops", desired).live(), desired: desired},
-		"what is contested":                      {live: newHistory(t).apply("gitops", "spec: {replicas: 4}").live(), desired: desired},
-		"a field of others": {
+		"no other managers": {live: newHistory(t).apply(us.Name, desired).live(), desired: desired},
+		"no object":         {desired: desired},
+		"omits the operator's fields that are no longer desired": {live: newHistory(t).apply(us.Name, "spec: {replicas: 3, paused: true}").live(), desired: desired},
+		"omits shared fields":      {live: newHistory(t).apply(us.Name, desired).apply("gitops", desired).live(), desired: desired},
+		"omits conflicting fields": {live: newHistory(t).apply("gitops", "spec: {replicas: 4}").live(), desired: desired},
+		"returns another manager's fields": {
 			live: newHistory(t).apply(us.Name, desired).apply("gitops", "spec: {paused: true, minReadySeconds: 4}").live(), desired: desired,
 			want: map[string][]string{"gitops": {".spec.minReadySeconds", ".spec.paused"}},
 		},
-		"a field of several others": {
+		"returns a field for each of its owners": {
 			live: newHistory(t).apply("a", "spec: {minReadySeconds: 4}").apply("b", "spec: {minReadySeconds: 4}").live(), desired: desired,
 			want: map[string][]string{"a": {".spec.minReadySeconds"}, "b": {".spec.minReadySeconds"}},
 		},
-		"an item of others, with its keys": {
+		"returns another manager's list item with its keys": {
 			live: newHistory(t).apply("gitops", container("env: [{name: A, value: x}]")).live(), desired: container("image: web:1"),
 			want: map[string][]string{"gitops": {inApp + `.env[name="A"].name`, inApp + `.env[name="A"].value`}},
 		},
-		"a field of others in our item": {
+		"returns another manager's field in the operator's list item": {
 			live: newHistory(t).apply(us.Name, container("image: web:1")).apply("gitops", container("args: [a]")).live(), desired: container("image: web:1"),
 			want: map[string][]string{"gitops": {inApp + ".args"}},
 		},
-		"what is no default": {
+		"omits fields that equal the defaulted object": {
 			live: newHistory(t).apply("gitops", "spec: {paused: true, minReadySeconds: 4, revisionHistoryLimit: 4}").live(), desired: desired,
 			defaulted: newHistory(t).apply(us.Name, "spec: {replicas: 3, minReadySeconds: 4, revisionHistoryLimit: 10}").live(),
 			want:      map[string][]string{"gitops": {".spec.paused", ".spec.revisionHistoryLimit"}},
 		},
-		"what is empty": {live: newHistory(t).apply("gitops", podSpec("securityContext: {}, nodeSelector: {}")).live(), desired: desired},
-		"what is gone": {
+		"omits empty values": {live: newHistory(t).apply("gitops", podSpec("securityContext: {}, nodeSelector: {}")).live(), desired: desired},
+		"omits owned fields that the object lacks": {
 			live:    newHistory(t).apply("gitops", "spec: {minReadySeconds: 4}").live(func(d *appsv1.Deployment) { d.Spec.MinReadySeconds = 0 }),
 			desired: desired,
 		},
@@ -86,22 +86,22 @@ func TestUnowned(t *testing.T) {
 		defaulted Object
 		want      []string
 	}{
-		"nothing":             {live: newHistory(t).apply(us.Name, container("image: web:1")).live(), desired: desired},
-		"no object":           {desired: desired},
-		"no record of owners": {live: newHistory(t).apply(us.Name, container("image: web:1")).live(add, func(d *appsv1.Deployment) { d.ManagedFields = nil }), desired: desired},
-		"items, the outermost of them, and no plain fields": {
+		"every field has an owner":               {live: newHistory(t).apply(us.Name, container("image: web:1")).live(), desired: desired},
+		"no object":                              {desired: desired},
+		"returns no parts without managedFields": {live: newHistory(t).apply(us.Name, container("image: web:1")).live(add, func(d *appsv1.Deployment) { d.ManagedFields = nil }), desired: desired},
+		"returns only the outermost list items if defaults are unknown": {
 			live: newHistory(t).apply(us.Name, container("image: web:1")).live(add), desired: desired,
 			want: []string{inApp + `.env[name="OLD"]`, `.spec.template.spec.containers[name="side"]`},
 		},
-		"not what is desired": {
+		"omits items that the intent has": {
 			live: newHistory(t).apply(us.Name, container("image: web:1")).live(add), desired: container("env: [{name: OLD, value: z}]"),
 			want: []string{`.spec.template.spec.containers[name="side"]`},
 		},
-		"not one in which somebody has a field": {
+		"omits items in which a manager owns a field": {
 			live:    newHistory(t).apply("gitops", podSpec("containers: [{name: app, image: a}]")).live(func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].TTY = true }),
 			desired: desired,
 		},
-		"fields, where the defaults are known: those of what others own are not": {
+		"returns other fields too if defaults are known, except defaults inside foreign fields": {
 			live: newHistory(t).apply(us.Name, container("image: web:1")).apply("gitops", container("livenessProbe: {exec: {command: [a]}}")).live(add, func(d *appsv1.Deployment) {
 				pod := &d.Spec.Template.Spec
 				pod.HostNetwork, pod.NodeSelector, pod.DNSPolicy, pod.SchedulerName = true, map[string]string{"disk": "fast"}, corev1.DNSClusterFirst, "theirs"

@@ -48,14 +48,14 @@ func TestNewIntentErrors(t *testing.T) {
 		config  string
 		invalid bool
 	}{
-		"repeated env name":      {config: identity + container("env: [{name: A, value: a}, {name: A, value: b}]"), invalid: true},
-		"repeated port":          {config: identity + container("ports: [{containerPort: 80}, {containerPort: 80, protocol: TCP}]"), invalid: true},
-		"unknown field":          {config: identity + "spec: {replicaz: 3}", invalid: true},
-		"wrong type":             {config: identity + "spec: {replicas: {a: b}}", invalid: true},
-		"no kind":                {config: "apiVersion: apps/v1"},
-		"no version":             {config: "kind: Deployment"},
-		"kind without a schema":  {config: "apiVersion: example.com/v1\nkind: Thing"},
-		"apiVersion that is odd": {config: "apiVersion: a/b/c\nkind: Thing"},
+		"repeated env name":     {config: identity + container("env: [{name: A, value: a}, {name: A, value: b}]"), invalid: true},
+		"repeated port":         {config: identity + container("ports: [{containerPort: 80}, {containerPort: 80, protocol: TCP}]"), invalid: true},
+		"unknown field":         {config: identity + "spec: {replicaz: 3}", invalid: true},
+		"wrong type":            {config: identity + "spec: {replicas: {a: b}}", invalid: true},
+		"no kind":               {config: "apiVersion: apps/v1"},
+		"no version":            {config: "kind: Deployment"},
+		"kind without a schema": {config: "apiVersion: example.com/v1\nkind: Thing"},
+		"malformed apiVersion":  {config: "apiVersion: a/b/c\nkind: Thing"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			intent, err := NewIntent(types, us, fromYAML(t, tc.config))
@@ -66,7 +66,7 @@ func TestNewIntentErrors(t *testing.T) {
 	}
 	for _, config := range []any{nil, "text", make(chan int), []string{}} {
 		if _, err := NewIntent(types, us, config); err == nil {
-			t.Errorf("%v passed for an apply configuration", config)
+			t.Errorf("%v was accepted as an apply configuration", config)
 		}
 	}
 }

@@ -49,6 +49,6 @@ spec:
 		}
 	}
 	if got := fmt.Sprint(intent.Alone().Locate("metadata.name")); got != ".metadata.name" {
-		t.Errorf("a field that nobody owns: %s", got)
+		t.Errorf("metadata.name, which has no owner, is located at %s", got)
 	}
 }

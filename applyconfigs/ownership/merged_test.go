@@ -18,6 +18,6 @@ func TestMerge(t *testing.T) {
 		wantEqual(t, "replicas after "+config, fmt.Sprint(merged.Value(fixture.Path(".spec.replicas"))), "2")
 	}
 	if merged, conflicts, err := newTestIntent(t, "spec: {replicas: 3}").Merge(live); merged != nil || len(conflicts) != 1 || err != nil {
-		t.Errorf("a contested apply leads to %v, %v, %v", merged, conflicts, err)
+		t.Errorf("a conflicting apply returned %v, %v, %v", merged, conflicts, err)
 	}
 }

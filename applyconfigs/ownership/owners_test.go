@@ -24,9 +24,9 @@ func TestFieldsByIdentity(t *testing.T) {
 		entry("us", updated, "", `{"f:spec":{"f:replicas":{},"f:selector":{}}}`),
 		entry("us", updated, "status", `{"f:status":{"f:replicas":{}}}`),
 	)
-	wantEqual(t, "applied", paths(managed.Fields(managedfields.Applier("us"))), []string{".spec.paused", ".spec.replicas"})
-	wantEqual(t, "of others", paths(managed.OtherFields(managedfields.Applier("us"))), []string{".spec.replicas", ".spec.selector", ".status.replicas"})
-	wantEqual(t, "of a stranger", paths(managed.Fields(managedfields.Applier("x"))), nil)
+	wantEqual(t, "the applier's fields", paths(managed.Fields(managedfields.Applier("us"))), []string{".spec.paused", ".spec.replicas"})
+	wantEqual(t, "the other managers' fields", paths(managed.OtherFields(managedfields.Applier("us"))), []string{".spec.replicas", ".spec.selector", ".status.replicas"})
+	wantEqual(t, "the fields of an unknown manager", paths(managed.Fields(managedfields.Applier("x"))), nil)
 }
 
 func TestOwners(t *testing.T) {

@@ -16,11 +16,11 @@ func TestPruneNonexistent(t *testing.T) {
 		name           string
 		recorded, want []string
 	}{
-		{"all exist", []string{".spec.replicas", ".spec.strategy"}, []string{".spec.replicas", ".spec.strategy"}},
-		{"one of several others", []string{".spec.a", ".spec.b", ".spec.c.d", ".spec.replicas"}, []string{".spec.a", ".spec.replicas"}},
-		{"deep in a struct", []string{".spec.strategy.a.b.c"}, []string{".spec.strategy.a"}},
-		{"deep in what is one field", []string{".spec.selector.a.b"}, []string{".spec.selector.a"}},
-		{"nothing exists", []string{".status.a.b"}, []string{".status"}},
+		{"all fields exist", []string{".spec.replicas", ".spec.strategy"}, []string{".spec.replicas", ".spec.strategy"}},
+		{"one of several nonexistent fields is kept", []string{".spec.a", ".spec.b", ".spec.c.d", ".spec.replicas"}, []string{".spec.a", ".spec.replicas"}},
+		{"a nonexistent subtree in a struct is cut", []string{".spec.strategy.a.b.c"}, []string{".spec.strategy.a"}},
+		{"a nonexistent subtree in an atomic field is cut", []string{".spec.selector.a.b"}, []string{".spec.selector.a"}},
+		{"no field exists", []string{".status.a.b"}, []string{".status"}},
 	} {
 		wantEqual(t, c.name, paths(pruneNonexistent(set(t, c.recorded...), existing)), c.want)
 	}

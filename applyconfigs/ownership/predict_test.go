@@ -48,49 +48,49 @@ func TestConflicts(t *testing.T) {
 			desired: "spec: {replicas: 3}",
 			want:    []Conflict{by("backup", applied, "", ".spec.replicas"), by("kubectl", updated, "", ".spec.replicas")},
 		},
-		"seized from us by update": {
+		"field taken from the operator by an update": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3}").update("kubectl-edit", setReplicas(5)).live(),
 			desired: "spec: {replicas: 3}",
 			want:    []Conflict{by("kubectl-edit", updated, "", ".spec.replicas")},
 		},
-		"through the scale subresource": {
+		"field changed through the scale subresource": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3}").update("kubectl", setReplicas(5)).live(through("scale", "kubectl")),
 			desired: "spec: {replicas: 3}",
 			want:    []Conflict{by("kubectl", updated, "scale", ".spec.replicas")},
 		},
-		"our own name by update": {
+		"Update entry under the operator's name": {
 			live:    newHistory(t).update(us.Name, func(c map[string]any) { c["spec"] = map[string]any{"replicas": int64(1)} }).live(),
 			desired: "spec: {replicas: 3}",
 			want:    []Conflict{by(us.Name, updated, "", ".spec.replicas")},
 		},
-		"our own sole ownership": {
+		"field that only the operator owns": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 2}").live(),
 			desired: "spec: {replicas: 3}",
 		},
-		"a field that nobody owns": {
+		"field without an owner": {
 			live:    newHistory(t).apply("gitops", "spec: {paused: true}").live(func(d *appsv1.Deployment) { d.Spec.Replicas = new(int32) }),
 			desired: "spec: {replicas: 3}",
 		},
-		"we drop a field that others keep": {
+		"the operator releases a shared field": {
 			live:    newHistory(t).apply(us.Name, "spec: {replicas: 3, paused: true}").apply("gitops", "spec: {replicas: 3}").live(),
 			desired: "spec: {paused: true}",
 		},
-		"atomic map": {
+		"different atomic map": {
 			live:    newHistory(t).apply("gitops", "spec: {selector: {matchLabels: {app: other}}}").live(),
 			desired: selector,
 			want:    []Conflict{by("gitops", applied, "", ".spec.selector")},
 		},
-		"atomic list": {
+		"different atomic list": {
 			live:    newHistory(t).apply("gitops", container("args: [a, b]")).live(),
 			desired: container("args: [a]"),
 			want:    []Conflict{by("gitops", applied, "", inApp+".args")},
 		},
-		"atomic list of maps": {
+		"different atomic list of maps": {
 			live:    newHistory(t).apply("gitops", podSpec("tolerations: [{key: a, operator: Exists}]")).live(),
 			desired: podSpec("tolerations: [{key: a, operator: Exists}, {key: b, operator: Exists}]"),
 			want:    []Conflict{by("gitops", applied, "", ".spec.template.spec.tolerations")},
 		},
-		"list item by key": {
+		"different value in a keyed list item": {
 			live:    newHistory(t).apply("gitops", container("env: [{name: A.B, value: x}, {name: C, value: x}]")).live(),
 			desired: container("env: [{name: C, value: x}, {name: A.B, value: v}]"),
 			want:    []Conflict{by("gitops", applied, "", inApp+`.env[name="A.B"].value`)},
@@ -99,7 +99,7 @@ func TestConflicts(t *testing.T) {
 			live:    newHistory(t).apply("gitops", container("env: [{name: A, value: x}]")).live(),
 			desired: container("env: [{name: B, value: v}]"),
 		},
-		"neighbour container": {
+		"another manager's container": {
 			live:    newHistory(t).apply("mesh", podSpec("containers: [{name: proxy, image: p:1}]")).live(),
 			desired: container("image: web:1"),
 		},
@@ -122,12 +122,12 @@ func TestConflicts(t *testing.T) {
 			desired: container("resources: {limits: {cpu: 1001m, memory: 1024Mi}}"),
 			want:    []Conflict{by("gitops", applied, "", inApp+".resources.limits.cpu")},
 		},
-		"number and text of one port": {
+		"the same port as a number and as a string": {
 			live:    newHistory(t).apply("gitops", container("livenessProbe: {httpGet: {port: 80}}")).live(),
 			desired: container("livenessProbe: {httpGet: {port: '80'}}"),
 			want:    []Conflict{by("gitops", applied, "", inApp+".livenessProbe.httpGet.port")},
 		},
-		"another version": {
+		"owner at another API version": {
 			live: newHistory(t).apply("gitops", "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 				d.ManagedFields[0].APIVersion = "apps/v1beta1"
 			}),
@@ -143,7 +143,7 @@ func TestConflicts(t *testing.T) {
 			desired: "  uid: abc\nspec: {replicas: 3}",
 			want:    []Conflict{by(managedfields.BeforeFirstApply, updated, "", ".spec.replicas")},
 		},
-		"managedFields that nobody can decode": {
+		"managedFields that cannot be decoded": {
 			live: newHistory(t).apply(us.Name, "spec: {replicas: 2}").live(func(d *appsv1.Deployment) {
 				d.ManagedFields = append(d.ManagedFields, entry("x", applied, "", `{"garbage":{}}`))
 			}),
@@ -208,10 +208,10 @@ func TestConflictsOfTheWrongKind(t *testing.T) {
 	service := fromYAML(t, "apiVersion: v1\nkind: Service\nmetadata: {name: web}")
 	intent := newTestIntent(t, "spec: {replicas: 3}")
 	if _, err := intent.Conflicts(service); err == nil {
-		t.Error("a Service passed for a Deployment")
+		t.Error("a Service was accepted as a Deployment")
 	}
 	if _, err := intent.Compare(service); err == nil {
-		t.Error("a Service passed for a Deployment")
+		t.Error("a Service was accepted as a Deployment")
 	}
 }
 

@@ -55,65 +55,65 @@ func TestRewrite(t *testing.T) {
 		rewrite func(*Rewrite)
 		want    []metav1.ManagedFieldsEntry
 	}{
-		"nothing to do": {
+		"Drop leaves unselected managers unchanged": {
 			entries: []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly)},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly)},
 		},
-		"an entry that has nothing else goes": {
+		"Drop removes an entry that loses its last field": {
 			entries: []metav1.ManagedFieldsEntry{entry("kubectl", updated, "scale", replicasOnly), entry(us.Name, applied, "", imageAndItem)},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", imageAndItem)},
 		},
-		"the item stays, and its keys": {
+		"Drop keeps the list item and its keys": {
 			entries: []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly), entry("helm", applied, "", imageAndItem)},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, imagePath), others) },
 			want:    []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly), entry("helm", applied, "", itemOnly)},
 		},
-		"all owners lose it, at any version, and the last goes first": {
+		"Drop removes the field from all owners at every API version": {
 			entries: []metav1.ManagedFieldsEntry{older, entry("kubectl", updated, "", replicasOnly), entry("helm", applied, "", replicasOnly), dated},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{dated},
 		},
-		"entries of one identity lose it as well": {
+		"Drop removes the field from duplicate entries": {
 			entries: []metav1.ManagedFieldsEntry{entry("kubectl", updated, "", replicasOnly), entry("kubectl", updated, "", replicasOnly), dated},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{dated},
 		},
-		"a field is added to the entry that there is": {
+		"Add extends an existing entry": {
 			entries: []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly), entry("helm", applied, "", itemOnly)},
 			rewrite: func(r *Rewrite) {
 				r.Add(set(t, imagePath), managedfields.Applier("helm"), "apps/v1", metav1.Now())
 			},
 			want: []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly), entry("helm", applied, "", imageAndItem)},
 		},
-		"what is owned already is not added": {
+		"Add ignores a field that the manager already owns": {
 			entries: []metav1.ManagedFieldsEntry{entry("helm", applied, "", imageAndItem)},
 			rewrite: func(r *Rewrite) {
 				r.Add(set(t, imagePath), managedfields.Applier("helm"), "apps/v1", metav1.Now())
 			},
 			want: []metav1.ManagedFieldsEntry{entry("helm", applied, "", imageAndItem)},
 		},
-		"the way to write makes another manager": {
+		"Add creates an entry for a new Update manager": {
 			entries: []metav1.ManagedFieldsEntry{entry("helm", applied, "", imageAndItem)},
 			rewrite: func(r *Rewrite) {
 				r.Add(set(t, imagePath), updater("old"), "apps/v1", metav1.Time{Time: at})
 			},
 			want: []metav1.ManagedFieldsEntry{entry("helm", applied, "", imageAndItem), dated},
 		},
-		"another version takes another entry": {
+		"Add creates an entry for another API version": {
 			entries: []metav1.ManagedFieldsEntry{older},
 			rewrite: func(r *Rewrite) {
 				r.Add(set(t, imagePath), updater("kubectl"), "apps/v1", metav1.Time{Time: at})
 			},
 			want: []metav1.ManagedFieldsEntry{older, kubectl},
 		},
-		"an entry that was empty before stays": {
+		"Drop keeps an entry that was already empty": {
 			entries: []metav1.ManagedFieldsEntry{entry("idle", applied, "", "{}"), entry("kubectl", updated, "", replicasOnly)},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{entry("idle", applied, "", "{}")},
 		},
-		"a move": {
+		"Add and Drop transfer a field": {
 			entries: []metav1.ManagedFieldsEntry{entry(us.Name, applied, "", replicasOnly)},
 			rewrite: func(r *Rewrite) {
 				r.Add(set(t, replicasPath), updater("old"), "apps/v1", metav1.Time{Time: at})
@@ -123,7 +123,7 @@ func TestRewrite(t *testing.T) {
 				Manager: "old", Operation: updated, APIVersion: "apps/v1", FieldsType: "FieldsV1", Time: &metav1.Time{Time: at}, FieldsV1: metav1.NewFieldsV1(replicasOnly),
 			}},
 		},
-		"the last claim": {
+		"dropping the last claim leaves no entries": {
 			entries: []metav1.ManagedFieldsEntry{entry("kubectl", updated, "", replicasOnly)},
 			rewrite: func(r *Rewrite) { r.Drop(set(t, replicasPath), others) },
 			want:    []metav1.ManagedFieldsEntry{},
@@ -142,7 +142,7 @@ func TestRewrite(t *testing.T) {
 				t.Fatal(err)
 			}
 			wantEqual(t, "the live object", live, before)
-			wantEqual(t, "the record", entries, tc.want)
+			wantEqual(t, "managedFields", entries, tc.want)
 		})
 	}
 }
@@ -160,13 +160,13 @@ func TestDropReturnsAffectedManagers(t *testing.T) {
 	wantEqual(t, "losers", rewrite.Drop(set(t, replicasPath), others),
 		[]managedfields.Manager{managedfields.Applier("helm"), {Name: "kubectl", Operation: updated, Subresource: "scale"}})
 	if again := rewrite.Drop(set(t, replicasPath), others); len(again) > 0 {
-		t.Errorf("%v lose what they have lost already", again)
+		t.Errorf("a second Drop returned %v, want no managers", again)
 	}
 }
 
 func TestRewriteNeedsManagedFields(t *testing.T) {
 	for name, entries := range map[string][]metav1.ManagedFieldsEntry{
-		"none":       nil,
+		"no entries": nil,
 		"unreadable": {entry("helm", applied, "", imageOnly), entry("kubectl", updated, "", notAnEntry)},
 	} {
 		_, err := NewRewrite(&metav1.ObjectMeta{ManagedFields: entries})
@@ -174,7 +174,7 @@ func TestRewriteNeedsManagedFields(t *testing.T) {
 			t.Errorf("%s: got %v, want ErrNoRecord", name, err)
 		}
 		if namesEntry := strings.Contains(err.Error(), "managedFields[1]"); namesEntry != (name == "unreadable") {
-			t.Errorf("%s: the error does not tell the entry: %v", name, err)
+			t.Errorf("%s: the error must name an entry exactly if it is unreadable: %v", name, err)
 		}
 	}
 }
@@ -219,7 +219,7 @@ func TestRewriteResolvesConflicts(t *testing.T) {
 	wantEqual(t, "helm's fields", left, []string{`.spec.template.spec.containers[name="app"]`, `.spec.template.spec.containers[name="app"].name`})
 	for _, e := range managed {
 		if e.Name == "kubectl-application" {
-			t.Errorf("who rewrites comes to own %v", e.Fields)
+			t.Errorf("the rewriting client owns %v", e.Fields)
 		}
 	}
 	apply(us.Name, "metadata: {name: web, labels: {app: web}}, spec: {replicas: 2, template: {spec: {containers: [{name: app, image: ours}]}}}")
@@ -249,7 +249,7 @@ func FuzzRewrite(f *testing.F) {
 		}
 		before, err := managedfields.Parse(live.ManagedFields)
 		if err != nil {
-			t.Fatalf("a record that can be rewritten cannot be read: %v", err)
+			t.Fatalf("NewRewrite accepted entries that Parse rejects: %v", err)
 		}
 		taken := set(t, replicasPath, imagePath)
 		losers := rewrite.Drop(taken, others)
@@ -259,7 +259,7 @@ func FuzzRewrite(f *testing.F) {
 			t.Fatal(err)
 		}
 		if err := apimanagedfields.ValidateManagedFields(entries); err != nil {
-			t.Fatalf("the API server cannot read it: %v", err)
+			t.Fatalf("the API server cannot decode the rewritten entries: %v", err)
 		}
 		after, err := managedfields.Parse(entries)
 		if err != nil {
@@ -277,7 +277,7 @@ func FuzzRewrite(f *testing.F) {
 				t.Errorf("%s had %v, has %v", e.Manager, e.Fields, got)
 			}
 			if lost := !want.Equals(e.Fields); lost != slices.Contains(losers, e.Manager) && lost {
-				t.Errorf("%s lost something, and is not among %v", e.Manager, losers)
+				t.Errorf("%s lost a field, but is not among %v", e.Manager, losers)
 			}
 		}
 	})

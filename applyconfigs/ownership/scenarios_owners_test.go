@@ -117,7 +117,7 @@ var scenariosOfOwners = []scenario{
 		conflicts: []string{`.spec.replicas ("gitops" by Apply)`},
 	},
 	{
-		name:       "defaulted-field-of-nobody",
+		name:       "defaulted-field-without-owner",
 		history:    []step{apply(us, withContainer("image: web:1"))},
 		desired:    withContainer("image: web:1, imagePullPolicy: Always"),
 		difference: "value differs: " + app + ".imagePullPolicy; not owned yet: " + app + ".imagePullPolicy",
@@ -160,7 +160,7 @@ var scenariosOfOwners = []scenario{
 		conflicts: []string{`.spec.ports[port=80,protocol="TCP"].targetPort ("kubectl-patch" by Update)`},
 	},
 	{
-		name: "service-node-port-of-somebody",
+		name: "service-node-port-of-another-manager",
 		kind: "Service",
 		history: []step{
 			apply(us, "spec: {type: NodePort, selector: {app: web}, ports: [{name: http, port: 80}]}"),
@@ -188,7 +188,7 @@ var scenariosOfOwners = []scenario{
 		difference: "up to date",
 	},
 	{
-		name:       "to-be-shared",
+		name:       "equal-value-not-yet-shared",
 		history:    []step{create("creator", withContainer("image: web:1"))},
 		desired:    inContainer("image: web:1"),
 		difference: "not owned yet: " + app + " " + app + ".image " + app + ".name",

@@ -31,7 +31,7 @@ var scenariosOfStatus = []scenario{
 		difference: `value differs: .status.message .status.phase .status.conditions[type="Ready"].status; not owned yet: .status.phase`,
 	},
 	{
-		name:        "application-status-of-somebody",
+		name:        "application-status-of-another-manager",
 		kind:        "Application",
 		subresource: "status",
 		history: []step{

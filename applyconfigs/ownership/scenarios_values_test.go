@@ -96,7 +96,7 @@ var scenariosOfValues = []scenario{
 		difference: "up to date",
 	},
 	{
-		name: "empty-value-filled-by-somebody",
+		name: "empty-value-filled-by-another-manager",
 		history: []step{
 			apply(us, withContainer("image: web:1, env: [{name: A, value: ''}]")),
 			patch("kubectl-set", inContainer("env: [{name: A, value: z}]")),
@@ -119,7 +119,7 @@ var scenariosOfValues = []scenario{
 		difference: "list order differs: " + app + ".env",
 	},
 	{
-		name: "order-of-others",
+		name: "foreign-item-between-desired-items",
 		history: []step{
 			apply(us, withContainer("image: web:1, env: [{name: A, value: a}, {name: B, value: b}]")),
 			jsonPatch("mesh", "[{op: add, path: /spec/template/spec/containers/0/env/1, value: {name: MID, value: m}}]"),
@@ -128,7 +128,7 @@ var scenariosOfValues = []scenario{
 		difference: "up to date",
 	},
 	{
-		name: "field-removed-by-somebody",
+		name: "field-removed-by-another-manager",
 		history: []step{
 			apply(us, deployment{metadata: "annotations: {a: x}", container: "image: web:1"}.yaml()),
 			jsonPatch("kubectl", "[{op: remove, path: /metadata/annotations/a}]"),

@@ -28,7 +28,7 @@ import (
 )
 
 var (
-	update   = flag.Bool("update", false, "write what the API server answers to testdata")
+	update   = flag.Bool("update", false, "record the API server's responses in testdata")
 	programs = flag.Int("programs", 40, "number of random histories")
 	seed     = flag.Uint64("seed", 1, "seed of the random histories")
 )
@@ -99,7 +99,7 @@ func checkApply(w *testObject, manager managedfields.Manager, desired string) re
 	live, untyped := w.live()
 	predicted, diff := examine(t, intent, live)
 	predictedToo, diffToo := examine(t, intent, untyped)
-	wantEqual(t, "conflicts foretold from the unstructured object", predictedToo, predicted)
+	wantEqual(t, "conflicts predicted from the unstructured object", predictedToo, predicted)
 	wantEqual(t, "difference of the unstructured object", diffToo.String(), diff.String())
 
 	response := w.send(intent.Object(), manager)
@@ -113,7 +113,7 @@ func checkApply(w *testObject, manager managedfields.Manager, desired string) re
 		after, _ := w.live()
 		wantEqual(t, "the apply changed nothing", cmp.Equal(withoutTimestamps(after), withoutTimestamps(live)), diff.Empty())
 		if !diff.Empty() && after.GetResourceVersion() == live.GetResourceVersion() {
-			t.Error("the apply was none, despite a difference")
+			t.Error("the apply was a no-op, although Compare found a difference")
 		}
 	}
 	checkUpToDate(w, intent)
@@ -124,7 +124,7 @@ func checkApply(w *testObject, manager managedfields.Manager, desired string) re
 func checkResponse(t testing.TB, response error, predicted []ownership.Conflict) {
 	t.Helper()
 	if response != nil && !apierrors.HasStatusCause(response, metav1.CauseTypeFieldManagerConflict) {
-		t.Fatalf("answer is %v", response)
+		t.Fatalf("got the error %v, want a field conflict or success", response)
 	}
 	var want, got []string
 	for _, c := range predicted {
@@ -144,7 +144,7 @@ func checkResponse(t testing.TB, response error, predicted []ownership.Conflict)
 	}
 	slices.Sort(want)
 	slices.Sort(got)
-	wantEqual(t, "conflicts answered", got, want)
+	wantEqual(t, "conflicts in the response", got, want)
 }
 
 var timeOfWrite = regexp.MustCompile(` at [-:0-9TZ]+$`)
@@ -203,7 +203,7 @@ func checkFits(t testing.TB, intent *ownership.Intent, live ownership.Object, co
 	if !changed.Empty() {
 		expected := ownership.UpToDate()
 		if expected.Changed = changed; expected.String() != diff.String() || !diff.Omitted.Empty() {
-			t.Errorf("it fits but for %s, and yet differs by %s", expected, diff)
+			t.Errorf("FitsBut found only %s, but Compare found %s", expected, diff)
 		}
 		return
 	}
@@ -212,7 +212,7 @@ func checkFits(t testing.TB, intent *ownership.Intent, live ownership.Object, co
 		t.Fatal(err)
 	}
 	if len(conflicts) > 0 || !diff.Empty() || !unowned.WithPrefix(fieldpath.MakePathOrDie("spec")[0]).Empty() {
-		t.Errorf("it fits, although it differs by %s, conflicts by %v and has nobody's %v", diff, conflicts, unowned)
+		t.Errorf("the object fits, but has the difference %s, the conflicts %v and the unowned parts %v", diff, conflicts, unowned)
 	}
 }
 

@@ -53,8 +53,8 @@ spec:
 	} {
 		parsed := fixture.Path(path)
 		desired, wants := intent.Value(parsed)
-		wantEqual(t, path+": wanted", desired, want.desired)
-		wantEqual(t, path+": is wanted", wants, want.desired != nil)
+		wantEqual(t, path+": desired value", desired, want.desired)
+		wantEqual(t, path+": is desired", wants, want.desired != nil)
 		for _, form := range forms {
 			value, exists, err := intent.LiveValue(inForm(t, form, live), parsed)
 			if err != nil {
@@ -65,6 +65,6 @@ spec:
 		}
 	}
 	if value, exists, err := intent.LiveValue((*appsv1.Deployment)(nil), fieldpath.MakePathOrDie("spec", "replicas")); value != nil || exists || err != nil {
-		t.Errorf("of no object: %v, %v, %v", value, exists, err)
+		t.Errorf("LiveValue of a nil object = %v, %v, %v", value, exists, err)
 	}
 }

@@ -15,109 +15,109 @@ func TestWithout(t *testing.T) {
 		remove []string
 		want   string
 	}{
-		"nothing": {config: "spec: {replicas: 3}", want: "spec: {replicas: 3}"},
-		"a leaf": {
+		"no fields to remove": {config: "spec: {replicas: 3}", want: "spec: {replicas: 3}"},
+		"removes a leaf": {
 			config: "spec: {replicas: 3, paused: true}",
 			remove: []string{".spec.replicas"},
 			want:   "spec: {paused: true}",
 		},
-		"the last leaf": {config: "spec: {replicas: 3}", remove: []string{".spec.replicas"}},
-		"a map entry": {
+		"removes the last leaf with its parent": {config: "spec: {replicas: 3}", remove: []string{".spec.replicas"}},
+		"removes a map entry": {
 			config: container("image: a, resources: {limits: {cpu: '1', memory: 1Gi}}"),
 			remove: []string{inApp + ".resources.limits.cpu"},
 			want:   container("image: a, resources: {limits: {memory: 1Gi}}"),
 		},
-		"the last entry of nested maps": {
+		"removes nested maps with their last entry": {
 			config: container("image: a, resources: {limits: {cpu: '1'}}"),
 			remove: []string{inApp + ".resources.limits.cpu"},
 			want:   container("image: a"),
 		},
-		"all but the key of an item": {
+		"keeps an item that has only its key left": {
 			config: container("image: a"),
 			remove: []string{inApp + ".image"},
 			want:   podSpec("containers: [{name: app}]"),
 		},
-		"all but the keys of a port": {
+		"keeps ports that have only their keys left": {
 			config: container("ports: [{containerPort: 53, protocol: UDP, name: dns}, {containerPort: 80, name: http}]"),
 			remove: []string{inApp + `.ports[containerPort=53,protocol="UDP"].name`, inApp + `.ports[containerPort=80,protocol="TCP"].name`},
 			want:   container("ports: [{containerPort: 53, protocol: UDP}, {containerPort: 80}]"),
 		},
-		"a key field": {
+		"never removes a key field alone": {
 			config: container("image: a, env: [{name: A, value: x}]"),
 			remove: []string{inApp + ".name", inApp + `.env[name="A"].name`},
 			want:   container("image: a, env: [{name: A, value: x}]"),
 		},
-		"an item": {
+		"removes a list item": {
 			config: container("env: [{name: A, value: x}, {name: B, value: x}]"),
 			remove: []string{inApp + `.env[name="A"]`},
 			want:   container("env: [{name: B, value: x}]"),
 		},
-		"an item with its key field": {
+		"removes a list item together with its key field": {
 			config: container("env: [{name: A, value: x}, {name: B, value: x}]"),
 			remove: []string{inApp + `.env[name="A"]`, inApp + `.env[name="A"].name`, inApp + `.env[name="A"].value`},
 			want:   container("env: [{name: B, value: x}]"),
 		},
-		"the last item": {
+		"removes a list with its last item": {
 			config: container("image: a, env: [{name: A, value: x}]"),
 			remove: []string{inApp + `.env[name="A"]`},
 			want:   container("image: a"),
 		},
-		"a leaf in one of two items": {
+		"removes a leaf from only one of two items": {
 			config: container("env: [{name: A, valueFrom: {fieldRef: {fieldPath: a}}}, {name: B, valueFrom: {fieldRef: {fieldPath: a}}}]"),
 			remove: []string{inApp + `.env[name="A"].valueFrom.fieldRef`},
 			want:   container("env: [{name: A}, {name: B, valueFrom: {fieldRef: {fieldPath: a}}}]"),
 		},
-		"an atomic list": {
+		"removes an atomic list": {
 			config: container("image: a, args: [a, b]"),
 			remove: []string{inApp + ".args"},
 			want:   container("image: a"),
 		},
-		"an atomic map": {
+		"removes an atomic map": {
 			config: "spec: {replicas: 3, selector: {matchLabels: {a: b, c: d}}}",
 			remove: []string{".spec.selector"},
 			want:   "spec: {replicas: 3}",
 		},
-		"part of an atomic map": {
+		"ignores a path inside an atomic map": {
 			config: "spec: {replicas: 3, selector: {matchLabels: {a: b, c: d}}}",
 			remove: []string{".spec.selector.matchLabels"},
 			want:   "spec: {replicas: 3, selector: {matchLabels: {a: b, c: d}}}",
 		},
-		"a map that is no field itself": {
+		"removes a granular map with all its fields": {
 			config: container("image: a, resources: {limits: {cpu: '1'}, requests: {cpu: '1'}}"),
 			remove: []string{inApp + ".resources"},
 			want:   container("image: a"),
 		},
-		"a whole list": {
+		"removes a whole keyed list": {
 			config: "spec: {replicas: 3, template: {spec: {containers: [{name: app, image: a}]}}}",
 			remove: []string{".spec.template.spec.containers"},
 			want:   "spec: {replicas: 3}",
 		},
-		"a set item": {
+		"removes an item of a set": {
 			config: "  finalizers: [a/b, c/d]",
 			remove: []string{`.metadata.finalizers[="a/b"]`},
 			want:   "  finalizers: [c/d]",
 		},
-		"the last annotation": {
+		"removes the annotations with their last entry": {
 			config: "  annotations: {example.com/a.b/c: x}\nspec: {replicas: 3}",
 			remove: []string{".metadata.annotations.example.com/a.b/c"},
 			want:   "spec: {replicas: 3}",
 		},
-		"what is not there": {
+		"ignores fields that the intent lacks": {
 			config: "spec: {replicas: 3}",
 			remove: []string{".spec.paused", inApp + ".image", ".metadata.labels.a"},
 			want:   "spec: {replicas: 3}",
 		},
-		"identity": {
+		"never removes the object's identity": {
 			config: "spec: {replicas: 3}",
 			remove: []string{".apiVersion", ".kind", ".metadata", ".metadata.name"},
 			want:   "spec: {replicas: 3}",
 		},
-		"an empty map with a meaning": {
+		"keeps a map that was empty from the start": {
 			config: podSpec("volumes: [{name: a, emptyDir: {}}, {name: b, emptyDir: {medium: Memory}}]"),
 			remove: []string{`.spec.template.spec.volumes[name="a"].emptyDir.medium`, `.spec.template.spec.volumes[name="b"].emptyDir.medium`},
 			want:   podSpec("volumes: [{name: a, emptyDir: {}}, {name: b}]"),
 		},
-		"a null with a meaning": {
+		"keeps an explicit null": {
 			config: podSpec("volumes: [{name: a, emptyDir: null}, {name: b, emptyDir: {medium: Memory}}]"),
 			remove: []string{`.spec.template.spec.volumes[name="b"].emptyDir.medium`},
 			want:   podSpec("volumes: [{name: a, emptyDir: null}, {name: b}]"),
@@ -159,7 +159,7 @@ func TestWithoutRemovesAllConflicts(t *testing.T) {
 		t.Fatal(err)
 	}
 	conflicting := []string{".spec.replicas", inApp + ".args", inApp + `.env[name="A"].value`, inApp + ".image", inApp + ".resources.limits.cpu"}
-	wantEqual(t, "contested", len(conflicts), len(conflicting))
+	wantEqual(t, "number of conflicts", len(conflicts), len(conflicting))
 	rest, err := desired.Without(conflicts)
 	if err != nil {
 		t.Fatal(err)
@@ -169,7 +169,7 @@ func TestWithoutRemovesAllConflicts(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantEqual(t, "conflicts left", left, nil)
-	wantEqual(t, "fields given up", paths(desired.Fields().Difference(rest.Fields())), conflicting)
+	wantEqual(t, "removed fields", paths(desired.Fields().Difference(rest.Fields())), conflicting)
 }
 
 func TestWithLive(t *testing.T) {
@@ -179,22 +179,22 @@ func TestWithLive(t *testing.T) {
 		add    []string
 		want   string
 	}{
-		"a leaf":             {add: []string{".spec.replicas"}, want: "spec: {replicas: 7}"},
-		"beside others":      {config: "spec: {paused: true}", add: []string{".spec.replicas"}, want: "spec: {paused: true, replicas: 7}"},
-		"over another value": {config: "spec: {replicas: 3}", add: []string{".spec.replicas"}, want: "spec: {replicas: 7}"},
-		"a whole map": {
+		"adds a leaf":                                    {add: []string{".spec.replicas"}, want: "spec: {replicas: 7}"},
+		"keeps the intent's other fields":                {config: "spec: {paused: true}", add: []string{".spec.replicas"}, want: "spec: {paused: true, replicas: 7}"},
+		"replaces the desired value with the live value": {config: "spec: {replicas: 3}", add: []string{".spec.replicas"}, want: "spec: {replicas: 7}"},
+		"adds a whole map": {
 			config: "spec: {strategy: {type: Recreate}}",
 			add:    []string{".spec.strategy.rollingUpdate"},
 			want:   "spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}",
 		},
-		"within an item": {
+		"adds a field of a list item with its key": {
 			config: container("image: b, env: [{name: B, value: z}]"),
 			add:    []string{inApp + `.env[name="A"].value`},
 			want:   container("image: b, env: [{name: B, value: z}, {name: A, value: x}]"),
 		},
-		"what live has not": {config: "spec: {paused: true}", add: []string{".spec.minReadySeconds"}, want: "spec: {paused: true}"},
-		"nothing":           {config: "spec: {paused: true}", want: "spec: {paused: true}"},
-		"identity":          {config: "spec: {paused: true}", add: []string{".metadata.uid"}, want: "spec: {paused: true}"},
+		"skips a field that the live object lacks": {config: "spec: {paused: true}", add: []string{".spec.minReadySeconds"}, want: "spec: {paused: true}"},
+		"no fields to add":                         {config: "spec: {paused: true}", want: "spec: {paused: true}"},
+		"never adds the object's identity":         {config: "spec: {paused: true}", add: []string{".metadata.uid"}, want: "spec: {paused: true}"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			shared, err := newTestIntent(t, tc.config).WithLive(live, set(t, tc.add...))
@@ -219,11 +219,11 @@ func TestWithoutOmitted(t *testing.T) {
 		config string
 		want   string
 	}{
-		"nobody owns it":                     {newHistory(t).apply("other", bare), empty, empty},
-		"the manager itself owns it":         {newHistory(t).apply(us.Name, empty), empty, empty},
-		"another owns it":                    {newHistory(t).apply("other", empty), empty, bare},
-		"another owns it, and has filled it": {newHistory(t).apply("other", container("env: [{name: A, value: x}]")), empty, empty},
-		"another value is wanted":            {newHistory(t).apply("other", empty), container("env: [{name: A, value: x}]"), container("env: [{name: A, value: x}]")},
+		"keeps an empty value without an owner":                {newHistory(t).apply("other", bare), empty, empty},
+		"keeps an empty value that the manager itself owns":    {newHistory(t).apply(us.Name, empty), empty, empty},
+		"omits an empty value that another manager owns":       {newHistory(t).apply("other", empty), empty, bare},
+		"keeps an empty value that another manager has filled": {newHistory(t).apply("other", container("env: [{name: A, value: x}]")), empty, empty},
+		"keeps a non-empty desired value":                      {newHistory(t).apply("other", empty), container("env: [{name: A, value: x}]"), container("env: [{name: A, value: x}]")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := newTestIntent(t, tc.config).WithoutOmitted(tc.live.live())
@@ -231,7 +231,7 @@ func TestWithoutOmitted(t *testing.T) {
 				t.Fatal(err)
 			}
 			if want := newTestIntent(t, tc.want); !got.Fields().Equals(want.Fields()) {
-				t.Errorf("wants\n%v\ninstead of\n%v", got.Fields(), want.Fields())
+				t.Errorf("got the fields\n%v\nwant\n%v", got.Fields(), want.Fields())
 			}
 		})
 	}

@@ -1,16 +1,11 @@
-Conflicts:
-- APIVersion: apps/v1
-  Field: .spec.template.spec.containers[name="app"].env[name="A"].value
-  Manager: kubectl-set
-  Operation: Update
-  Subresource: ""
+Conflicts: null
 Desired:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
     labels:
       app: web
-    name: empty-value-filled-by-somebody
+    name: defaulted-field-without-owner
     namespace: shop
   spec:
     selector:
@@ -22,19 +17,17 @@ Desired:
           app: web
       spec:
         containers:
-        - env:
-          - name: A
-            value: ""
-          image: web:1
+        - image: web:1
+          imagePullPolicy: Always
           name: app
-Difference: 'value differs: .spec.template.spec.containers[name="app"].env[name="A"].value;
-  not owned yet: .spec.template.spec.containers[name="app"].env[name="A"].value'
+Difference: 'value differs: .spec.template.spec.containers[name="app"].imagePullPolicy;
+  not owned yet: .spec.template.spec.containers[name="app"].imagePullPolicy'
 Live:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
     creationTimestamp: "2026-01-01T00:00:00Z"
-    generation: 2
+    generation: 1
     labels:
       app: web
     managedFields:
@@ -54,30 +47,12 @@ Live:
               f:containers:
                 k:{"name":"app"}:
                   .: {}
-                  f:env:
-                    k:{"name":"A"}:
-                      .: {}
-                      f:name: {}
                   f:image: {}
                   f:name: {}
       manager: application-operator
       operation: Apply
       time: "2026-01-01T00:00:00Z"
-    - apiVersion: apps/v1
-      fieldsType: FieldsV1
-      fieldsV1:
-        f:spec:
-          f:template:
-            f:spec:
-              f:containers:
-                k:{"name":"app"}:
-                  f:env:
-                    k:{"name":"A"}:
-                      f:value: {}
-      manager: kubectl-set
-      operation: Update
-      time: "2026-01-01T00:00:00Z"
-    name: empty-value-filled-by-somebody
+    name: defaulted-field-without-owner
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555
@@ -99,10 +74,7 @@ Live:
           app: web
       spec:
         containers:
-        - env:
-          - name: A
-            value: z
-          image: web:1
+        - image: web:1
           imagePullPolicy: IfNotPresent
           name: app
           resources: {}

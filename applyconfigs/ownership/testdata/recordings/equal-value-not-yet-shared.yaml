@@ -3,7 +3,7 @@ Desired:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
-    name: to-be-shared
+    name: equal-value-not-yet-shared
     namespace: shop
   spec:
     template:
@@ -63,7 +63,7 @@ Live:
       manager: creator
       operation: Update
       time: "2026-01-01T00:00:00Z"
-    name: to-be-shared
+    name: equal-value-not-yet-shared
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555

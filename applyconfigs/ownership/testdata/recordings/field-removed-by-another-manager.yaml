@@ -3,9 +3,11 @@ Desired:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
+    annotations:
+      a: x
     labels:
       app: web
-    name: defaulted-field-of-nobody
+    name: field-removed-by-another-manager
     namespace: shop
   spec:
     selector:
@@ -18,16 +20,14 @@ Desired:
       spec:
         containers:
         - image: web:1
-          imagePullPolicy: Always
           name: app
-Difference: 'value differs: .spec.template.spec.containers[name="app"].imagePullPolicy;
-  not owned yet: .spec.template.spec.containers[name="app"].imagePullPolicy'
+Difference: 'value differs: .metadata.annotations.a; not owned yet: .metadata.annotations.a'
 Live:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
     creationTimestamp: "2026-01-01T00:00:00Z"
-    generation: 1
+    generation: 2
     labels:
       app: web
     managedFields:
@@ -52,7 +52,7 @@ Live:
       manager: application-operator
       operation: Apply
       time: "2026-01-01T00:00:00Z"
-    name: defaulted-field-of-nobody
+    name: field-removed-by-another-manager
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555

@@ -3,7 +3,7 @@ Desired:
   apiVersion: v1
   kind: Service
   metadata:
-    name: service-node-port-of-somebody
+    name: service-node-port-of-another-manager
     namespace: shop
   spec:
     ports:
@@ -43,7 +43,7 @@ Live:
       manager: kubectl-patch
       operation: Update
       time: "2026-01-01T00:00:00Z"
-    name: service-node-port-of-somebody
+    name: service-node-port-of-another-manager
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555

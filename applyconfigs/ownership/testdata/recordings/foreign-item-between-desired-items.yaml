@@ -3,11 +3,9 @@ Desired:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
-    annotations:
-      a: x
     labels:
       app: web
-    name: field-removed-by-somebody
+    name: foreign-item-between-desired-items
     namespace: shop
   spec:
     selector:
@@ -19,9 +17,14 @@ Desired:
           app: web
       spec:
         containers:
-        - image: web:1
+        - env:
+          - name: A
+            value: a
+          - name: B
+            value: b
+          image: web:1
           name: app
-Difference: 'value differs: .metadata.annotations.a; not owned yet: .metadata.annotations.a'
+Difference: up to date
 Live:
   apiVersion: apps/v1
   kind: Deployment
@@ -47,12 +50,37 @@ Live:
               f:containers:
                 k:{"name":"app"}:
                   .: {}
+                  f:env:
+                    k:{"name":"A"}:
+                      .: {}
+                      f:name: {}
+                      f:value: {}
+                    k:{"name":"B"}:
+                      .: {}
+                      f:name: {}
+                      f:value: {}
                   f:image: {}
                   f:name: {}
       manager: application-operator
       operation: Apply
       time: "2026-01-01T00:00:00Z"
-    name: field-removed-by-somebody
+    - apiVersion: apps/v1
+      fieldsType: FieldsV1
+      fieldsV1:
+        f:spec:
+          f:template:
+            f:spec:
+              f:containers:
+                k:{"name":"app"}:
+                  f:env:
+                    k:{"name":"MID"}:
+                      .: {}
+                      f:name: {}
+                      f:value: {}
+      manager: mesh
+      operation: Update
+      time: "2026-01-01T00:00:00Z"
+    name: foreign-item-between-desired-items
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555
@@ -74,7 +102,14 @@ Live:
           app: web
       spec:
         containers:
-        - image: web:1
+        - env:
+          - name: A
+            value: a
+          - name: MID
+            value: m
+          - name: B
+            value: b
+          image: web:1
           imagePullPolicy: IfNotPresent
           name: app
           resources: {}

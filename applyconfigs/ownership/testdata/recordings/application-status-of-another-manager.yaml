@@ -1,5 +1,6 @@
 Conflicts:
 - APIVersion: application.mycompany.io/v1alpha1
+  Against: ""
   Field: .status.conditions[type="Ready"].status
   Manager: auditor
   Operation: Apply
@@ -8,7 +9,7 @@ Desired:
   apiVersion: application.mycompany.io/v1alpha1
   kind: Application
   metadata:
-    name: application-status-of-somebody
+    name: application-status-of-another-manager
     namespace: shop
   status:
     conditions:
@@ -60,7 +61,7 @@ Live:
       manager: author
       operation: Apply
       time: "2026-01-01T00:00:00Z"
-    name: application-status-of-somebody
+    name: application-status-of-another-manager
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555
@@ -78,6 +79,7 @@ Live:
       reason: Test
       status: "True"
       type: Audited
+    observedGeneration: -1
 Manager:
   Name: application-operator
   Operation: Apply

@@ -1,11 +1,17 @@
-Conflicts: null
+Conflicts:
+- APIVersion: apps/v1
+  Against: ""
+  Field: .spec.template.spec.containers[name="app"].env[name="A"].value
+  Manager: kubectl-set
+  Operation: Update
+  Subresource: ""
 Desired:
   apiVersion: apps/v1
   kind: Deployment
   metadata:
     labels:
       app: web
-    name: order-of-others
+    name: empty-value-filled-by-another-manager
     namespace: shop
   spec:
     selector:
@@ -19,12 +25,11 @@ Desired:
         containers:
         - env:
           - name: A
-            value: a
-          - name: B
-            value: b
+            value: ""
           image: web:1
           name: app
-Difference: up to date
+Difference: 'value differs: .spec.template.spec.containers[name="app"].env[name="A"].value;
+  not owned yet: .spec.template.spec.containers[name="app"].env[name="A"].value'
 Live:
   apiVersion: apps/v1
   kind: Deployment
@@ -54,11 +59,6 @@ Live:
                     k:{"name":"A"}:
                       .: {}
                       f:name: {}
-                      f:value: {}
-                    k:{"name":"B"}:
-                      .: {}
-                      f:name: {}
-                      f:value: {}
                   f:image: {}
                   f:name: {}
       manager: application-operator
@@ -73,14 +73,12 @@ Live:
               f:containers:
                 k:{"name":"app"}:
                   f:env:
-                    k:{"name":"MID"}:
-                      .: {}
-                      f:name: {}
+                    k:{"name":"A"}:
                       f:value: {}
-      manager: mesh
+      manager: kubectl-set
       operation: Update
       time: "2026-01-01T00:00:00Z"
-    name: order-of-others
+    name: empty-value-filled-by-another-manager
     namespace: shop
     resourceVersion: "1"
     uid: 11111111-2222-3333-4444-555555555555
@@ -104,11 +102,7 @@ Live:
         containers:
         - env:
           - name: A
-            value: a
-          - name: MID
-            value: m
-          - name: B
-            value: b
+            value: z
           image: web:1
           imagePullPolicy: IfNotPresent
           name: app
