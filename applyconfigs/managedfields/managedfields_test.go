@@ -30,26 +30,26 @@ func TestParse(t *testing.T) {
 		want  []string
 		err   string
 	}{
-		"apply":             {entry: entry("us", applied, "", `{"f:spec":{"f:replicas":{}}}`), want: []string{".spec.replicas"}},
-		"time":              {entry: withTime, want: []string{".spec.replicas"}},
-		"subresource":       {entry: entry("kubectl", updated, "scale", `{"f:spec":{"f:replicas":{}}}`), want: []string{".spec.replicas"}},
-		"no fieldsV1":       {entry: withoutFields},
-		"empty fieldsV1":    {entry: entry("empty", applied, "", `{}`)},
-		"empty name":        {entry: entry("", updated, "", `{"f:data":{}}`), want: []string{".data"}},
-		"unknown element":   {entry: entry("future", applied, "", `{"x:spec":{},"f:data":{}}`), want: []string{".data"}},
-		"list items":        {entry: entry("us", applied, "", `{"f:c":{"k:{\"name\":\"A.B\"}":{".":{},"f:value":{}},"v:\"x\"":{}}}`), want: []string{`.c[="x"]`, `.c[name="A.B"]`, `.c[name="A.B"].value`}},
-		"empty entry":       {entry: metav1.ManagedFieldsEntry{}, err: `managedFields[0] of manager "" at "": operation "" is neither Apply nor Update`},
-		"unknown operation": {entry: entry("us", "Patch", "", `{}`), err: `managedFields[0] of manager "us" by Patch at "apps/v1": operation "Patch" is neither Apply nor Update`},
-		"garbage":           {entry: entry("us", applied, "", `garbage`), err: `fieldsV1: `},
-		"cut off":           {entry: entry("us", applied, "", `{"f:spec":{"f:rep`), err: `fieldsV1: `},
-		"bad element":       {entry: entry("us", applied, "", `{"spec":{}}`), err: `fieldsV1: `},
-		"bad key":           {entry: entry("us", applied, "", `{"k:{":{}}`), err: `fieldsV1: `},
-		"empty bytes":       {entry: entry("us", applied, "", ``), err: `fieldsV1: `},
-		"no version": {
+		"an Apply entry":                     {entry: entry("us", applied, "", `{"f:spec":{"f:replicas":{}}}`), want: []string{".spec.replicas"}},
+		"an entry with a timestamp":          {entry: withTime, want: []string{".spec.replicas"}},
+		"an entry for a subresource":         {entry: entry("kubectl", updated, "scale", `{"f:spec":{"f:replicas":{}}}`), want: []string{".spec.replicas"}},
+		"no fieldsV1":                        {entry: withoutFields},
+		"empty fieldsV1":                     {entry: entry("empty", applied, "", `{}`)},
+		"empty manager name":                 {entry: entry("", updated, "", `{"f:data":{}}`), want: []string{".data"}},
+		"unknown type of path element":       {entry: entry("future", applied, "", `{"x:spec":{},"f:data":{}}`), want: []string{".data"}},
+		"list items":                         {entry: entry("us", applied, "", `{"f:c":{"k:{\"name\":\"A.B\"}":{".":{},"f:value":{}},"v:\"x\"":{}}}`), want: []string{`.c[="x"]`, `.c[name="A.B"]`, `.c[name="A.B"].value`}},
+		"empty entry":                        {entry: metav1.ManagedFieldsEntry{}, err: `managedFields[0] of manager "" at "": operation "" is neither Apply nor Update`},
+		"unknown operation":                  {entry: entry("us", "Patch", "", `{}`), err: `managedFields[0] of manager "us" by Patch at "apps/v1": operation "Patch" is neither Apply nor Update`},
+		"fieldsV1 that is not JSON":          {entry: entry("us", applied, "", `garbage`), err: `fieldsV1: `},
+		"truncated fieldsV1":                 {entry: entry("us", applied, "", `{"f:spec":{"f:rep`), err: `fieldsV1: `},
+		"path element without a type prefix": {entry: entry("us", applied, "", `{"spec":{}}`), err: `fieldsV1: `},
+		"malformed list key":                 {entry: entry("us", applied, "", `{"k:{":{}}`), err: `fieldsV1: `},
+		"zero-length fieldsV1":               {entry: entry("us", applied, "", ``), err: `fieldsV1: `},
+		"no apiVersion": {
 			entry: metav1.ManagedFieldsEntry{Manager: "us", Operation: applied, FieldsType: fieldsV1},
 			err:   `apiVersion is empty`,
 		},
-		"unknown type": {
+		"unknown fieldsType": {
 			entry: metav1.ManagedFieldsEntry{Manager: "us", Operation: applied, APIVersion: "v1", FieldsType: "FieldsV2"},
 			err:   `fieldsType "FieldsV2" is not FieldsV1`,
 		},
@@ -84,7 +84,7 @@ func TestParseReportsEveryBadEntry(t *testing.T) {
 	_, err := Parse([]metav1.ManagedFieldsEntry{entry("a", applied, "", "?"), entry("b", updated, "status", "?")})
 	for _, want := range []string{`managedFields[0] of manager "a" by Apply`, `managedFields[1] of manager "b" by Update through "status"`} {
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("error %v does not hold %q", err, want)
+			t.Errorf("error %v does not contain %q", err, want)
 		}
 	}
 }
@@ -165,7 +165,7 @@ func FuzzParse(f *testing.F) {
 			}
 			wantEqual(t, "reversed manager", reversed[i].Manager, e.Manager)
 			if owners := managed.Owners(nil); owners != nil {
-				t.Errorf("owners of nothing: %v", owners)
+				t.Errorf("the empty path has the owners %v", owners)
 			}
 			// Callers print, compare and split the sets, so none of that may panic.
 			_ = paths(e.Fields.Leaves())
@@ -175,7 +175,7 @@ func FuzzParse(f *testing.F) {
 			}
 			again, err := Parse([]metav1.ManagedFieldsEntry{entries[len(entries)-1]})
 			if err == nil && len(again) != 1 {
-				t.Error("one good entry gave none")
+				t.Error("Parse returned neither an entry nor an error")
 			}
 		}
 	})

@@ -14,8 +14,8 @@ func TestFieldsByManager(t *testing.T) {
 		t.Fatal(err)
 	}
 	manager := Manager{Name: "a", Operation: updated}
-	wantEqual(t, "its own", entries.Fields(manager).String(), ".main")
-	wantEqual(t, "those of others", entries.OtherFields(manager).String(), ".scaled")
+	wantEqual(t, "the manager's fields", entries.Fields(manager).String(), ".main")
+	wantEqual(t, "the other managers' fields", entries.OtherFields(manager).String(), ".scaled")
 }
 
 // TestIsWithinHoldsAndLeavesWithinAgree checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a part of an object.

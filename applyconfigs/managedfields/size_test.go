@@ -46,10 +46,10 @@ func TestCheckSizeOfPaths(t *testing.T) {
 		fields   string
 		tooLarge bool
 	}{
-		"many fields":              {leaves, false},
-		"at a great depth":         {strings.Repeat(`{"f:a":`, 1000) + leaves + strings.Repeat("}", 1000), true},
-		"under a long name":        {`{"f:` + strings.Repeat("a", 10_000) + `":` + leaves + "}", true},
-		"variables that fill etcd": {`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{` + variables + "}}}}}}}", false},
+		"many fields":                                     {leaves, false},
+		"many deeply nested fields":                       {strings.Repeat(`{"f:a":`, 1000) + leaves + strings.Repeat("}", 1000), true},
+		"many fields under a long name":                   {`{"f:` + strings.Repeat("a", 10_000) + `":` + leaves + "}", true},
+		"as many environment variables as etcd can store": {`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{` + variables + "}}}}}}}", false},
 	} {
 		err := CheckSize(&metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("m", updated, "", tc.fields)}})
 		wantEqual(t, name, err != nil, tc.tooLarge)
