@@ -59,20 +59,20 @@ func TestMessagesAreShortAndPrintable(t *testing.T) {
 		content any
 		want    string
 	}{
-		{"a field of 1.4 MB", map[string]any{long: 1}, "it." + long[:125] + "…: " + unknownField},
-		{"a field in a container of 1.4 MB", pod(map[string]any{"containers": []any{map[string]any{"name": long, "tyt": 1}}}),
+		{"a field name of 1.4 MB", map[string]any{long: 1}, "it." + long[:125] + "…: " + unknownField},
+		{"an unknown field in a container whose name has 1.4 MB", pod(map[string]any{"containers": []any{map[string]any{"name": long, "tyt": 1}}}),
 			`it.spec.template.spec.containers[name="` + long[:125] + `…"].tyt: there is no such field; did you mean tty?`},
-		{"an equal finalizer of 1.4 MB", map[string]any{"metadata": map[string]any{"finalizers": []any{long, long}}},
+		{"a duplicate finalizer of 1.4 MB", map[string]any{"metadata": map[string]any{"finalizers": []any{long, long}}},
 			`it.metadata.finalizers[="` + long[:125] + `…"]: there are two such entries, and lists like this one tell their entries apart by their values: remove one`},
-		{"a time of 1.4 MB", map[string]any{"metadata": map[string]any{"creationTimestamp": long}}, ""},
-		{"escape sequences", map[string]any{"a\x1b[31m\n\u202e": 1}, `it.a\x1b[31m\n\u202e: ` + unknownField},
+		{"a timestamp of 1.4 MB", map[string]any{"metadata": map[string]any{"creationTimestamp": long}}, ""},
+		{"escape sequences in a field name", map[string]any{"a\x1b[31m\n\u202e": 1}, `it.a\x1b[31m\n\u202e: ` + unknownField},
 		{"escape sequences in a key", pod(map[string]any{"containers": []any{map[string]any{"name": "\x1b\n", "b\u0085": 1}}}),
 			`it.spec.template.spec.containers[name="\x1b\n"].b\u0085: ` + unknownField},
-		{"nested", map[string]any{"metadata": map[string]any{"managedFields": []any{map[string]any{"fieldsV1": nested}}}},
+		{"too deep nesting", map[string]any{"metadata": map[string]any{"managedFields": []any{map[string]any{"fieldsV1": nested}}}},
 			"it: objects and lists are nested more than 32 levels deep"},
-		{"a long list of nothing", pod(map[string]any{"tolerations": slices.Repeat([]any{map[string]any{}}, 100_000)}),
+		{"too many empty objects in a list", pod(map[string]any{"tolerations": slices.Repeat([]any{map[string]any{}}, 100_000)}),
 			"it: it has more than 50000 values: remove some, or put them into a ConfigMap"},
-		{"too many", volume(attributes), inVolume + ": it has 5001 entries, and must not have more than 5000"},
+		{"too many map entries", volume(attributes), inVolume + ": it has 5001 entries, and must not have more than 5000"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			invalid := problemsOf(t, c.content)
@@ -86,10 +86,10 @@ func TestMessagesAreShortAndPrintable(t *testing.T) {
 	}
 	delete(attributes, "a0")
 	if invalid := problemsOf(t, volume(attributes)); len(invalid.Problems) > 0 {
-		t.Errorf("just as many as may be: %v", invalid.Problems)
+		t.Errorf("a map with exactly MaxEntries entries is rejected: %v", invalid.Problems)
 	}
 	if invalid := problemsOf(t, map[string]any{"metadata": map[string]any{"annotations": map[string]any{"a": strings.Repeat(`[{",\`, 100_000)}}}); len(invalid.Problems) > 0 {
-		t.Errorf("brackets in a value: %v", invalid.Problems)
+		t.Errorf("brackets inside a string count as nesting: %v", invalid.Problems)
 	}
 }
 

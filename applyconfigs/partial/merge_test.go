@@ -12,50 +12,50 @@ import (
 
 func TestMergeOver(t *testing.T) {
 	for _, c := range []struct{ name, base, partial, merged string }{
-		{"a field more", "{spec: {replicas: 1}}", "{spec: {paused: true}}", "{spec: {replicas: 1, paused: true}}"},
-		{"keys of a map", "{metadata: {labels: {a: b}}}", "{metadata: {labels: {c: d}}}", "{metadata: {labels: {a: b, c: d}}}"},
+		{"adds a field", "{spec: {replicas: 1}}", "{spec: {paused: true}}", "{spec: {replicas: 1, paused: true}}"},
+		{"merges a map by key", "{metadata: {labels: {a: b}}}", "{metadata: {labels: {c: d}}}", "{metadata: {labels: {a: b, c: d}}}"},
 		{
-			"an entry that is there, and one that is not", "{spec: {template: {spec: {containers: [{name: app, image: a}]}}}}",
+			"merges an existing list entry and adds a new one", "{spec: {template: {spec: {containers: [{name: app, image: a}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: proxy, image: b}, {name: app, stdin: true}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: proxy, image: b}, {name: app, image: a, stdin: true}]}}}}",
 		},
 		{
-			"an entry of which the default is a key", "{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 80, name: app}]}]}}}}",
+			"matches a list entry by a defaulted key", "{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 80, name: app}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 80, protocol: TCP, hostPort: 80}, {containerPort: 80, protocol: UDP}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 80, name: app, protocol: TCP, hostPort: 80}, {containerPort: 80, protocol: UDP}]}]}}}}",
 		},
 		{
-			"a list without keys", "{spec: {template: {spec: {tolerations: [{key: a}]}}}}",
+			"replaces a list without keys", "{spec: {template: {spec: {tolerations: [{key: a}]}}}}",
 			"{spec: {template: {spec: {tolerations: [{key: b}]}}}}", "{spec: {template: {spec: {tolerations: [{key: b}]}}}}",
 		},
 		{
-			"empty values that are told from none", "{spec: {replicas: 1}}",
+			"keeps empty values that differ from unset fields", "{spec: {replicas: 1}}",
 			"{metadata: {annotations: {a: ''}}, spec: {revisionHistoryLimit: 0, template: {spec: {terminationGracePeriodSeconds: 0, enableServiceLinks: false, securityContext: {}, volumes: [{name: a, emptyDir: {medium: ''}}, {name: b, hostPath: {path: ''}}]}}}}",
 			"{metadata: {annotations: {a: ''}}, spec: {replicas: 1, revisionHistoryLimit: 0, template: {spec: {terminationGracePeriodSeconds: 0, enableServiceLinks: false, securityContext: {}, volumes: [{name: a, emptyDir: {}}, {name: b, hostPath: {}}]}}}}",
 		},
 		{
-			"empty values that are not", "{spec: {replicas: 1}}",
+			"drops empty values that equal unset fields", "{spec: {replicas: 1}}",
 			"{metadata: {annotations: {}}, spec: {strategy: {type: ''}, paused: false, minReadySeconds: 0, template: {spec: {dnsPolicy: '', nodeSelector: {}, tolerations: [], containers: [{name: a, image: a, imagePullPolicy: '', args: [], resources: {}, livenessProbe: {periodSeconds: 0, exec: {command: [a]}}, ports: [{containerPort: 80, protocol: '', hostPort: 0}]}]}}}}",
 			"{spec: {replicas: 1, template: {spec: {containers: [{name: a, image: a, livenessProbe: {exec: {command: [a]}}, ports: [{containerPort: 80}]}]}}}}",
 		},
 		{
-			"an empty value of a variable", "{}",
+			"keeps a variable's empty value unless it has a source", "{}",
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ''}, {name: B}, {name: C, value: null}, {name: D, value: '', valueFrom: {fieldRef: null}}, {name: E, value: '', valueFrom: {configMapKeyRef: {name: a, key: b}}}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: ''}, {name: B}, {name: C}, {name: D, value: ''}, {name: E, valueFrom: {configMapKeyRef: {name: a, key: b}}}]}]}}}}",
 		},
 		{
-			"an empty object that is atomic", "{}",
+			"keeps an empty atomic object", "{}",
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {secretKeyRef: {}}}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {secretKeyRef: {}}}]}]}}}}",
 		},
 		{
-			"a key that is zero", "{}",
+			"keeps a list key that is zero", "{}",
 			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 0}]}]}}}}",
 			"{spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 0}]}]}}}}",
 		},
-		{"nulls", "{metadata: {labels: {a: b}}, spec: {replicas: 1}}", "{metadata: {labels: null}, spec: {replicas: null, paused: true, template: {spec: null}}}", "{metadata: {labels: {a: b}}, spec: {replicas: 1, paused: true}}"},
+		{"ignores nulls", "{metadata: {labels: {a: b}}, spec: {replicas: 1}}", "{metadata: {labels: null}, spec: {replicas: null, paused: true, template: {spec: null}}}", "{metadata: {labels: {a: b}}, spec: {replicas: 1, paused: true}}"},
 		{
-			"what is atomic, as the API server stores it", "{}",
+			"converts atomic values to their stored form", "{}",
 			"{spec: {template: {spec: {tolerations: [{key: a, effect: ''}], volumes: [{name: a, projected: {sources: [{serviceAccountToken: {path: a}}, {downwardAPI: {items: [{path: a, resourceFieldRef: {resource: limits.cpu}}]}}]}}]}}}}",
 			"{spec: {template: {spec: {tolerations: [{key: a}], volumes: [{name: a, projected: {sources: [{serviceAccountToken: {path: a}}, {downwardAPI: {items: [{path: a, resourceFieldRef: {resource: limits.cpu, divisor: '0'}}]}}]}}]}}}}",
 		},

@@ -32,58 +32,58 @@ func TestParseReportsProblems(t *testing.T) {
 		manifest string
 		problems []string
 	}{
-		{"a list for a number", deployments, "{spec: {replicas: []}}", []string{"it.spec.replicas: it must be a number, not a list"}},
-		{"a list for a truth value", deployments, "{spec: {paused: []}}", []string{"it.spec.paused: it must be true or false, not a list"}},
-		{"a list for a port", deployments, app("startupProbe: {tcpSocket: {port: []}}"), []string{container + ".startupProbe.tcpSocket.port: it must be a single value, not a list"}},
+		{"a list instead of a number", deployments, "{spec: {replicas: []}}", []string{"it.spec.replicas: it must be a number, not a list"}},
+		{"a list instead of a boolean", deployments, "{spec: {paused: []}}", []string{"it.spec.paused: it must be true or false, not a list"}},
+		{"a list instead of a port", deployments, app("startupProbe: {tcpSocket: {port: []}}"), []string{container + ".startupProbe.tcpSocket.port: it must be a single value, not a list"}},
 		{"a misspelt field", deployments, pod("contianers: []"), []string{"it.spec.template.spec.contianers: there is no such field; did you mean containers?"}},
-		{"a field in another case", deployments, "{spec: {minreadyseconds: 1}}", []string{"it.spec.minreadyseconds: there is no such field; did you mean minReadySeconds?"}},
+		{"a field name in the wrong case", deployments, "{spec: {minreadyseconds: 1}}", []string{"it.spec.minreadyseconds: there is no such field; did you mean minReadySeconds?"}},
 		{"a misspelt field of an entry", deployments, app("resorces: {}"), []string{container + ".resorces: there is no such field; did you mean resources?"}},
 		{"two letters swapped in a short field", deployments, app("tyt: true"), []string{container + ".tyt: there is no such field; did you mean tty?"}},
 		{"a field that lacks its parents", deployments, "{strategy: {}}", []string{"it.strategy: there is no such field; did you mean spec.strategy?"}},
 		{"a field that lacks most of its parents", deployments, "{containers: []}", []string{"it.containers: there is no such field; did you mean spec.template.spec.containers?"}},
-		{"a field of another place", deployments, pod("minReadySeconds: 5"), []string{"it.spec.template.spec.minReadySeconds: there is no such field; did you mean it.spec.minReadySeconds?"}},
-		{"a field in its parent's sibling", deployments, "{spec: {nodeSelector: {}}}", []string{"it.spec.nodeSelector: there is no such field; did you mean template.spec.nodeSelector?"}},
-		{"a field that is like no other", deployments, "{spec: {somethingElse: 1}}", []string{"it.spec.somethingElse: " + unknownField}},
-		{"a field of the status", deployments, "{readyReplicas: 1}", []string{"it.readyReplicas: " + unknownField}},
-		{"several", deployments, "{spec: {replicas: many, paused: 1}, metadat: {}}", []string{
+		{"a field that belongs at a higher level", deployments, pod("minReadySeconds: 5"), []string{"it.spec.template.spec.minReadySeconds: there is no such field; did you mean it.spec.minReadySeconds?"}},
+		{"a field that belongs at a deeper level", deployments, "{spec: {nodeSelector: {}}}", []string{"it.spec.nodeSelector: there is no such field; did you mean template.spec.nodeSelector?"}},
+		{"an unknown field without a similar name", deployments, "{spec: {somethingElse: 1}}", []string{"it.spec.somethingElse: " + unknownField}},
+		{"a status field gets no suggestion", deployments, "{readyReplicas: 1}", []string{"it.readyReplicas: " + unknownField}},
+		{"several problems at once", deployments, "{spec: {replicas: many, paused: 1}, metadat: {}}", []string{
 			"it.metadat: there is no such field; did you mean metadata?", "it.spec.paused: it must be true or false, not a number",
 			"it.spec.replicas: it must be a number, not a string",
 		}},
-		{"no object", deployments, "[a]", []string{"it: it must be an object, not a list"}},
-		{"a list where an object is due", deployments, "{spec: []}", []string{"it.spec: it must be an object, not a list"}},
-		{"an object where a list is due", deployments, pod("containers: {name: app}"), []string{"it.spec.template.spec.containers: it must be a list, not an object"}},
-		{"an object where a string is due", deployments, app("image: {a: b}"), []string{container + ".image: it must be a string, not an object"}},
-		{"a number where a string is due", deployments, app("env: [{name: A, value: 4711}]"), []string{container + `.env[name="A"].value: it must be a string, not a number: put it in quotes`}},
-		{"a truth where a string is due", deployments, "{metadata: {annotations: {a: true}}}", []string{"it.metadata.annotations.a: it must be a string, not true or false: put it in quotes"}},
-		{"half a number", deployments, "{spec: {replicas: 1.5}}", []string{"it.spec.replicas: it must be a whole number"}},
-		{"a number that is too great", deployments, "{spec: {replicas: 99999999999}}", []string{"it.spec.replicas: it must be a whole number of at most 32 bits"}},
-		{"no quantity", deployments, app("resources: {limits: {cpu: lots, memory: true}}"), []string{
+		{"a list instead of the root object", deployments, "[a]", []string{"it: it must be an object, not a list"}},
+		{"a list instead of an object", deployments, "{spec: []}", []string{"it.spec: it must be an object, not a list"}},
+		{"an object instead of a list", deployments, pod("containers: {name: app}"), []string{"it.spec.template.spec.containers: it must be a list, not an object"}},
+		{"an object instead of a string", deployments, app("image: {a: b}"), []string{container + ".image: it must be a string, not an object"}},
+		{"a number instead of a string", deployments, app("env: [{name: A, value: 4711}]"), []string{container + `.env[name="A"].value: it must be a string, not a number: put it in quotes`}},
+		{"a boolean instead of a string", deployments, "{metadata: {annotations: {a: true}}}", []string{"it.metadata.annotations.a: it must be a string, not true or false: put it in quotes"}},
+		{"a fraction instead of an integer", deployments, "{spec: {replicas: 1.5}}", []string{"it.spec.replicas: it must be a whole number"}},
+		{"a number that overflows", deployments, "{spec: {replicas: 99999999999}}", []string{"it.spec.replicas: it must be a whole number of at most 32 bits"}},
+		{"invalid quantities", deployments, app("resources: {limits: {cpu: lots, memory: true}}"), []string{
 			container + ".resources.limits.cpu: it must be a quantity, such as 500m or 1Gi", container + ".resources.limits.memory: it must be a quantity, such as 500m or 1Gi",
 		}},
-		{"neither number nor name", deployments, app("livenessProbe: {httpGet: {port: 8.5}}"), []string{container + ".livenessProbe.httpGet.port: it must be a whole number or a string, not a number"}},
-		{"an empty key", deployments, pod("imagePullSecrets: [{name: ''}]"), []string{
+		{"a fraction instead of a port", deployments, app("livenessProbe: {httpGet: {port: 8.5}}"), []string{container + ".livenessProbe.httpGet.port: it must be a whole number or a string, not a number"}},
+		{"an empty list key", deployments, pod("imagePullSecrets: [{name: ''}]"), []string{
 			"it.spec.template.spec.imagePullSecrets[0]: name is empty: each entry of this list needs one",
 		}},
-		{"two entries of one key", deployments, pod("containers: [{name: a}, {name: b}, {name: a}]"), []string{
+		{"two entries with the same key", deployments, pod("containers: [{name: a}, {name: b}, {name: a}]"), []string{
 			`it.spec.template.spec.containers[name="a"]: there are two such entries, and lists like this one tell their entries apart by name: remove one`,
 		}},
-		{"two entries of one key, which one leaves to the default", deployments, app("ports: [{containerPort: 53}, {containerPort: 53, protocol: TCP}, {containerPort: 53, protocol: UDP}]"), []string{
+		{"two entries with the same key, one by default", deployments, app("ports: [{containerPort: 53}, {containerPort: 53, protocol: TCP}, {containerPort: 53, protocol: UDP}]"), []string{
 			container + `.ports[containerPort=53,protocol="TCP"]: there are two such entries, and lists like this one tell their entries apart by containerPort and protocol: remove one`,
 		}},
-		{"two entries of one key, which one leaves empty", deployments, app("ports: [{containerPort: 53, protocol: ''}, {containerPort: 53}]"), []string{
+		{"two entries with the same key, one through an empty value", deployments, app("ports: [{containerPort: 53, protocol: ''}, {containerPort: 53}]"), []string{
 			container + `.ports[containerPort=53,protocol="TCP"]: there are two such entries, and lists like this one tell their entries apart by containerPort and protocol: remove one`,
 		}},
 		{"an entry without its key", deployments, pod("containers: [{name: a}, {image: a}]"), []string{"it.spec.template.spec.containers[1]: name is missing: each entry of this list needs one"}},
-		{"a null for a key", deployments, pod("volumes: [{name: null}]"), []string{"it.spec.template.spec.volumes[0]: name is missing: each entry of this list needs one"}},
-		{"an object for a key", deployments, pod("volumes: [{name: {a: b}}]"), []string{"it.spec.template.spec.volumes[0].name: it must be a string, not an object"}},
-		{"an entry that is none", deployments, pod("volumes: [data]"), []string{"it.spec.template.spec.volumes[0]: it must be an object, not a string"}},
-		{"a null for an entry", deployments, pod("tolerations: [null]"), []string{"it.spec.template.spec.tolerations[0]: a list entry must not be null: remove it"}},
-		{"a field of an entry without a key", deployments, pod("tolerations: [{}, {kee: a}]"), []string{"it.spec.template.spec.tolerations[1].kee: there is no such field; did you mean key?"}},
-		{"an object in a set of texts", deployments, "{metadata: {finalizers: [{a: b}]}}", []string{"it.metadata.finalizers[=a=\"b\"]: it must be a string, not an object"}},
+		{"a null list key", deployments, pod("volumes: [{name: null}]"), []string{"it.spec.template.spec.volumes[0]: name is missing: each entry of this list needs one"}},
+		{"an object as a list key", deployments, pod("volumes: [{name: {a: b}}]"), []string{"it.spec.template.spec.volumes[0].name: it must be a string, not an object"}},
+		{"a string instead of a list entry", deployments, pod("volumes: [data]"), []string{"it.spec.template.spec.volumes[0]: it must be an object, not a string"}},
+		{"a null list entry", deployments, pod("tolerations: [null]"), []string{"it.spec.template.spec.tolerations[0]: a list entry must not be null: remove it"}},
+		{"a misspelt field in a list without keys", deployments, pod("tolerations: [{}, {kee: a}]"), []string{"it.spec.template.spec.tolerations[1].kee: there is no such field; did you mean key?"}},
+		{"an object in a set of strings", deployments, "{metadata: {finalizers: [{a: b}]}}", []string{"it.metadata.finalizers[=a=\"b\"]: it must be a string, not an object"}},
 		{"two equal entries of a set", deployments, "{metadata: {finalizers: [a, a]}}", []string{
 			`it.metadata.finalizers[="a"]: there are two such entries, and lists like this one tell their entries apart by their values: remove one`,
 		}},
-		{"a Service", services, "{spec: {ports: [{port: 80, target: 1}]}}", []string{`it.spec.ports[port=80,protocol="TCP"].target: ` + unknownField}},
+		{"an unknown field in a Service", services, "{spec: {ports: [{port: 80, target: 1}]}}", []string{`it.spec.ports[port=80,protocol="TCP"].target: ` + unknownField}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			object, err := parse(t, c.kind, c.manifest)
@@ -165,7 +165,7 @@ func TestNumberNotationsAreAccepted(t *testing.T) {
 
 func TestParseErrors(t *testing.T) {
 	if _, err := partial.Parse(types, deployments, "it", []byte("{")); !errors.As(err, new(*partial.InvalidError)) {
-		t.Errorf("what is no JSON: %v", err)
+		t.Errorf("invalid JSON: got %v, want an InvalidError", err)
 	}
 	unknown := partial.Kind{GroupVersionKind: schema.GroupVersionKind{Group: "example.com", Version: "v1", Kind: "Unknown"}, New: deployments.New}
 	if _, err := partial.Parse(types, unknown, "it", []byte("{}")); err == nil || errors.As(err, new(*partial.InvalidError)) {
@@ -220,14 +220,14 @@ func FuzzParse(f *testing.F) {
 			t.Fatal(err)
 		}
 		if diff := cmp.Diff(merged.Object, again.Object); diff != "" {
-			t.Errorf("merged twice it is another (-once +twice):\n%s", diff)
+			t.Errorf("a second merge changed the result (-once +twice):\n%s", diff)
 		}
 		overlap, err := object.Overlap(base)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if overlap.Empty() && (merged.GetLabels()["base"] != "x" || !strings.Contains(string(encoded), `"image":"web"`)) {
-			t.Errorf("something was lost: %s", encoded)
+			t.Errorf("the merge lost a field of the base: %s", encoded)
 		}
 	})
 }
