@@ -47,7 +47,7 @@ func TestChildrenOmitServerDefaults(t *testing.T) {
 	for _, path := range append(paths("Deployment", deploymentOf(t, app)), paths("Service", serviceOf(t, app))...) {
 		name := path[strings.LastIndex(path, ".")+1:]
 		if slices.Contains(defaulted, name) {
-			t.Errorf("%s is set although the spec does not speak of it", path)
+			t.Errorf("%s is set although the spec does not set it", path)
 		}
 	}
 }
@@ -56,7 +56,7 @@ func TestChildrenOmitServerDefaults(t *testing.T) {
 func TestMinimalSpecOwnsFewFields(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{Image: "registry.example/web:1.4"})
 	if service := desired.Service(app); service != nil {
-		t.Errorf("a Service that nobody asked for: %v", serviceOf(t, app))
+		t.Errorf("got a Service without spec.expose: %v", serviceOf(t, app))
 	}
 	var got []string
 	for _, path := range paths("", deploymentOf(t, app)) {
@@ -78,8 +78,8 @@ func TestMinimalSpecOwnsFewFields(t *testing.T) {
 
 func TestNoServiceWithoutExpose(t *testing.T) {
 	for name, spec := range map[string]v1alpha1.ApplicationSpec{
-		"neither":   {Image: "i"},
-		"port only": {Image: "i", Port: new(int32(80))},
+		"neither port nor expose": {Image: "i"},
+		"port only":               {Image: "i", Port: new(int32(80))},
 	} {
 		if service := desired.Service(application(spec)); service != nil {
 			t.Errorf("%s: got a Service", name)
@@ -97,10 +97,10 @@ func TestApplicationMetadataIsNotCopied(t *testing.T) {
 	withMetadata.Finalizers = []string{"example.com/guard"}
 	withMetadata.Generation, withMetadata.ResourceVersion = 12, "4711"
 	if diff := cmp.Diff(deploymentOf(t, plain), deploymentOf(t, withMetadata)); diff != "" {
-		t.Errorf("Deployment (-plain +adorned):\n%s", diff)
+		t.Errorf("Deployment (-without metadata +with metadata):\n%s", diff)
 	}
 	if diff := cmp.Diff(serviceOf(t, plain), serviceOf(t, withMetadata)); diff != "" {
-		t.Errorf("Service (-plain +adorned):\n%s", diff)
+		t.Errorf("Service (-without metadata +with metadata):\n%s", diff)
 	}
 }
 

@@ -196,7 +196,7 @@ func TestIgnoredFields(t *testing.T) {
 	}
 	dumped := withPartials(t, everyShortField(), "{metadata: {creationTimestamp: null}, spec: {template: {metadata: {creationTimestamp: null}}}}", "")
 	if problems := problemsOf(dumped); len(problems) > 0 {
-		t.Errorf("nulls, as kubectl writes them, are a problem: %v", problems)
+		t.Errorf("the null timestamps that kubectl writes are rejected: %v", problems)
 	}
 }
 
@@ -223,12 +223,12 @@ func TestProblemsOfBothPartialsAreReported(t *testing.T) {
 // TestWithoutPartials checks that an absent or empty partial object leaves the generated children unchanged.
 func TestWithoutPartials(t *testing.T) {
 	for name, app := range map[string]*v1alpha1.Application{
-		"absent":              everyShortField(),
-		"empty":               withPartials(t, everyShortField(), "{}", "{ }"),
-		"with nothing inside": withPartials(t, everyShortField(), "{spec: null}", "{metadata: {labels: null}}"),
+		"absent":          everyShortField(),
+		"empty":           withPartials(t, everyShortField(), "{}", "{ }"),
+		"with only nulls": withPartials(t, everyShortField(), "{spec: null}", "{metadata: {labels: null}}"),
 		"with empty values": withPartials(t, everyShortField(), "{status: {}, metadata: {managedFields: [], uid: ''}, spec: {template: {spec: {containers: [{name: app, args: []}]}}}}",
 			"{status: {loadBalancer: {}}, spec: {type: ''}}"),
-		"nothing at all": func() *v1alpha1.Application {
+		"RawExtension without content": func() *v1alpha1.Application {
 			app := everyShortField()
 			app.Spec.Service = &runtime.RawExtension{}
 			return app
@@ -253,7 +253,7 @@ func TestWithoutPartials(t *testing.T) {
 	children, err := desired.ForApplication(childTypes, app)
 	// Children.Service must be an untyped nil, because callers would take a typed nil for a desired Service.
 	if err != nil || children.Service != nil {
-		t.Errorf("no Service is wanted: got %v, %v", children, err)
+		t.Errorf("without spec.expose: got %v, %v, want no Service", children, err)
 	}
 }
 

@@ -33,10 +33,10 @@ var costs = []struct {
 	// retained bounds the bytes that the intents keep for each byte of the spec.
 	retained float64
 }{
-	{"one name of a field", func(size int) *v1alpha1.Application {
+	{"one huge field name", func(size int) *v1alpha1.Application {
 		return withDeployment(map[string]any{strings.Repeat("n", size): 1})
 	}, 3, 0},
-	{"a long name below a long name", func(size int) *v1alpha1.Application {
+	{"huge field names in a container with a huge name", func(size int) *v1alpha1.Application {
 		return withPod(map[string]any{"containers": []any{map[string]any{
 			"name": strings.Repeat("n", size/4), strings.Repeat("a", size/4): 1, strings.Repeat("b", size/4): 1, strings.Repeat("c", size/4): 1}}})
 	}, 8, 0},
@@ -47,23 +47,23 @@ var costs = []struct {
 		}
 		return withPod(fields)
 	}, 40, 0},
-	{"a name before many unknown fields", func(size int) *v1alpha1.Application {
+	{"many unknown fields in a container with a huge name", func(size int) *v1alpha1.Application {
 		fields := map[string]any{"name": strings.Repeat("n", size/2)}
 		for n := range size / 28 {
 			fields[fmt.Sprintf("unknown%d", n)] = 1
 		}
 		return withPod(map[string]any{"containers": []any{fields}})
 	}, 40, 0},
-	{"lists in lists", func(size int) *v1alpha1.Application {
+	{"deeply nested lists", func(size int) *v1alpha1.Application {
 		chain, fields := strings.Repeat(`[`, 9000)+strings.Repeat("]", 9000), map[string]any{}
 		for n := range size / len(chain) {
 			fields[fmt.Sprint(n)] = json.RawMessage(chain)
 		}
 		return withDeployment(map[string]any{"metadata": map[string]any{"managedFields": []any{map[string]any{"fieldsV1": fields}}}})
 	}, 50, 0},
-	{"variables", func(size int) *v1alpha1.Application { return withEnv(size, false) }, 500, 40},
-	{"variables in any order", func(size int) *v1alpha1.Application { return withEnv(size, true) }, 500, 40},
-	{"variables of both", func(size int) *v1alpha1.Application {
+	{"many environment variables", func(size int) *v1alpha1.Application { return withEnv(size, false) }, 500, 40},
+	{"many environment variables in random order", func(size int) *v1alpha1.Application { return withEnv(size, true) }, 500, 40},
+	{"the same variables in spec.env and spec.deployment", func(size int) *v1alpha1.Application {
 		app := withEnv(min(size, 27*maxVariables), false)
 		for n := range maxVariables {
 			app.Spec.Env = append(app.Spec.Env, v1alpha1.EnvVar{Name: fmt.Sprintf("V%d", n), Value: new("v")})
@@ -80,10 +80,10 @@ var costs = []struct {
 		}
 		return withPod(map[string]any{"containers": []any{map[string]any{"name": "app", "env": env}}})
 	}, 60, 0},
-	{"one value", func(size int) *v1alpha1.Application {
+	{"one huge annotation value", func(size int) *v1alpha1.Application {
 		return withDeployment(map[string]any{"metadata": map[string]any{"annotations": map[string]any{"a": strings.Repeat("v", size)}}})
 	}, 20, 2},
-	{"annotations", func(size int) *v1alpha1.Application {
+	{"many long annotations", func(size int) *v1alpha1.Application {
 		annotations := map[string]any{}
 		for n := range size / 310 {
 			annotations[fmt.Sprintf("a%d", n)] = strings.Repeat("v", 300)
@@ -104,7 +104,7 @@ var costs = []struct {
 		}
 		return withDeployment(map[string]any{"metadata": map[string]any{"annotations": annotations}})
 	}, 20, 0},
-	{"arguments", func(size int) *v1alpha1.Application {
+	{"many short arguments", func(size int) *v1alpha1.Application {
 		args := []any{}
 		for range size / 4 {
 			args = append(args, "a")
@@ -118,7 +118,7 @@ var costs = []struct {
 		}
 		return withPod(map[string]any{"containers": []any{map[string]any{"name": "app", "args": args}}})
 	}, 40, 6},
-	{"arguments of the short form", func(size int) *v1alpha1.Application {
+	{"many arguments in spec.args", func(size int) *v1alpha1.Application {
 		app := application(v1alpha1.ApplicationSpec{Image: "app"})
 		app.Spec.Args = slices.Repeat([]string{"a"}, size/4)
 		return app
@@ -128,22 +128,22 @@ var costs = []struct {
 		app.Spec.Deployment = &apiruntime.RawExtension{Raw: []byte(strings.Repeat("[", size/2) + strings.Repeat("]", size/2))}
 		return app
 	}, 5, 0},
-	{"a quantity that is hardly one", func(int) *v1alpha1.Application {
+	{"a quantity with a huge exponent", func(int) *v1alpha1.Application {
 		return withPod(map[string]any{"containers": []any{map[string]any{"name": "sidecar", "resources": map[string]any{"limits": map[string]any{"cpu": "1e-20000000"}}}}})
 	}, 0, 0},
 	{"a quantity of many digits", func(size int) *v1alpha1.Application {
 		return withPod(map[string]any{"containers": []any{map[string]any{"name": "sidecar", "resources": map[string]any{"limits": map[string]any{"cpu": strings.Repeat("7", size)}}}}})
 	}, 5, 0},
-	{"a selector of keys and values that are none", func(size int) *v1alpha1.Application {
+	{"a selector with invalid keys and values", func(size int) *v1alpha1.Application {
 		app := application(v1alpha1.ApplicationSpec{Image: "app"})
 		app.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}, MatchExpressions: []metav1.LabelSelectorRequirement{
 			{Key: strings.Repeat("x!", size/4), Operator: metav1.LabelSelectorOpIn, Values: slices.Repeat([]string{"!"}, min(size/8, 2000))}}}
 		return app
 	}, 10, 0},
-	{"objects with nothing in them", func(size int) *v1alpha1.Application {
+	{"many empty objects", func(size int) *v1alpha1.Application {
 		return withPod(map[string]any{"tolerations": json.RawMessage("[" + strings.Repeat("{},", size/3) + "{}]")})
 	}, 100, 0},
-	{"a set", func(size int) *v1alpha1.Application {
+	{"a huge set of finalizers", func(size int) *v1alpha1.Application {
 		finalizers := []any{}
 		for n := range size / 9 {
 			finalizers = append(finalizers, fmt.Sprintf("%x", n))
@@ -245,15 +245,15 @@ func TestMemoryIsLinearInSpecSize(t *testing.T) {
 					return all
 				})
 				if most := c.perByte*sizeOf(app) + 1e6; total > most {
-					t.Errorf("%.0f bytes allocated for a spec of %.0f, %.0f may be", total, sizeOf(app), most)
+					t.Errorf("%.0f bytes allocated for a spec of %.0f bytes, want at most %.0f", total, sizeOf(app), most)
 				}
 				if most := c.retained*sizeOf(app) + 1e6; retained > most {
-					t.Errorf("%.0f bytes kept of a spec of %.0f, %.0f may be", retained, sizeOf(app), most)
+					t.Errorf("%.0f bytes retained for a spec of %.0f bytes, want at most %.0f", retained, sizeOf(app), most)
 				}
 				// Quadratic growth would need 16 times as much. The margin allows for buffer pools, which make the
 				// result vary.
 				if before > 1e6 && total > 8*before {
-					t.Errorf("four times as much takes %.1f times the memory", total/before)
+					t.Errorf("a spec of four times the size takes %.1f times the memory", total/before)
 				}
 				before = total
 				if err != nil && (len(err.Error()) > 5000 || strings.Count(err.Error(), "\n") > 0) {
@@ -267,7 +267,7 @@ func TestMemoryIsLinearInSpecSize(t *testing.T) {
 // BenchmarkIntents reports the bytes that are allocated and retained for an Application, per byte of its spec.
 func BenchmarkIntents(b *testing.B) {
 	ordinary := costs[0]
-	ordinary.name, ordinary.make = "an ordinary one", func(int) *v1alpha1.Application {
+	ordinary.name, ordinary.make = "an ordinary Application", func(int) *v1alpha1.Application {
 		return withDeployment(map[string]any{"spec": map[string]any{"template": map[string]any{"spec": map[string]any{
 			"terminationGracePeriodSeconds": 60,
 			"containers":                    []any{map[string]any{"name": "app", "securityContext": map[string]any{"runAsNonRoot": true}, "env": variables(10, false)}}}}}})

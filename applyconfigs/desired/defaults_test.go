@@ -76,24 +76,24 @@ func TestServicePorts(t *testing.T) {
 		want    []any
 	}{
 		{
-			"another number", func(s *v1alpha1.ApplicationSpec) { s.ServicePort = new(int32(80)) }, "",
+			"servicePort sets the number", func(s *v1alpha1.ApplicationSpec) { s.ServicePort = new(int32(80)) }, "",
 			[]any{map[string]any{"name": "app", "port": 80.0, "targetPort": "app"}},
 		},
 		{
-			"another name", func(s *v1alpha1.ApplicationSpec) { s.ServicePort, s.PortName = new(int32(80)), new("http") }, "",
+			"portName sets the name", func(s *v1alpha1.ApplicationSpec) { s.ServicePort, s.PortName = new(int32(80)), new("http") }, "",
 			[]any{map[string]any{"name": "http", "port": 80.0, "targetPort": "http"}},
 		},
 		{
-			"no name", func(s *v1alpha1.ApplicationSpec) { s.ServicePort, s.PortName = new(int32(80)), new("") }, "",
+			"an empty portName targets the port by number", func(s *v1alpha1.ApplicationSpec) { s.ServicePort, s.PortName = new(int32(80)), new("") }, "",
 			[]any{map[string]any{"port": 80.0, "targetPort": 8080.0}},
 		},
 		{
-			"a name of the Service alone", func(s *v1alpha1.ApplicationSpec) { s.ServicePort = new(int32(80)) },
+			"spec.service renames the port and adds another", func(s *v1alpha1.ApplicationSpec) { s.ServicePort = new(int32(80)) },
 			"spec: {ports: [{port: 80, name: http, targetPort: 8080}, {port: 443, name: https}]}",
 			[]any{map[string]any{"name": "http", "port": 80.0, "targetPort": 8080.0}, map[string]any{"name": "https", "port": 443.0}},
 		},
 		{
-			"no port in the spec", func(s *v1alpha1.ApplicationSpec) { s.Port = nil }, "spec: {ports: [{port: 53, protocol: UDP}]}",
+			"only spec.service has ports", func(s *v1alpha1.ApplicationSpec) { s.Port = nil }, "spec: {ports: [{port: 53, protocol: UDP}]}",
 			[]any{map[string]any{"port": 53.0, "protocol": "UDP"}},
 		},
 		{"a headless Service", func(s *v1alpha1.ApplicationSpec) { s.Port = nil }, "spec: {clusterIP: None}", nil},
@@ -121,12 +121,12 @@ func TestReferencedPortNameDoesNotGiveWay(t *testing.T) {
 		name, spec string
 		inUse      bool
 	}{
-		{"nothing refers to it", "{}", false},
-		{"a probe by number", "{readinessProbe: {tcpSocket: {port: 8080}}}", false},
-		{"a probe by another name", "{readinessProbe: {tcpSocket: {port: admin}}}", false},
-		{"a probe", "{readinessProbe: {tcpSocket: {port: app}}}", true},
-		{"a hook", "{deployment: {spec: {template: {spec: {containers: [{name: app, lifecycle: {preStop: {httpGet: {port: app}}}}]}}}}}", true},
-		{"a probe of another container", "{deployment: {spec: {template: {spec: {containers: [{name: side, image: a, livenessProbe: {httpGet: {port: app}}}]}}}}}", false},
+		{"no probe or hook refers to the port", "{}", false},
+		{"a probe refers to the port by number", "{readinessProbe: {tcpSocket: {port: 8080}}}", false},
+		{"a probe refers to another port name", "{readinessProbe: {tcpSocket: {port: admin}}}", false},
+		{"a probe refers to the port by name", "{readinessProbe: {tcpSocket: {port: app}}}", true},
+		{"a hook refers to the port by name", "{deployment: {spec: {template: {spec: {containers: [{name: app, lifecycle: {preStop: {httpGet: {port: app}}}}]}}}}}", true},
+		{"a probe of another container uses the same name", "{deployment: {spec: {template: {spec: {containers: [{name: side, image: a, livenessProbe: {httpGet: {port: app}}}]}}}}}", false},
 	} {
 		app := &v1alpha1.Application{}
 		app.Name = "web"

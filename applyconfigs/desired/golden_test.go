@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew; read the difference before you commit it")
+var update = flag.Bool("update", false, "rewrite the golden files; review the diff before you commit it")
 
 const (
 	inputSuffix      = ".input.yaml"
@@ -71,7 +71,7 @@ func TestGoldenCoversSpec(t *testing.T) {
 	}
 	for field := range reflect.TypeFor[v1alpha1.ApplicationSpec]().Fields() {
 		if !covered[field.Name] {
-			t.Errorf("no testdata/*%s is about %s", inputSuffix, field.Name)
+			t.Errorf("no testdata/*%s sets %s", inputSuffix, field.Name)
 		}
 	}
 }

@@ -19,7 +19,7 @@ func TestKinds(t *testing.T) {
 			t.Errorf("%s: %s, %s, %T", c.kind, c.child.Kind, c.child.GroupVersion(), c.child.New())
 		}
 		if c.child.New() == c.child.New() {
-			t.Errorf("%s: the same object twice", c.kind)
+			t.Errorf("%s: New returned the same object twice", c.kind)
 		}
 	}
 }

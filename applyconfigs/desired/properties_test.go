@@ -37,14 +37,14 @@ func checkProperties(t *testing.T, app *v1alpha1.Application) {
 	noEmptyValues(t, "Service", service)
 	canonicalQuantities(t, containerOf(t, app))
 	if diff := cmp.Diff(expectedContainer(t, app), containerOf(t, app)); diff != "" {
-		t.Errorf("the container differs from what the spec says (-want +got):\n%s", diff)
+		t.Errorf("the container differs from the spec (-want +got):\n%s", diff)
 	}
 	replicas, present := descend(t, deployment, "spec")["replicas"]
 	if present != (app.Spec.Replicas != nil) || present && replicas != float64(*app.Spec.Replicas) {
 		t.Errorf("replicas: %v, want %v", replicas, app.Spec.Replicas)
 	}
 	if (service != nil) != (app.Spec.Expose != "") {
-		t.Errorf("a Service: %t, although spec.expose is %q", service != nil, app.Spec.Expose)
+		t.Errorf("a Service exists: %t, but spec.expose is %q", service != nil, app.Spec.Expose)
 	}
 
 	// Results share no memory: overwriting one must change neither the next result nor the Application.

@@ -47,7 +47,7 @@ func TestKeyedLists(t *testing.T) {
 			}
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
-			t.Errorf("%s has, and %s has not, these lists (-want +got):\n%s", kind.Kind, field, diff)
+			t.Errorf("the keyed lists of %s and %s differ (-want +got):\n%s", kind.Kind, field, diff)
 		}
 	}
 }

@@ -16,13 +16,13 @@ func TestSelectorErrorIsStable(t *testing.T) {
 		selector metav1.LabelSelector
 		want     string
 	}{
-		"keys of labels":   {metav1.LabelSelector{MatchLabels: map[string]string{"b b": "x", "a a": "x", "c c": "x"}}, `matchLabels: "a a" is not a valid label key: `},
-		"values of labels": {metav1.LabelSelector{MatchLabels: map[string]string{"b": "x x", "a": "x x"}}, `matchLabels: a value of "a" is not a valid label value: `},
-		"a key of an expression": {
+		"several invalid keys in matchLabels":   {metav1.LabelSelector{MatchLabels: map[string]string{"b b": "x", "a a": "x", "c c": "x"}}, `matchLabels: "a a" is not a valid label key: `},
+		"several invalid values in matchLabels": {metav1.LabelSelector{MatchLabels: map[string]string{"b": "x x", "a": "x x"}}, `matchLabels: a value of "a" is not a valid label value: `},
+		"an invalid key in matchExpressions": {
 			metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "a a", Operator: "Exists"}}},
 			`matchExpressions[0]: "a a" is not a valid label key: `,
 		},
-		"a value of an expression": {
+		"an invalid value in matchExpressions": {
 			metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "a", Operator: "In", Values: []string{"x", "x x"}}}},
 			`matchExpressions[0]: a value of "a" is not a valid label value: `,
 		},
@@ -37,7 +37,7 @@ func TestSelectorErrorIsStable(t *testing.T) {
 				messages[err.Error()] = true
 			}
 			if len(messages) > 1 {
-				t.Errorf("%d messages", len(messages))
+				t.Errorf("got %d different messages, want one", len(messages))
 			}
 		})
 	}

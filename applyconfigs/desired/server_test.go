@@ -42,7 +42,7 @@ var (
 // comparison, a second manager applies the partial object over the operator's generated child.
 func TestPartialsAgainstServer(t *testing.T) {
 	s := startServer(t)
-	t.Run("empty", func(t *testing.T) {
+	t.Run("empty values are up to date once applied", func(t *testing.T) {
 		checkEmptyValues(t, map[string]dynamic.ResourceInterface{
 			"Deployment": s.Resource(appsv1.SchemeGroupVersion.WithResource("deployments")).Namespace(s.namespace),
 			"Service":    s.Resource(corev1.SchemeGroupVersion.WithResource("services")).Namespace(s.namespace),
@@ -94,7 +94,7 @@ func checkMerge(t *testing.T, objects dynamic.ResourceInterface, kind string, ap
 	partial.Object = withoutNulls(partial.Object)
 	partial.SetGroupVersionKind(base.Object().GroupVersionKind())
 	partial.SetName(app.Name)
-	theirs := apply(t, objects, "somebody", partial)
+	theirs := apply(t, objects, "other", partial)
 	if err := objects.Delete(t.Context(), app.Name, metav1.DeleteOptions{}); err != nil {
 		t.Fatal(err)
 	}
@@ -102,25 +102,25 @@ func checkMerge(t *testing.T, objects dynamic.ResourceInterface, kind string, ap
 	apply(t, objects, "operator", base.Object())
 	ours := apply(t, objects, "operator", merged.Object())
 	if diff := cmp.Diff(content(theirs), content(ours)); diff != "" {
-		t.Errorf("the API server merges otherwise (-server +ours):\n%s", diff)
+		t.Errorf("the API server's merge differs (-server +ours):\n%s", diff)
 	}
 	owners, err := managedfields.Parse(theirs.GetManagedFields())
 	if err != nil {
 		t.Fatal(err)
 	}
-	separate := owners.Fields(managedfields.Applier("operator")).Union(owners.Fields(managedfields.Applier("somebody")))
+	separate := owners.Fields(managedfields.Applier("operator")).Union(owners.Fields(managedfields.Applier("other")))
 	unowned := map[string]bool{}
 	collectUnsetEmpties(partial.Object, unowned)
 	separate.Difference(merged.Fields()).Iterate(func(path fieldpath.Path) {
 		if last := path[len(path)-1].FieldName; last == nil || !unowned[*last] {
-			t.Errorf("two managers own, beside ours, %v", path)
+			t.Errorf("separate applies own %v, which the merged intent lacks", path)
 		}
 	})
 	if more := merged.Fields().Difference(separate); !more.Empty() {
-		t.Errorf("two managers do not own\n%v", more)
+		t.Errorf("separate applies do not own these fields of the merged intent:\n%v", more)
 	}
 	if owned := fieldsOf(t, ours); !owned.Equals(merged.Fields()) {
-		t.Errorf("the operator owns, beside what is merged,\n%v\nand not\n%v", owned.Difference(merged.Fields()), merged.Fields().Difference(owned))
+		t.Errorf("the operator owns these fields outside the merged intent:\n%v\nand does not own:\n%v", owned.Difference(merged.Fields()), merged.Fields().Difference(owned))
 	}
 	if difference, err := merged.Compare(ours); err != nil || !difference.Empty() {
 		t.Errorf("once applied, the merged object differs from the live one: %v, %v", difference, err)

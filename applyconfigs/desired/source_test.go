@@ -110,7 +110,7 @@ func TestSourceOfEveryField(t *testing.T) {
 				return
 			case !exists, !source.Held:
 				if !slices.Contains(derived, path.String()) {
-					t.Errorf("%s: %s comes from nowhere", kind, path)
+					t.Errorf("%s: %s has no source", kind, path)
 				}
 				return
 			case !source.Copied:
@@ -128,7 +128,7 @@ func TestSourceOfEveryField(t *testing.T) {
 		})
 	}
 	for path := range unseen {
-		t.Errorf("nothing comes from %s", path)
+		t.Errorf("%s is not the source of any field", path)
 	}
 }
 

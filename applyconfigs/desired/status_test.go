@@ -55,7 +55,7 @@ func TestStatusOmitsSpecAndMetadata(t *testing.T) {
 		"status":     map[string]any{"phase": "Pending"},
 	}
 	if diff := cmp.Diff(want, config); diff != "" {
-		t.Errorf("status of nothing but a phase (-want +got):\n%s", diff)
+		t.Errorf("status with only a phase (-want +got):\n%s", diff)
 	}
 	if !reflect.DeepEqual(before, app) {
 		t.Error("the Application was changed")

@@ -31,7 +31,7 @@ func TestNullQuantityIsDropped(t *testing.T) {
 		t.Errorf("resources (-want +got):\n%s", diff)
 	}
 	if problems := problemsOf(application(specOf(t, "{image: a, resources: {limits: {cpu: }, requests: {cpu: 1}}}"))); len(problems) > 0 {
-		t.Errorf("more than a limit of null: %v", problems)
+		t.Errorf("a request was compared with a null limit: %v", problems)
 	}
 }
 
