@@ -24,14 +24,14 @@ func TestWithoutSpec(t *testing.T) {
 		manager      managedfields.Manager
 		fields, want string
 	}{
-		"within the limit": {{user, spec, spec}},
-		"a large spec hides no owner": {
+		"entries within the limit are unchanged": {{user, spec, spec}},
+		"a large spec entry does not displace the owners of the status and finalizers": {
 			{user, spec, noFields}, {user, phase, phase}, {user, `{"f:metadata":{"f:finalizers":{},"f:labels":{}},"f:spec":{}}`, finalizer},
 			{user, `{"f:metadata":{"f:labels":{}},"f:STATUS":{}}`, noFields}, {user, "", noFields},
 		},
-		"the smallest come first": {{user, full, noFields}, {user, phase, phase}},
-		"ours need no room":       {{user, full, full}, {Status, full, full}, {Finalizer, finalizer, finalizer}},
-		"under our name":          {{Status, sized("status", maxDecoded+1), noFields}, {user, phase, phase}},
+		"the smallest entries are kept first":                     {{user, full, noFields}, {user, phase, phase}},
+		"the operator's entries do not count towards the limit":   {{user, full, full}, {Status, full, full}, {Finalizer, finalizer, finalizer}},
+		"an oversized entry under the operator's name is emptied": {{Status, sized("status", maxDecoded+1), noFields}, {user, phase, phase}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			app := fixture.App()

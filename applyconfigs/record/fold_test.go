@@ -23,14 +23,14 @@ func TestFormerManagers(t *testing.T) {
 		entries []metav1.ManagedFieldsEntry
 		want    []string
 	}{
-		{"nobody", nil, nil},
-		{"the operator's name, before it ever applied", []metav1.ManagedFieldsEntry{entry("application-operator", update, "")}, []string{"application-operator"}},
-		{"the operator's name, beside its own entry", []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("application-operator", update, "")}, nil},
-		{"a name of the flag, before the operator applied", []metav1.ManagedFieldsEntry{entry("old", update, "")}, []string{"old"}},
-		{"a name of the flag, beside the operator's entry", []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("old", update, "")}, []string{"old"}},
-		{"a subresource", []metav1.ManagedFieldsEntry{entry("old", update, "scale")}, nil},
-		{"an apply", []metav1.ManagedFieldsEntry{entry("old", apply, "")}, nil},
-		{"somebody else", []metav1.ManagedFieldsEntry{entry("kubectl", update, "")}, nil},
+		{"no entries", nil, nil},
+		{"an update under the operator's name before its first apply", []metav1.ManagedFieldsEntry{entry("application-operator", update, "")}, []string{"application-operator"}},
+		{"an update under the operator's name after its first apply", []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("application-operator", update, "")}, nil},
+		{"a legacy manager before the operator's first apply", []metav1.ManagedFieldsEntry{entry("old", update, "")}, []string{"old"}},
+		{"a legacy manager after the operator's first apply", []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("old", update, "")}, []string{"old"}},
+		{"a legacy manager's entry for a subresource", []metav1.ManagedFieldsEntry{entry("old", update, "scale")}, nil},
+		{"a legacy manager's Apply entry", []metav1.ManagedFieldsEntry{entry("old", apply, "")}, nil},
+		{"a manager that the flag does not name", []metav1.ManagedFieldsEntry{entry("kubectl", update, "")}, nil},
 	} {
 		got := Former(&metav1.ObjectMeta{ManagedFields: c.entries}, []string{"old"})
 		if diff := cmp.Diff(c.want, sets.List(got), cmp.Transformer("empty", func(s []string) []string { return append([]string{}, slices.Clone(s)...) })); diff != "" {
@@ -40,7 +40,7 @@ func TestFormerManagers(t *testing.T) {
 	// An older operator has written the object again after this one applied it.
 	both := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("application-operator", apply, ""), entry("application-operator", update, "")}}
 	if got := Former(both, []string{"application-operator"}); !got.Has("application-operator") {
-		t.Error("the flag has the operator's own name, and nothing is folded")
+		t.Error("the operator's own name is not folded although the flag lists it")
 	}
 }
 

@@ -49,7 +49,7 @@ func TestReclaimUnownedStatus(t *testing.T) {
 		}
 	}
 	app.ManagedFields = []metav1.ManagedFieldsEntry{
-		entry("somebody", `{"f:status":{"f:selector":{}}}`),
+		entry("other", `{"f:status":{"f:selector":{}}}`),
 		entry(v1alpha1.FieldManagerStatus, `{"f:status":{"f:phase":{}}}`),
 	}
 	patch, err := record.Reclaim(app, live.Fields())
@@ -66,6 +66,6 @@ func TestReclaimUnownedStatus(t *testing.T) {
 		t.Errorf("the operator's entry (-want +got):\n%s", diff)
 	}
 	if patch, err := record.Reclaim(app, live.Fields()); patch != nil || err != nil {
-		t.Errorf("there is nothing left to reclaim: %s, %v", patch, err)
+		t.Errorf("a second Reclaim returned %s, %v, want no patch", patch, err)
 	}
 }

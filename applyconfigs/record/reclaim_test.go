@@ -40,13 +40,13 @@ func TestReclaim(t *testing.T) {
 		name         string
 		before, want []metav1.ManagedFieldsEntry
 	}{
-		{"all is shared", []metav1.ManagedFieldsEntry{user, wiped, own}, []metav1.ManagedFieldsEntry{user, own}},
-		{"a part was not applied again", []metav1.ManagedFieldsEntry{wiped, entry(Status, `{"f:status":{"f:phase":{}}}`), user}, []metav1.ManagedFieldsEntry{user, own}},
-		{"the conditions of others alone", []metav1.ManagedFieldsEntry{own, othersOnly}, []metav1.ManagedFieldsEntry{own}},
-		{"nobody owns the status", []metav1.ManagedFieldsEntry{wipedSpec}, []metav1.ManagedFieldsEntry{wipedSpec, own}},
-		{"nothing was lost", []metav1.ManagedFieldsEntry{user, own}, nil},
-		{"nothing is on record", nil, nil},
-		{"the record cannot be read", []metav1.ManagedFieldsEntry{wiped, {Manager: "odd"}}, nil},
+		{"before-first-apply shares the whole status", []metav1.ManagedFieldsEntry{user, wiped, own}, []metav1.ManagedFieldsEntry{user, own}},
+		{"before-first-apply alone owns part of the status", []metav1.ManagedFieldsEntry{wiped, entry(Status, `{"f:status":{"f:phase":{}}}`), user}, []metav1.ManagedFieldsEntry{user, own}},
+		{"before-first-apply owns only other controllers' conditions", []metav1.ManagedFieldsEntry{own, othersOnly}, []metav1.ManagedFieldsEntry{own}},
+		{"the status has no owner", []metav1.ManagedFieldsEntry{wipedSpec}, []metav1.ManagedFieldsEntry{wipedSpec, own}},
+		{"the operator still owns its status", []metav1.ManagedFieldsEntry{user, own}, nil},
+		{"managedFields are empty", nil, nil},
+		{"an entry cannot be decoded", []metav1.ManagedFieldsEntry{wiped, {Manager: "odd"}}, nil},
 	} {
 		patch, err := Reclaim(&v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{ManagedFields: c.before}}, live)
 		if err != nil || (patch == nil) != (c.want == nil) {

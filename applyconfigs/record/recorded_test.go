@@ -26,13 +26,13 @@ func TestStatusOwnership(t *testing.T) {
 		entries               []metav1.ManagedFieldsEntry
 		wiped, applied, alone bool
 	}{
-		{"the operator", []metav1.ManagedFieldsEntry{author, own}, false, true, true},
-		{"the operator, by an older version of the API", []metav1.ManagedFieldsEntry{older}, false, false, true},
-		{"somebody else, too", []metav1.ManagedFieldsEntry{own, fixture.StatusHeldBy("somebody", phase)}, false, true, false},
-		{"perhaps somebody else", []metav1.ManagedFieldsEntry{own, unreadable}, false, true, false},
-		{"nobody, as there is no record", nil, true, false, false},
-		{"nobody, after a wipe", []metav1.ManagedFieldsEntry{author}, true, false, true},
-		{"nobody who releases it", []metav1.ManagedFieldsEntry{own, wiped}, true, true, false},
+		{"only the operator owns the status", []metav1.ManagedFieldsEntry{author, own}, false, true, true},
+		{"the operator applied the status at an older API version", []metav1.ManagedFieldsEntry{older}, false, false, true},
+		{"another manager also owns the status", []metav1.ManagedFieldsEntry{own, fixture.StatusHeldBy("other", phase)}, false, true, false},
+		{"another manager's entry has no fields to inspect", []metav1.ManagedFieldsEntry{own, unreadable}, false, true, false},
+		{"managedFields are empty", nil, true, false, false},
+		{"only the spec has an owner after a wipe", []metav1.ManagedFieldsEntry{author}, true, false, true},
+		{"before-first-apply also owns the status", []metav1.ManagedFieldsEntry{own, wiped}, true, true, false},
 	} {
 		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{ManagedFields: c.entries}, Status: v1alpha1.ApplicationStatus{ObservedGeneration: 1}}
 		if got := IsWiped(app); got != c.wiped {
@@ -47,7 +47,7 @@ func TestStatusOwnership(t *testing.T) {
 	}
 	for _, generation := range []int64{-1, 0} {
 		if IsWiped(&v1alpha1.Application{Status: v1alpha1.ApplicationStatus{ObservedGeneration: generation}}) {
-			t.Errorf("generation %d: there was no status to wipe", generation)
+			t.Errorf("generation %d: IsWiped is true, although no status was ever written", generation)
 		}
 	}
 }
@@ -61,13 +61,13 @@ func TestPatchedFinalizer(t *testing.T) {
 		entry      metav1.ManagedFieldsEntry
 		want       bool
 	}{
-		{"by a patch", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, held), true},
-		{"from before a wipe", []string{v1alpha1.Finalizer}, fixture.OwnedFields(managedfields.BeforeFirstApply, update, held), true},
-		{"by an apply", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, apply, held), false},
-		{"by somebody else", []string{v1alpha1.Finalizer}, fixture.OwnedFields("kubectl", update, held), false},
-		{"another field", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, `{"f:metadata":{}}`), false},
-		{"no fields", []string{v1alpha1.Finalizer}, metav1.ManagedFieldsEntry{Manager: v1alpha1.FieldManagerFinalizer, Operation: update}, false},
-		{"it is gone", nil, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, held), false},
+		{"added by a patch", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, held), true},
+		{"owned by before-first-apply", []string{v1alpha1.Finalizer}, fixture.OwnedFields(managedfields.BeforeFirstApply, update, held), true},
+		{"added by an apply", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, apply, held), false},
+		{"added by another manager", []string{v1alpha1.Finalizer}, fixture.OwnedFields("kubectl", update, held), false},
+		{"the entry has only other fields", []string{v1alpha1.Finalizer}, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, `{"f:metadata":{}}`), false},
+		{"the entry has no fields", []string{v1alpha1.Finalizer}, metav1.ManagedFieldsEntry{Manager: v1alpha1.FieldManagerFinalizer, Operation: update}, false},
+		{"the finalizer was removed", nil, fixture.OwnedFields(v1alpha1.FieldManagerFinalizer, update, held), false},
 	} {
 		app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Finalizers: c.finalizers, ManagedFields: []metav1.ManagedFieldsEntry{c.entry}}}
 		if got := HasPatchedFinalizer(app); got != c.want {

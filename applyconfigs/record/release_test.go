@@ -28,9 +28,9 @@ func TestRelease(t *testing.T) {
 		name         string
 		before, want []metav1.ManagedFieldsEntry
 	}{
-		{"others stay", []metav1.ManagedFieldsEntry{own, handover, gitops, edited, scaled}, []metav1.ManagedFieldsEntry{gitops, edited, scaled}},
-		{"the record must not be empty", []metav1.ManagedFieldsEntry{handover, own}, []metav1.ManagedFieldsEntry{labelOnly}},
-		{"there is nothing on record", nil, nil},
+		{"other managers' entries are kept", []metav1.ManagedFieldsEntry{own, handover, gitops, edited, scaled}, []metav1.ManagedFieldsEntry{gitops, edited, scaled}},
+		{"the operator keeps the owner label if no other entry remains", []metav1.ManagedFieldsEntry{handover, own}, []metav1.ManagedFieldsEntry{labelOnly}},
+		{"managedFields are empty", nil, nil},
 	} {
 		child := fixture.Deployment()
 		child.OwnerReferences = append(child.OwnerReferences, backup)
@@ -111,10 +111,10 @@ func TestClaimedFor(t *testing.T) {
 		ours metav1.ManagedFieldsEntry
 		want bool
 	}{
-		"applied for this Application": {entry(v1alpha1.FieldManager, replicas, 0), true},
-		"applied for an earlier one":   {entry(v1alpha1.FieldManager, replicas, time.Second), false},
-		"made up in its name":          {entry(v1alpha1.FieldManager, oversized, 0), false},
-		"released":                     {entry(v1alpha1.FieldManager, ownerLabelOnly, 0), false},
+		"applied for this Application":              {entry(v1alpha1.FieldManager, replicas, 0), true},
+		"applied for an earlier Application":        {entry(v1alpha1.FieldManager, replicas, time.Second), false},
+		"oversized entry under the operator's name": {entry(v1alpha1.FieldManager, oversized, 0), false},
+		"already released":                          {entry(v1alpha1.FieldManager, ownerLabelOnly, 0), false},
 	} {
 		live := &metav1.ObjectMeta{ManagedFields: []metav1.ManagedFieldsEntry{entry("made-up", oversized, time.Hour), c.ours}}
 		if got := ClaimedFor(live, app); got != c.want {
