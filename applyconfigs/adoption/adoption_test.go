@@ -34,16 +34,16 @@ func TestVerdicts(t *testing.T) {
 		want    Decision
 		reason  string
 	}{
-		{"its own", nil, Own, ""},
-		{"its own, deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; another"},
-		{"nobody's", []func(*appsv1.Deployment){unowned}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
-		{"nobody's, deleted", []func(*appsv1.Deployment){unowned, deleting}, Wait, "does not belong to this Application"},
-		{"nobody's, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
-		{"of an earlier Application of the name", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, app.Name)}, Wait, "earlier Application"},
-		{"of another Application", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, "other")}, Leave, "controlled by Application other"},
-		{"of another API's Application", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "through its owner"},
-		{"of another kind", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name)}, Leave, "controlled by Backup"},
-		{"of another kind, with consent", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name), consenting}, Leave, "cannot be adopted: it is already controlled by Backup"},
+		{"controlled by the Application", nil, Own, ""},
+		{"controlled by the Application and being deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; another"},
+		{"no controller", []func(*appsv1.Deployment){unowned}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
+		{"no controller and being deleted", []func(*appsv1.Deployment){unowned, deleting}, Wait, "does not belong to this Application"},
+		{"no controller, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
+		{"controlled by an earlier Application with the same name", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, app.Name)}, Wait, "earlier Application"},
+		{"controlled by another Application", []func(*appsv1.Deployment){controlledBy(group, v1alpha1.Kind, "other")}, Leave, "controlled by Application other"},
+		{"controlled by an Application of another API group", []func(*appsv1.Deployment){controlledBy("example.com/v1", v1alpha1.Kind, app.Name)}, Leave, "through its owner"},
+		{"controlled by another kind", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name)}, Leave, "controlled by Backup"},
+		{"controlled by another kind, with consent", []func(*appsv1.Deployment){controlledBy(group, "Backup", app.Name), consenting}, Leave, "cannot be adopted: it is already controlled by Backup"},
 	} {
 		verdict := Of(fixture.Deployment(append(c.changes, fits)...), app)
 		if verdict.Decision != c.want || verdict.MayTouch() != (c.reason == "") || !strings.Contains(verdict.Reason, c.reason) {
@@ -51,7 +51,7 @@ func TestVerdicts(t *testing.T) {
 		}
 	}
 	if service := (&corev1.Service{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.AnnotationAdopt: app.Name}}}); Of(service, app).Decision != Adopt {
-		t.Errorf("a Service fits any Application: %+v", Of(service, app))
+		t.Errorf("a Service with consent is not adopted: %+v", Of(service, app))
 	}
 }
 
@@ -74,15 +74,15 @@ func TestObjections(t *testing.T) {
 		spec v1alpha1.ApplicationSpec
 		want []string
 	}{
-		{"R3, R4: neither fits", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to it", container}},
-		{"R3: another container", v1alpha1.ApplicationSpec{Selector: liveSelector}, []string{container}},
-		{"R4: another selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to it"}},
+		{"selector and container name differ", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to it", container}},
+		{"container name differs", v1alpha1.ApplicationSpec{Selector: liveSelector}, []string{container}},
+		{"selector differs from the default selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to it"}},
 		{
-			"R4: another selector than the spec's own",
+			"selector differs from spec.selector",
 			v1alpha1.ApplicationSpec{ContainerName: "server", Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}},
 			[]string{selector, "set spec.selector to it"},
 		},
-		{"both fit", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector}, nil},
+		{"selector and container name match", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector}, nil},
 	} {
 		verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}, Spec: c.spec})
 		if verdict.MayTouch() != (c.want == nil) {
