@@ -42,10 +42,10 @@ func TestBound(t *testing.T) {
 		}
 	}
 	if got := Bound("abc", 3); got != "abc" {
-		t.Errorf("what fits was cut to %q", got)
+		t.Errorf("a string within the limit was cut to %q", got)
 	}
 	if got := Bound(strings.Repeat("\x80", 10), 5); len(got) > 5 {
-		t.Errorf("what is no UTF-8 came out as %q", got)
+		t.Errorf("invalid UTF-8 exceeds the limit: %q", got)
 	}
 }
 
