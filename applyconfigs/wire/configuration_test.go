@@ -37,7 +37,7 @@ func TestConfigurationDecodesResponse(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 	if err := json.Unmarshal([]byte(`[]`), config); err == nil {
-		t.Error("an answer that is no object is taken for one")
+		t.Error("a response that is not an object was accepted")
 	}
 }
 
@@ -64,7 +64,7 @@ func TestEveryCharacterSurvivesJSONAndYAML(t *testing.T) {
 		} {
 			var got any
 			if err := read(sent, &got); err != nil || !reflect.DeepEqual(got, any(want)) {
-				t.Fatalf("U+%04X and after: as %s, something is lost: %v", first, reader, err)
+				t.Fatalf("U+%04X and after: decoding as %s changes the content: %v", first, reader, err)
 			}
 		}
 	}

@@ -30,7 +30,7 @@ const namespace = "characters"
 // unchanged in values and in field names.
 func TestServerStoresEveryCharacter(t *testing.T) {
 	c := startServer(t)
-	t.Run("as any client sends it", func(t *testing.T) {
+	t.Run("the API server turns an unescaped U+0085 into a space", func(t *testing.T) {
 		object := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "data": map[string]any{"v": "a\u0085b"}}}
 		object.SetNamespace(namespace)
 		object.SetName("plain")
@@ -39,13 +39,13 @@ func TestServerStoresEveryCharacter(t *testing.T) {
 			t.Errorf("U+0085 became %q: %v", got, err)
 		}
 	})
-	t.Run("a name that is too long", func(t *testing.T) {
+	t.Run("the API server rejects a key that is too long for YAML", func(t *testing.T) {
 		if _, err := apply(t, c, "long", map[string]string{"v": strings.Repeat("x", 1023)}); !apierrors.IsBadRequest(err) {
-			t.Errorf("answered %v", err) // the operator reports this as Invalid
+			t.Errorf("got the error %v, want BadRequest", err) // the operator reports this as Invalid
 		}
 	})
-	t.Run("TestC7", func(t *testing.T) {
-		if got, err := apply(t, c, "c7", map[string]string{"v": "\u009b31m"}); err != nil || got["v"] != "\u009b31m" {
+	t.Run("the control character U+009B is stored unchanged", func(t *testing.T) {
+		if got, err := apply(t, c, "control", map[string]string{"v": "\u009b31m"}); err != nil || got["v"] != "\u009b31m" {
 			t.Errorf("U+009B became %q: %v", got["v"], err)
 		}
 	})
@@ -62,7 +62,7 @@ func TestServerStoresEveryCharacter(t *testing.T) {
 			}
 		}
 		t.Run(fmt.Sprintf("U+%04X", start), func(t *testing.T) {
-			got, err := apply(t, c, fmt.Sprintf("c13-%x", start), want)
+			got, err := apply(t, c, fmt.Sprintf("range-%x", start), want)
 			if err != nil {
 				t.Fatal(err)
 			}
