@@ -22,14 +22,14 @@ func TestExtract(t *testing.T) {
 		manager string
 		want    string
 	}{
-		{"what an author applied", applicationv1alpha1ac.ExtractApplication, "gitops", identity + `
+		{"extracts the fields that a manager applied", applicationv1alpha1ac.ExtractApplication, "gitops", identity + `
 spec:
   image: registry.example/web:1
   env: [{name: MODE, value: live}]
   readinessProbe: {httpGet: {path: /, port: app}}
   deployment: {spec: {template: {spec: {containers: [{name: proxy, image: proxy}]}}}}
 `},
-		{"what another author applied", applicationv1alpha1ac.ExtractApplication, "team", `
+		{"extracts only the second manager's fields", applicationv1alpha1ac.ExtractApplication, "team", `
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata: {name: web, namespace: shop, labels: {team: blue}}
@@ -37,16 +37,16 @@ spec:
   env: [{name: TEAM, valueFrom: {secretKeyRef: {name: team, key: name}}}]
   resources: {limits: {cpu: "1"}}
 `},
-		{"the status", applicationv1alpha1ac.ExtractApplicationStatus, v1alpha1.FieldManagerStatus, identity + `
+		{"extracts the status", applicationv1alpha1ac.ExtractApplicationStatus, v1alpha1.FieldManagerStatus, identity + `
 status:
   phase: Running
   conditions: [{type: Ready, status: "True", reason: RolledOut, message: "", lastTransitionTime: "2026-01-02T03:04:05Z"}]
   deploymentStatus: {replicas: 2}
   conflicts: [{kind: Deployment, name: web, field: .spec.replicas, manager: kubectl, operation: Update, subresource: scale}]
 `},
-		{"nothing of the status by way of the object", applicationv1alpha1ac.ExtractApplication, v1alpha1.FieldManagerStatus, identity},
-		{"nothing of the object by way of the status", applicationv1alpha1ac.ExtractApplicationStatus, "gitops", identity},
-		{"nothing of somebody who updates", applicationv1alpha1ac.ExtractApplication, "kubectl-edit", identity},
+		{"does not extract the status through the main resource", applicationv1alpha1ac.ExtractApplication, v1alpha1.FieldManagerStatus, identity},
+		{"does not extract the spec through the status subresource", applicationv1alpha1ac.ExtractApplicationStatus, "gitops", identity},
+		{"does not extract the fields of an Update manager", applicationv1alpha1ac.ExtractApplication, "kubectl-edit", identity},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			extracted, err := c.extract(readShared(t), c.manager)
