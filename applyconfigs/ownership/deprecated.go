@@ -82,7 +82,8 @@ func (i *Intent) ParsePath(path string) (fieldpath.Path, error) { return i.kind.
 // Deprecated: Use [Intent.Unowned] with a nil second argument.
 func (i *Intent) UnownedItems(live Object) (*fieldpath.Set, error) { return i.Unowned(live, nil) }
 
-// Excerpt returns only the given fields of the intent, with the keys of their list items, and without apiVersion, kind and name.
+// Excerpt returns only the given fields of the intent, with the keys of their list items, and without apiVersion, kind
+// and name.
 //
 // Deprecated: Use [Intent.WithoutFields] to drop the other fields, then [Intent.Object].
 func (i *Intent) Excerpt(fields *fieldpath.Set) *unstructured.Unstructured {
@@ -119,8 +120,9 @@ func (d Difference) String() string {
 	return strings.Join(reasons, "; ")
 }
 
-// FromError returns the sorted conflicts in the API server's response to an unforced apply. It returns false for any other error,
-// including a 409 for a stale resourceVersion. The conflicts have no Path, and only those with an Update manager have an APIVersion.
+// FromError returns the sorted conflicts in the API server's response to an unforced apply. It returns false for any
+// other error, including a 409 for a stale resourceVersion. The conflicts have no Path, and only those with an Update
+// manager have an APIVersion.
 //
 // Deprecated: Use [Intent.Conflicts] on the current object, which does not depend on the wording of the response.
 func FromError(err error) ([]Conflict, bool) {
@@ -137,8 +139,8 @@ func FromError(err error) ([]Conflict, bool) {
 	return SortConflicts(conflicts), len(conflicts) > 0
 }
 
-// FromErrorAndLive is [FromError] with each owner looked up in the managedFields of the live object. The applier is the manager whose
-// apply failed. An owner that live does not list is returned as the response names it.
+// FromErrorAndLive is [FromError] with each owner looked up in the managedFields of the live object. The applier is the
+// manager whose apply failed. An owner that live does not list is returned as the response names it.
 //
 // Deprecated: Use [Intent.Conflicts] on the current object, which does not depend on the wording of the response.
 func FromErrorAndLive(err error, live ManagedFields, applier Manager) ([]Conflict, bool) {
@@ -166,8 +168,8 @@ func FromErrorAndLive(err error, live ManagedFields, applier Manager) ([]Conflic
 	return SortConflicts(conflicts), true
 }
 
-// causeMessage matches the message of a FieldManagerConflict cause, which is the only place where the API server names the owner. Only an
-// Update manager has the "using" part.
+// causeMessage matches the message of a FieldManagerConflict cause, which is the only place where the API server names
+// the owner. Only an Update manager has the "using" part.
 var causeMessage = regexp.MustCompile(`^conflict with ("(?:[^"\\]|\\.)*")(?: with subresource ("(?:[^"\\]|\\.)*"))?(?: using (\S+)(?: at .*)?)?$`)
 
 // conflictFromCause leaves the owner empty if the message has an unknown format.
@@ -194,8 +196,8 @@ func conflictFromCause(cause metav1.StatusCause) Conflict {
 // Deprecated: Check whether [Rewrite.Entries] is empty.
 var ErrLastClaim = errors.New("the object would be left without any owner on record")
 
-// Patch returns the rewrite as a JSON patch that fails if the object's resourceVersion has changed. The error is [ErrLastClaim] if no
-// entry would remain.
+// Patch returns the rewrite as a JSON patch that fails if the object's resourceVersion has changed. The error is
+// [ErrLastClaim] if no entry would remain.
 //
 // Deprecated: Write [Rewrite.Entries] to metadata.managedFields, with the resourceVersion as a precondition.
 func (r *Rewrite) Patch() ([]byte, error) {

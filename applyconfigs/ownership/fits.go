@@ -103,8 +103,8 @@ type matcher struct {
 	changed []fieldpath.Path
 }
 
-// clears reports whether wanted is an explicit null that replaces the live value in a merge. Only the entries of a granular map or list
-// survive a null. Compare decides whether the stored object changes.
+// clears reports whether wanted is an explicit null that replaces the live value in a merge. Only the entries of a
+// granular map or list survive a null. Compare decides whether the stored object changes.
 func (f *matcher) clears(desired any, live value.Value, ref smdschema.TypeRef) bool {
 	if desired != nil || live.IsNull() {
 		return false

@@ -13,8 +13,9 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// ParsePath parses a field path in the API server's notation; it is the inverse of fieldpath.Path.String. That notation does not quote
-// names, so only the schema of the kind can distinguish the annotation "a.b" from a field b inside a field a.
+// ParsePath parses a field path in the API server's notation; it is the inverse of fieldpath.Path.String. That notation
+// does not quote names, so only the schema of the kind can distinguish the annotation "a.b" from a field b inside a
+// field a.
 //
 // The error names the first part of the path that does not match the schema.
 func ParsePath(types apimanagedfields.TypeConverter, gvk runtimeschema.GroupVersionKind, path string) (fieldpath.Path, error) {

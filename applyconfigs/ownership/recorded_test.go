@@ -90,8 +90,8 @@ func readRecordings(t testing.TB) map[string]recording {
 	return all
 }
 
-// TestRecordedResponses checks the predictions against the responses that TestAgainstServer recorded with -update. It needs no
-// API server.
+// TestRecordedResponses checks the predictions against the responses that TestAgainstServer recorded with -update. It
+// needs no API server.
 func TestRecordedResponses(t *testing.T) {
 	for name, r := range readRecordings(t) {
 		t.Run(name, func(t *testing.T) {

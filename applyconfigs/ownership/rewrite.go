@@ -19,7 +19,8 @@ var ErrNoRecord = errors.New("nothing records who owns the fields of the object"
 // individual entries, and leaves the other entries untouched. The zero value starts with no entries.
 type Rewrite struct {
 	entries []rewrittenEntry
-	// original and resourceVersion are those of the live object. The original entries come first in entries, at the same indexes.
+	// original and resourceVersion are those of the live object. The original entries come first in entries, at the
+	// same indexes.
 	original        []metav1.ManagedFieldsEntry
 	resourceVersion string
 }

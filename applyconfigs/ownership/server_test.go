@@ -163,9 +163,9 @@ func checkUpToDate(w *testObject, intent *ownership.Intent) {
 	wantEqual(t, "object after a second apply", withoutTimestamps(again), withoutTimestamps(live))
 }
 
-// withoutTimestamps returns the object without the metadata that a no-op apply may change. If an apply has an empty value that is
-// not stored, the API server sees a change and updates the entry's timestamp. Entries are sorted by timestamp, so their
-// order may change too, and in that case the object is written.
+// withoutTimestamps returns the object without the metadata that a no-op apply may change. If an apply has an empty
+// value that is not stored, the API server sees a change and updates the entry's timestamp. Entries are sorted by
+// timestamp, so their order may change too, and in that case the object is written.
 func withoutTimestamps(live ownership.Object) ownership.Object {
 	object := live.DeepCopyObject().(ownership.Object)
 	object.SetResourceVersion("")
