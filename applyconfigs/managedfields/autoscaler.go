@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// IsAutoscaler reports whether a manager writes through the scale subresource, as a HorizontalPodAutoscaler and KEDA do, and is not one
-// of the tools that people use.
+// IsAutoscaler reports whether a manager writes through the scale subresource, as a HorizontalPodAutoscaler and KEDA
+// do, and is not one of the tools that people use.
 func (m Manager) IsAutoscaler() bool {
 	return m.Subresource == Autoscaler.Subresource && m != ScaledToZero && !m.ActsForPeople()
 }
@@ -14,8 +14,8 @@ func (m Manager) IsAutoscaler() bool {
 // userToolNames are substrings of the names of managers that write on a person's request. The last two match dashboards.
 var userToolNames = []string{"kubectl", "helm", "argocd", AncientChanges, "mozilla", "node-fetch"}
 
-// ActsForPeople reports whether a manager's name is that of a well-known command, deployment tool or dashboard, and not of a controller
-// that chooses its own values.
+// ActsForPeople reports whether a manager's name is that of a well-known command, deployment tool or dashboard, and not
+// of a controller that chooses its own values.
 func (m Manager) ActsForPeople() bool {
 	return slices.ContainsFunc(userToolNames, func(tool string) bool { return strings.Contains(strings.ToLower(m.Name), tool) })
 }

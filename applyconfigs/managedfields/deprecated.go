@@ -6,7 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Wiped reports whether the object has no entries other than those of [BeforeFirstApply], as after a client cleared managedFields.
+// Wiped reports whether the object has no entries other than those of [BeforeFirstApply], as after a client cleared
+// managedFields.
 //
 // Deprecated: Use [Entries.Filter].
 func (m Entries) Wiped() bool {

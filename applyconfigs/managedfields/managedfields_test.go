@@ -62,7 +62,8 @@ func TestParse(t *testing.T) {
 			}
 			wantEqual(t, "the other entry", paths(managed.Fields(Applier("other"))), []string{".data"})
 			if tc.err != "" {
-				if err == nil || !strings.HasPrefix(err.Error(), fmt.Sprintf("managedFields[0] of manager %q", tc.entry.Manager)) || !strings.Contains(err.Error(), tc.err) {
+				if err == nil || !strings.HasPrefix(err.Error(), fmt.Sprintf("managedFields[0] of manager %q", tc.entry.Manager)) ||
+					!strings.Contains(err.Error(), tc.err) {
 					t.Errorf("error is %v, want one with %q", err, tc.err)
 				}
 				wantEqual(t, "number of entries", len(managed), 1)

@@ -13,7 +13,8 @@ var kubectlManagers = []string{
 	"kubectl-label", "kubectl-patch", "kubectl-replace", "kubectl-rollout", "kubectl-set",
 }
 
-// IsOneTime reports whether a manager's claims were left by a kubectl command, which does not repeat its write or release the field.
+// IsOneTime reports whether a manager's claims were left by a kubectl command, which does not repeat its write or
+// release the field.
 func (m Manager) IsOneTime() bool {
 	return m.Operation == metav1.ManagedFieldsOperationUpdate && slices.Contains(kubectlManagers, m.Name)
 }

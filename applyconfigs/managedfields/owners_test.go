@@ -18,7 +18,8 @@ func TestFieldsByManager(t *testing.T) {
 	wantEqual(t, "the other managers' fields", entries.OtherFields(manager).String(), ".scaled")
 }
 
-// TestIsWithinHoldsAndLeavesWithinAgree checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a part of an object.
+// TestIsWithinHoldsAndLeavesWithinAgree checks that IsWithin, Holds and LeavesWithin agree on whether a field lies in a
+// part of an object.
 func TestIsWithinHoldsAndLeavesWithinAgree(t *testing.T) {
 	path := fieldpath.MakePathOrDie
 	leaf := path("spec", "strategy", "type")
