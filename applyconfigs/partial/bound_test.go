@@ -38,8 +38,8 @@ func pod(spec map[string]any) map[string]any {
 	return map[string]any{"spec": map[string]any{"template": map[string]any{"spec": spec}}}
 }
 
-// TestMessagesAreShortAndPrintable checks that messages about a huge or malformed object stay short: long names are truncated, and
-// unprintable characters are escaped.
+// TestMessagesAreShortAndPrintable checks that messages about a huge or malformed object stay short: long names are
+// truncated, and unprintable characters are escaped.
 func TestMessagesAreShortAndPrintable(t *testing.T) {
 	long := strings.Repeat("n", 1_400_000)
 	nested := any(nil)

@@ -37,7 +37,9 @@ func checkSize(root string, raw []byte) error {
 			return invalid(Problem{Path: root, Message: fmt.Sprintf("objects and lists are nested more than %d levels deep", maxDepth)})
 		}
 		if values > maxValues {
-			return invalid(Problem{Path: root, Message: fmt.Sprintf("it has more than %d values: remove some, or put them into a ConfigMap", maxValues)})
+			return invalid(Problem{
+				Path: root, Message: fmt.Sprintf("it has more than %d values: remove some, or put them into a ConfigMap", maxValues),
+			})
 		}
 	}
 	return nil

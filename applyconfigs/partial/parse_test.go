@@ -20,8 +20,8 @@ import (
 // unknownField is the message for an unknown field for which there is no suggestion.
 const unknownField = "there is no such field in Kubernetes " + version.DefaultKubeBinaryVersion + ": for a newer one, update the operator"
 
-// TestParseReportsProblems checks that each problem is reported with its path and, where possible, a suggestion, and never quotes a
-// value.
+// TestParseReportsProblems checks that each problem is reported with its path and, where possible, a suggestion, and
+// never quotes a value.
 func TestParseReportsProblems(t *testing.T) {
 	pod := func(spec string) string { return "{spec: {template: {spec: {" + spec + "}}}}" }
 	app := func(fields string) string { return pod("containers: [{name: app, " + fields + "}]") }
