@@ -13,8 +13,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// TestChildrenOmitServerDefaults checks that the children contain none of the API server's defaults. The operator would own such
-// a field, and conflict with any manager that sets it. The spec uses many features, each with only its required fields.
+// TestChildrenOmitServerDefaults checks that the children contain none of the API server's defaults. The operator would
+// own such a field, and conflict with any manager that sets it. The spec uses many features, each with only its
+// required fields.
 func TestChildrenOmitServerDefaults(t *testing.T) {
 	app := application(v1alpha1.ApplicationSpec{
 		Image:  "registry.example/web:1.4",
@@ -87,8 +88,8 @@ func TestNoServiceWithoutExpose(t *testing.T) {
 	}
 }
 
-// TestApplicationMetadataIsNotCopied checks that an Application's labels and annotations are not copied to its children. Otherwise
-// each change to them would restart the pods or alter the selector.
+// TestApplicationMetadataIsNotCopied checks that an Application's labels and annotations are not copied to its
+// children. Otherwise each change to them would restart the pods or alter the selector.
 func TestApplicationMetadataIsNotCopied(t *testing.T) {
 	plain := application(newSpecGenerator(7).spec())
 	withMetadata := plain.DeepCopy()

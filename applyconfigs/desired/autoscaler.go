@@ -41,8 +41,10 @@ var autoscalerRow = &Child{
 func buildAutoscaler(app *v1alpha1.Application, _ builtChildren) (any, error) {
 	autoscaling := app.Spec.Autoscaling
 	spec := autoscalingv2.HorizontalPodAutoscalerSpec{
-		ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{APIVersion: DeploymentKind.GroupVersion().String(), Kind: DeploymentKind.Kind, Name: app.Name},
-		MinReplicas:    autoscaling.MinReplicas, MaxReplicas: autoscaling.MaxReplicas, Metrics: autoscaling.Metrics, Behavior: autoscaling.Behavior,
+		ScaleTargetRef: autoscalingv2.CrossVersionObjectReference{
+			APIVersion: DeploymentKind.GroupVersion().String(), Kind: DeploymentKind.Kind, Name: app.Name,
+		},
+		MinReplicas: autoscaling.MinReplicas, MaxReplicas: autoscaling.MaxReplicas, Metrics: autoscaling.Metrics, Behavior: autoscaling.Behavior,
 	}
 	if autoscaling.TargetCPUUtilizationPercentage != nil {
 		spec.Metrics = cpuMetrics(autoscaling.TargetCPUUtilizationPercentage)
@@ -89,7 +91,9 @@ func importAutoscaler(app *v1alpha1.Application, _ *appsv1.Deployment, live *aut
 	case ptr.Deref(spec.MinReplicas, 1) == 0:
 		return true, "it scales to zero"
 	}
-	app.Spec.Autoscaling = &v1alpha1.Autoscaling{MinReplicas: spec.MinReplicas, MaxReplicas: spec.MaxReplicas, Metrics: spec.Metrics, Behavior: spec.Behavior}
+	app.Spec.Autoscaling = &v1alpha1.Autoscaling{
+		MinReplicas: spec.MinReplicas, MaxReplicas: spec.MaxReplicas, Metrics: spec.Metrics, Behavior: spec.Behavior,
+	}
 	if len(spec.Metrics) == 1 && spec.Metrics[0].Resource != nil {
 		if percentage := spec.Metrics[0].Resource.Target.AverageUtilization; equality.Semantic.DeepEqual(spec.Metrics, cpuMetrics(percentage)) {
 			app.Spec.Autoscaling.TargetCPUUtilizationPercentage, app.Spec.Autoscaling.Metrics = percentage, nil

@@ -25,7 +25,10 @@ func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 		probe *corev1.Probe
 	}{{"spec.livenessProbe", spec.LivenessProbe}, {"spec.startupProbe", spec.StartupProbe}} {
 		if p.probe != nil && p.probe.TerminationGracePeriodSeconds != nil && *p.probe.TerminationGracePeriodSeconds <= 0 {
-			problems.Add(partial.Problem{Path: p.path + ".terminationGracePeriodSeconds", Message: "it must be 1 or more: raise it, or remove it to have that of the pod"})
+			problems.Add(partial.Problem{
+				Path:    p.path + ".terminationGracePeriodSeconds",
+				Message: "it must be 1 or more: raise it, or remove it to have that of the pod",
+			})
 		}
 	}
 	if spec.Resources == nil {
@@ -44,7 +47,10 @@ func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
 		request := spec.Resources.Requests[name]
 		if limit, limited := limits[name]; limited && request.Cmp(limit) > 0 {
-			problems.Add(partial.Problem{Path: "spec.resources.requests." + string(name), Message: "it is more than the limit: lower the request or raise the limit"})
+			problems.Add(partial.Problem{
+				Path:    "spec.resources.requests." + string(name),
+				Message: "it is more than the limit: lower the request or raise the limit",
+			})
 		}
 	}
 	return problems

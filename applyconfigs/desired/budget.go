@@ -44,7 +44,8 @@ func buildBudget(app *v1alpha1.Application, _ builtChildren) (any, error) {
 		WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(config), err
 }
 
-// observeBudget warns if even a fully available Deployment allows no eviction. The disruption controller rounds percentages up.
+// observeBudget warns if even a fully available Deployment allows no eviction. The disruption controller rounds
+// percentages up.
 func observeBudget(live *policyv1.PodDisruptionBudget, deployment *appsv1.Deployment) Observation {
 	o := Observation{Summary: fmt.Sprint("disruptions allowed: ", live.Status.DisruptionsAllowed)}
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) == 0 {

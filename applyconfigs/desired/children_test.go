@@ -120,7 +120,8 @@ func TestReservedFields(t *testing.T) {
 		} {
 			problems := problemsOf(app)
 			// Expect the specific message for a reserved field, not the generic one for a field that is set twice.
-			if len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), ": remove it") || strings.Contains(problems[0].Error(), "the operator sets this field") {
+			if len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), ": remove it") ||
+				strings.Contains(problems[0].Error(), "the operator sets this field") {
 				t.Errorf("%s: got %v", manifest, problems)
 			}
 		}

@@ -230,8 +230,8 @@ func intents(t testing.TB, app *v1alpha1.Application) ([]*ownership.Intent, erro
 	return all, nil
 }
 
-// TestMemoryIsLinearInSpecSize checks that the memory needed to build the children grows linearly with the size of any spec, and that error
-// messages stay short.
+// TestMemoryIsLinearInSpecSize checks that the memory needed to build the children grows linearly with the size of any
+// spec, and that error messages stay short.
 func TestMemoryIsLinearInSpecSize(t *testing.T) {
 	_, _ = intents(t, application(v1alpha1.ApplicationSpec{Image: "a"})) // exclude one-time initialisation from the measurements
 	for _, c := range costs {

@@ -13,7 +13,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestPartialsOverrideDefaults checks that partial objects override the operator's defaults, and that all their problems are reported at once.
+// TestPartialsOverrideDefaults checks that partial objects override the operator's defaults, and that all their
+// problems are reported at once.
 func TestPartialsOverrideDefaults(t *testing.T) {
 	app := withPartials(t, everyShortField(), `
 metadata: {labels: {app.kubernetes.io/name: shop, app.kubernetes.io/managed-by: application-operator, app: shop}}
@@ -115,7 +116,8 @@ func TestServicePorts(t *testing.T) {
 	}
 }
 
-// TestReferencedPortNameDoesNotGiveWay checks that a port's default name gives way to other managers only if no probe or hook refers to it.
+// TestReferencedPortNameDoesNotGiveWay checks that a port's default name gives way to other managers only if no probe
+// or hook refers to it.
 func TestReferencedPortNameDoesNotGiveWay(t *testing.T) {
 	for _, c := range []struct {
 		name, spec string
@@ -155,8 +157,8 @@ func childrenOf(t *testing.T, app *v1alpha1.Application) (deployment, service ma
 	return toJSONMap(t, children.Deployment), toJSONMap(t, children.Service)
 }
 
-// TestDefaultsGiveWayToOtherManagers checks that other managers may change an operator default, unless the spec asks for the field or
-// another field depends on it.
+// TestDefaultsGiveWayToOtherManagers checks that other managers may change an operator default, unless the spec asks
+// for the field or another field depends on it.
 func TestDefaultsGiveWayToOtherManagers(t *testing.T) {
 	const podLabel, portName = ".spec.template.metadata.labels.", `.spec.ports[port=8080,protocol="TCP"].name`
 	byName := &metav1.LabelSelector{MatchLabels: map[string]string{v1alpha1.LabelName: "web"}}

@@ -34,7 +34,8 @@ func ValidatePartials(types apimanagedfields.TypeConverter, app *v1alpha1.Applic
 	return problems
 }
 
-// ObjectionToSelector returns the reason why app cannot adopt a Deployment with this selector, or "" if the selector permits it.
+// ObjectionToSelector returns the reason why app cannot adopt a Deployment with this selector, or "" if the selector
+// permits it.
 //
 // Deprecated: Use adoption.Of, which checks all conditions for adoption.
 func ObjectionToSelector(selector *metav1.LabelSelector, app *v1alpha1.Application) string {

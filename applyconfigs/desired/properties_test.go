@@ -196,7 +196,7 @@ func canonicalQuantities(t *testing.T, container map[string]any) {
 	check("container", container, false)
 }
 
-// overwrite overwrites everything that can be reached from v.
+// overwrite changes every value that is reachable from v, to reveal memory that v shares with other objects.
 func overwrite(v reflect.Value) {
 	switch v.Kind() {
 	case reflect.Pointer, reflect.Interface:

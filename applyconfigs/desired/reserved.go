@@ -28,7 +28,8 @@ var (
 
 	// serverSetMetadata are the fields of an object's metadata that only the API server writes.
 	serverSetMetadata = []string{
-		"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation", "managedFields", "ownerReferences", "resourceVersion", "selfLink", "uid",
+		"creationTimestamp", "deletionGracePeriodSeconds", "deletionTimestamp", "generation",
+		"managedFields", "ownerReferences", "resourceVersion", "selfLink", "uid",
 	}
 )
 

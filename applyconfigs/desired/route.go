@@ -48,7 +48,8 @@ func buildRoute(app *v1alpha1.Application, _ builtChildren) (any, error) {
 		WithMatches(gatewayv1ac.HTTPRouteMatch().
 			WithPath(gatewayv1ac.HTTPPathMatch().WithType(gatewayv1.PathMatchPathPrefix).WithValue(cmp.Or(route.PathPrefix, "/")))).
 		WithBackendRefs(gatewayv1ac.HTTPBackendRef().
-			WithGroup("").WithKind("Service").WithName(gatewayv1.ObjectName(app.ServiceName())).WithPort(ptr.Deref(app.ServicePort(), 0)).WithWeight(1)))
+			WithGroup("").WithKind("Service").WithName(gatewayv1.ObjectName(app.ServiceName())).
+			WithPort(ptr.Deref(app.ServicePort(), 0)).WithWeight(1)))
 	return gatewayv1ac.HTTPRoute(app.Name, app.Namespace).WithLabels(labelsOf(app)).WithOwnerReferences(controllerReference(app)).WithSpec(spec), nil
 }
 
@@ -82,7 +83,8 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 				}
 			case c.Status == metav1.ConditionFalse:
 				o.Unreachable = v1alpha1.ReasonRouteRejected
-				o.Warning = fmt.Sprintf("has the condition %s=False (%s) for %s: its status has the details", needed, printable.Line(c.Reason, maxReason), name)
+				o.Warning = fmt.Sprintf("has the condition %s=False (%s) for %s: its status has the details",
+					needed, printable.Line(c.Reason, maxReason), name)
 				return o
 			}
 		}

@@ -9,8 +9,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/partial"
 )
 
-// ignoredServiceFields reports the fields that do not suit the type or the session affinity of a Service. The API server would accept a change
-// of the type, drop these fields along with the load balancer, and reject them only in the next apply.
+// ignoredServiceFields reports the fields that do not suit the type or the session affinity of a Service. The API
+// server would accept a change of the type, drop these fields along with the load balancer, and reject them only in the
+// next apply.
 func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	service := &corev1.Service{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(content, service); err != nil {
@@ -26,7 +27,8 @@ func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	const loadBalancer, nodePorts = "expose: LoadBalancer", "expose: NodePort or LoadBalancer"
 	spec := &service.Spec
 	isBalanced, isInternal := spec.Type == corev1.ServiceTypeLoadBalancer, spec.Type == corev1.ServiceTypeClusterIP
-	check(spec.SessionAffinityConfig != nil && spec.SessionAffinity != corev1.ServiceAffinityClientIP, "sessionAffinityConfig", "sessionAffinity ClientIP")
+	check(spec.SessionAffinityConfig != nil && spec.SessionAffinity != corev1.ServiceAffinityClientIP,
+		"sessionAffinityConfig", "sessionAffinity ClientIP")
 	check(spec.AllocateLoadBalancerNodePorts != nil && !isBalanced, "allocateLoadBalancerNodePorts", loadBalancer)
 	check(spec.LoadBalancerClass != nil && !isBalanced, "loadBalancerClass", loadBalancer)
 	check(spec.HealthCheckNodePort != 0 && (!isBalanced || spec.ExternalTrafficPolicy == corev1.ServiceExternalTrafficPolicyCluster),

@@ -132,7 +132,8 @@ func TestSourceOfEveryField(t *testing.T) {
 	}
 }
 
-// TestMaximalSetsEveryField checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new fields.
+// TestMaximalSetsEveryField checks that maximal sets every field of the spec, so that TestSourceOfEveryField covers new
+// fields.
 func TestMaximalSetsEveryField(t *testing.T) {
 	app, _ := maximalApplication(t)
 	spec := reflect.ValueOf(app.Spec)
@@ -229,8 +230,8 @@ func TestSourceOfPort(t *testing.T) {
 	}
 }
 
-// TestSourceIgnoresEmptyPartialValue checks that spec.args is the source of the arguments even if spec.deployment has an empty
-// args list.
+// TestSourceIgnoresEmptyPartialValue checks that spec.args is the source of the arguments even if spec.deployment has
+// an empty args list.
 func TestSourceIgnoresEmptyPartialValue(t *testing.T) {
 	app := withPartials(t, everyShortField(), inContainer("args: []"), "")
 	source, _ := desired.SourcesOf(app).Of("Deployment", fieldpath.MakePathOrDie("spec", "template", "spec", "containers", fieldpath.KeyByFields("name", "app"), "args"))

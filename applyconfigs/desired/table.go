@@ -36,7 +36,7 @@ type Child struct {
 	Wanted func(*v1alpha1.Application) bool
 	Field  string
 
-	// Rights tells users how to grant the operator its permissions for an optional kind. It is empty for the required kinds.
+	// Rights explains how to grant the operator its permissions for an optional kind. It is empty for the required kinds.
 	Rights string
 	// Observe, if set, describes the live object, which must have the kind's Go type. The Deployment may be nil.
 	Observe func(live ownership.Object, deployment *appsv1.Deployment) Observation
@@ -79,7 +79,8 @@ var Table = []*Child{
 // IsOptional reports whether the operator can run without the kind, or without permissions for it.
 func (c *Child) IsOptional() bool { return c.Rights != "" }
 
-// InUse reports whether an Application may have the child: an optional one only if the spec asks for it, or the status lists it.
+// InUse reports whether an Application may have the child: an optional one only if the spec asks for it, or the status
+// lists it.
 func (c *Child) InUse(app *v1alpha1.Application) bool {
 	return !c.IsOptional() || c.Wanted(app) || slices.Contains(app.Status.OptionalChildren, c.Kind.Kind)
 }
@@ -105,9 +106,15 @@ type Kind = partial.Kind
 
 var (
 	// DeploymentKind is the kind of the child that each Application has.
-	DeploymentKind = &Kind{GroupVersionKind: appsv1.SchemeGroupVersion.WithKind("Deployment"), New: func() ownership.Object { return &appsv1.Deployment{} }}
+	DeploymentKind = &Kind{
+		GroupVersionKind: appsv1.SchemeGroupVersion.WithKind("Deployment"),
+		New:              func() ownership.Object { return &appsv1.Deployment{} },
+	}
 	// ServiceKind is the kind of the child that spec.expose asks for.
-	ServiceKind = &Kind{GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Service"), New: func() ownership.Object { return &corev1.Service{} }}
+	ServiceKind = &Kind{
+		GroupVersionKind: corev1.SchemeGroupVersion.WithKind("Service"),
+		New:              func() ownership.Object { return &corev1.Service{} },
+	}
 	// Kinds are the kinds of Table that are not optional.
 	Kinds = []*Kind{DeploymentKind, ServiceKind}
 )

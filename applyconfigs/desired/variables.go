@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// The empty value of an environment variable is owned like any other value, unless the spec also gives the variable a value or a source.
-// The API server agrees: it accepts an empty value beside valueFrom, and uses the source.
+// The empty value of an environment variable is owned like any other value, unless the spec also gives the variable a
+// value or a source. The API server agrees: it accepts an empty value beside valueFrom, and uses the source.
 
 // variables returns the environment variables of spec.env.
 func variables(specEnv []v1alpha1.EnvVar) ([]corev1ac.EnvVarApplyConfiguration, error) {
@@ -38,8 +38,8 @@ func emptyVariables(app *v1alpha1.Application) *fieldpath.Set {
 	return empty
 }
 
-// dropEmptyValuesBesideSources removes the empty value of each variable that has a source in the merged Deployment. One of the two may
-// come from spec.env, and the other from spec.deployment.
+// dropEmptyValuesBesideSources removes the empty value of each variable that has a source in the merged Deployment. One
+// of the two may come from spec.env, and the other from spec.deployment.
 func dropEmptyValuesBesideSources(app *v1alpha1.Application, deployment *unstructured.Unstructured) {
 	env, _ := ownership.ValueAt(deployment.Object, append(mainContainer(app), fieldpath.FieldNameElement("env"))).([]any)
 	for _, item := range env {

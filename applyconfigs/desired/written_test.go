@@ -54,8 +54,8 @@ func TestNumericQuantities(t *testing.T) {
 	}
 }
 
-// TestZeroProbeGracePeriodIsRejected checks that a probe's grace period of 0 is rejected, because the API server would reject the
-// Deployment.
+// TestZeroProbeGracePeriodIsRejected checks that a probe's grace period of 0 is rejected, because the API server would
+// reject the Deployment.
 func TestZeroProbeGracePeriodIsRejected(t *testing.T) {
 	for _, probe := range []string{"livenessProbe", "startupProbe"} {
 		for seconds, want := range map[string]string{"0": "spec." + probe + ".terminationGracePeriodSeconds: it must be 1 or more", "1": "", "": ""} {
