@@ -17,7 +17,9 @@ import (
 // It includes a manager's claims on the server defaults and list keys next to these fields, and on each map or list
 // item in which the manager would own nothing else. Otherwise part of a probe or variable would be left over when it
 // leaves the spec.
-func Claims(intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool, fields *fieldpath.Set) (managedfields.Entries, error) {
+func Claims(
+	intent *ownership.Intent, live ownership.Object, selected func(managedfields.Manager) bool, fields *fieldpath.Set,
+) (managedfields.Entries, error) {
 	difference, err := intent.Compare(live)
 	if err != nil {
 		return nil, err
@@ -86,13 +88,14 @@ func Move(intent *ownership.Intent, live metav1.Object, claims managedfields.Ent
 	return rewrite.Entries()
 }
 
-// Replace returns the JSON patch that replaces the managedFields of an object. It is valid for the resourceVersion of live only.
+// Replace returns the JSON patch that replaces the managedFields of an object. It is valid for the resourceVersion of
+// live only.
 func Replace(live metav1.Object, entries []metav1.ManagedFieldsEntry) ([]byte, error) {
 	return patch(live, operation{"op": "add", "path": "/metadata/managedFields", "value": entries})
 }
 
-// WithoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It returns false if there is
-// no such claim, or if the intent does not set the replicas.
+// WithoutScalerClaim returns the managedFields of a Deployment without the autoscalers' claim on the replicas. It
+// returns false if there is no such claim, or if the intent does not set the replicas.
 func WithoutScalerClaim(intent *ownership.Intent, live metav1.Object) ([]metav1.ManagedFieldsEntry, bool) {
 	rewrite, err := ownership.NewRewrite(live)
 	isAutoscaler := func(m managedfields.Manager) bool { return m == managedfields.Autoscaler }

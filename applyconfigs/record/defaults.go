@@ -7,8 +7,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// IsDefault reports whether a live value is an empty map, or a default that the API server gives a pod template or a Service port. A
-// manager that updates an object owns these defaults, although it has not sent them.
+// IsDefault reports whether a live value is an empty map, or a default that the API server gives a pod template or a
+// Service port. A manager that updates an object owns these defaults, although it has not sent them.
 func IsDefault(path fieldpath.Path, live any) bool {
 	name := path[len(path)-1].FieldName
 	if name == nil || ownership.IsKey(path) {

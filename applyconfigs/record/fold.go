@@ -26,7 +26,8 @@ func Former(live metav1.Object, names []string) sets.Set[string] {
 	for _, entry := range live.GetManagedFields() {
 		manager := managedfields.ManagerOf(&entry)
 		applied = applied || manager == Operator
-		if manager.Operation == metav1.ManagedFieldsOperationUpdate && manager.Subresource == "" && (manager.Name == v1alpha1.FieldManager || slices.Contains(names, manager.Name)) {
+		if manager.Operation == metav1.ManagedFieldsOperationUpdate && manager.Subresource == "" &&
+			(manager.Name == v1alpha1.FieldManager || slices.Contains(names, manager.Name)) {
 			former.Insert(manager.Name)
 		}
 	}
@@ -47,7 +48,8 @@ func Fold(live ownership.Object, managers sets.Set[string]) ([]byte, error) {
 	object, _ := live.DeepCopyObject().(ownership.Object)
 	entries := object.GetManagedFields()
 	for i := range entries {
-		if by := managedfields.ManagerOf(&entries[i]); by.Operation == metav1.ManagedFieldsOperationUpdate && by.Subresource == "" && managers.Has(by.Name) {
+		if by := managedfields.ManagerOf(&entries[i]); by.Operation == metav1.ManagedFieldsOperationUpdate &&
+			by.Subresource == "" && managers.Has(by.Name) {
 			if err := releasePullPolicies(&entries[i]); err != nil {
 				return nil, fmt.Errorf("reading the entry of %s in managedFields of %s: %w", by.Name, live.GetName(), err)
 			}

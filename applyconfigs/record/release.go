@@ -49,7 +49,9 @@ func Release(live metav1.Object, app *v1alpha1.Application, labels map[string]st
 	owned := Of(live).Fields(Operator).Difference(others.AllFields())
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if value, exists := live.GetLabels()[name]; exists && value == labels[name] && owned.Has(fieldpath.MakePathOrDie("metadata", "labels", name)) {
-			operations = append(operations, operation{"op": "remove", "path": "/metadata/labels/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(name)})
+			operations = append(operations, operation{
+				"op": "remove", "path": "/metadata/labels/" + strings.NewReplacer("~", "~0", "/", "~1").Replace(name),
+			})
 		}
 	}
 	return patch(live, operations...)
