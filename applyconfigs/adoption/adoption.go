@@ -52,9 +52,11 @@ func Consents(live metav1.Object, app *v1alpha1.Application) bool {
 // not replace consent.
 func LooksRestored(live metav1.Object, app *v1alpha1.Application) bool {
 	labels := live.GetLabels()
-	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner, so Orphan leaves it.
+	// A chart or an adoption may put another tool's name into managed-by. The default selector needs the label owner,
+	// so Orphan leaves it.
 	managedBy, hasOwnerLabel := labels[v1alpha1.LabelManagedBy], labels[v1alpha1.LabelOwner] == v1alpha1.LabelOwnerValue
-	return metav1.GetControllerOfNoCopy(live) == nil && (managedBy == v1alpha1.LabelOwnerValue || hasOwnerLabel && (app.Spec.Selector != nil || managedBy != ""))
+	return metav1.GetControllerOfNoCopy(live) == nil &&
+		(managedBy == v1alpha1.LabelOwnerValue || hasOwnerLabel && (app.Spec.Selector != nil || managedBy != ""))
 }
 
 // Of returns the verdict on a live object. Its metadata is enough if the object has a controller. Otherwise a
@@ -79,7 +81,8 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	case Consents(live, app):
 		return Verdict{Adopt, ""}
 	case owner != nil:
-		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or %s", owner.Kind, owner.Name, rename)
+		return leave("exists already and is controlled by %s %s, so it is not changed: delete it through its owner, or %s",
+			owner.Kind, owner.Name, rename)
 	case objection != "":
 		return leave("exists already and does not belong to this Application, so it is not changed: delete it, or %s. "+
 			"It cannot be adopted: %s", rename, objection)
@@ -108,11 +111,13 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 	}
 	liveSelector, appSelector := deployment.Spec.Selector, app.Selector()
 	if liveSelector != nil && len(liveSelector.MatchLabels) == 0 {
-		return fmt.Sprintf("its selector %q has no matchLabels, which an Application needs, and the selector of a Deployment cannot be changed", metav1.FormatLabelSelector(liveSelector))
+		return fmt.Sprintf("its selector %q has no matchLabels, which an Application needs, and the selector of a Deployment cannot be changed",
+			metav1.FormatLabelSelector(liveSelector))
 	}
 	var objections []string
 	if !equality.Semantic.DeepEqual(liveSelector, appSelector) {
-		objections = append(objections, fmt.Sprintf("its selector is %q where the Application's is %q, and the selector of a Deployment cannot be changed: set spec.selector to it",
+		objections = append(objections, fmt.Sprintf(
+			"its selector is %q where the Application's is %q, and the selector of a Deployment cannot be changed: set spec.selector to it",
 			metav1.FormatLabelSelector(liveSelector), desired.FormatSelector(appSelector)))
 	}
 	var containers []string
@@ -120,7 +125,8 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 		containers = append(containers, deployment.Spec.Template.Spec.Containers[i].Name)
 	}
 	if len(containers) > 0 && !slices.Contains(containers, app.ContainerName()) {
-		objections = append(objections, fmt.Sprintf("the Application's container %q would run beside %q: set spec.containerName to the one that runs spec.image",
+		objections = append(objections, fmt.Sprintf(
+			"the Application's container %q would run beside %q: set spec.containerName to the one that runs spec.image",
 			app.ContainerName(), containers))
 	}
 	return strings.Join(objections, "; and ")

@@ -106,7 +106,8 @@ func TestSelectorWithoutLabels(t *testing.T) {
 		MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "run", Operator: metav1.LabelSelectorOpExists}},
 	}}}
 	verdict := Of(live, &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web"}})
-	if verdict.MayTouch() || strings.Contains(verdict.Reason, "set spec.selector") || !strings.Contains(verdict.Reason, `cannot be adopted: its selector "run" has no matchLabels`) {
+	if verdict.MayTouch() || strings.Contains(verdict.Reason, "set spec.selector") ||
+		!strings.Contains(verdict.Reason, `cannot be adopted: its selector "run" has no matchLabels`) {
 		t.Errorf("%+v", verdict)
 	}
 }
