@@ -1,5 +1,5 @@
-// Package plan computes the unforced applies that take a child of an Application to its desired state. It is pure. To send a plan, or to
-// plan for other kinds, use package ssa, which has the same planner.
+// Package plan computes the unforced applies that take a child of an Application to its desired state. It is pure. To
+// send a plan, or to plan for other kinds, use package ssa, which has the same planner.
 package plan
 
 import (
@@ -15,7 +15,8 @@ import (
 
 // Plan lists the applies that take a live child to an intent.
 type Plan struct {
-	// Steps are the applies to send, in order, each under its own manager. There are none if the child matches, or the plan is blocked.
+	// Steps are the applies to send, in order, each under its own manager. There are none if the child matches, or the
+	// plan is blocked.
 	Steps []Step
 	// Otherwise is always empty.
 	//
@@ -59,7 +60,9 @@ func For(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ow
 }
 
 // After is like [For], but also takes into account the exclusions that [ExplainRefusal] found in a rejected apply.
-func After(types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, met Met) (*Plan, error) {
+func After(
+	types apimanagedfields.TypeConverter, intent *ownership.Intent, live ownership.Object, policy v1alpha1.ConflictPolicy, met Met,
+) (*Plan, error) {
 	p, err := planner.New(intent, live, planner.Options{Types: types, Yield: policy == v1alpha1.ConflictYield, Known: met})
 	if err != nil {
 		return nil, err
@@ -91,7 +94,8 @@ func ExplainRefusal(
 	return planner.Diagnose(intent, live, causes, yielded)
 }
 
-// UnownedObstacles returns the live fields without an owner that the causes of a rejected apply refer to, such as a limit below a request.
+// UnownedObstacles returns the live fields without an owner that the causes of a rejected apply refer to, such as a
+// limit below a request.
 func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause) []fieldpath.Path {
 	return planner.UnownedObstacles(intent, live, causes)
 }
