@@ -37,7 +37,8 @@ func TestBound(t *testing.T) {
 	for limit := 3; limit < 60; limit++ {
 		text := strings.Repeat("aä日😀", 6)
 		got := Bound(text, limit)
-		if len(got) > limit || !utf8.ValidString(got) || !strings.HasSuffix(got, "…") || !strings.HasPrefix(text, strings.TrimSuffix(got, "…")) || len(got) < limit-3 {
+		if len(got) > limit || !utf8.ValidString(got) || !strings.HasSuffix(got, "…") ||
+			!strings.HasPrefix(text, strings.TrimSuffix(got, "…")) || len(got) < limit-3 {
 			t.Errorf("at %d: %q", limit, got)
 		}
 	}
