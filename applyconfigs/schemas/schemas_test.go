@@ -20,7 +20,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/schemas"
 )
 
-// TestSchemasMatchClientGo checks that the generated schemas equal those of client-go and of the Application's apply configurations.
+// TestSchemasMatchClientGo checks that the generated schemas equal those of client-go and of the Application's apply
+// configurations.
 func TestSchemasMatchClientGo(t *testing.T) {
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, v1alpha1.AddToScheme} {
