@@ -25,8 +25,8 @@ type Plan = plan.Plan
 // Deprecated: Use [plan.Step].
 type Step = plan.Step
 
-// For plans the applies that bring live, which is nil for a missing child, to the intent. The raced conflicts are those that the API
-// server reported after live was read; they count although live does not show them.
+// For plans the applies that bring live, which is nil for a missing child, to the intent. The raced conflicts are those
+// that the API server reported after live was read; they count although live does not show them.
 //
 // Deprecated: Use [plan.For]. After an unexpected conflict, read the child again and make a new plan.
 func For(
