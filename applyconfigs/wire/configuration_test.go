@@ -41,7 +41,8 @@ func TestConfigurationDecodesResponse(t *testing.T) {
 	}
 }
 
-// TestEveryCharacterSurvivesJSONAndYAML checks that every character, in keys and in values, decodes unchanged both as JSON and as YAML.
+// TestEveryCharacterSurvivesJSONAndYAML checks that every character, in keys and in values, decodes unchanged both as
+// JSON and as YAML.
 func TestEveryCharacterSurvivesJSONAndYAML(t *testing.T) {
 	const chunk = 512
 	for first := rune(0); first <= utf8.MaxRune; first += chunk {

@@ -26,8 +26,8 @@ import (
 
 const namespace = "characters"
 
-// TestServerStoresEveryCharacter checks that a real API server stores every character of the Basic Multilingual Plane, and some beyond it,
-// unchanged in values and in field names.
+// TestServerStoresEveryCharacter checks that a real API server stores every character of the Basic Multilingual Plane,
+// and some beyond it, unchanged in values and in field names.
 func TestServerStoresEveryCharacter(t *testing.T) {
 	c := startServer(t)
 	t.Run("the API server turns an unescaped U+0085 into a space", func(t *testing.T) {
