@@ -110,16 +110,16 @@ var contract = map[string]struct{ got, want string }{
 	"ReasonAvailabilityUnknown":      {v1alpha1.ReasonAvailabilityUnknown, "AvailabilityUnknown"},
 }
 
-func TestContract(t *testing.T) {
+func TestConstantsKeepTheirValues(t *testing.T) {
 	for name, c := range contract {
 		if c.got != c.want {
-			t.Errorf("%s is %q; the contract says %q", name, c.got, c.want)
+			t.Errorf("%s is %q, but the contract requires %q", name, c.got, c.want)
 		}
 	}
 }
 
-// TestContractIsComplete: a constant that is not in the table could change unnoticed.
-func TestContractIsComplete(t *testing.T) {
+// TestContractListsEveryExportedConstant: a constant that is not in the table could change unnoticed.
+func TestContractListsEveryExportedConstant(t *testing.T) {
 	if diff := cmp.Diff(slices.Sorted(maps.Keys(contract)), exportedConstants(t)); diff != "" {
 		t.Errorf("constants of the package (-in the table +in the source):\n%s", diff)
 	}
@@ -128,7 +128,7 @@ func TestContractIsComplete(t *testing.T) {
 func TestSelectorLabels(t *testing.T) {
 	labels := v1alpha1.SelectorLabels("web")
 	if diff := cmp.Diff(map[string]string{"app": "web", "owner": "application-operator"}, labels); diff != "" {
-		t.Errorf("selectors are immutable in a cluster, so these must stay (-want +got):\n%s", diff)
+		t.Errorf("the selector labels changed, but a Deployment's selector is immutable (-want +got):\n%s", diff)
 	}
 	labels["app"] = "changed"
 	if again := v1alpha1.SelectorLabels("web"); again["app"] != "web" {
@@ -168,7 +168,7 @@ func TestScheme(t *testing.T) {
 			t.Fatal(err)
 		}
 		if len(kinds) != 1 || kinds[0].String() != "application.mycompany.io/v1alpha1, Kind="+kind {
-			t.Errorf("%T is known as %v", object, kinds)
+			t.Errorf("%T is registered as %v", object, kinds)
 		}
 	}
 }

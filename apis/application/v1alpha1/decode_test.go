@@ -22,14 +22,14 @@ var oddValues = []string{
 	`"2026-01-02T03:04:05+99:99"`, `"2026-01-02T03:04:05,5Z"`, `"2026-01-02"`,
 }
 
-// TestDecodes: every typed client can read what the API server accepts in any one field, and soon. An Application that it
+// TestTypedClientsCanDecodeEveryAcceptedValue: every typed client can read what the API server accepts in any one field, and soon. An Application that it
 // cannot read keeps all others from it: the operator's cache would stand still.
-func TestDecodes(t *testing.T) {
+func TestTypedClientsCanDecodeEveryAcceptedValue(t *testing.T) {
 	c := readCRD(t)
 	var walk func(place string, schema *structuralschema.Structural)
 	walk = func(place string, schema *structuralschema.Structural) {
 		if limits := schema.ValueValidation; limits != nil && limits.Format == "int32" && (limits.Minimum == nil || limits.Maximum == nil) {
-			t.Errorf("%s has no limits but its format, which API servers before Kubernetes 1.36 do not heed", place)
+			t.Errorf("%s is bounded only by its format, which API servers before Kubernetes 1.36 do not enforce", place)
 		}
 		refusals := make([]int, len(oddValues))
 		stored := make([][]byte, len(oddValues))
@@ -54,7 +54,7 @@ func TestDecodes(t *testing.T) {
 				took = time.Since(begun)
 			}
 			if err != nil || took > time.Second {
-				t.Errorf("%s of %.30s is accepted, and read in %s: %.200v", place, value, took, err)
+				t.Errorf("%s with the value %.30s is accepted, but decoding it fails or is slow (%s): %.200v", place, value, took, err)
 			}
 		}
 		for name, property := range schema.Properties {

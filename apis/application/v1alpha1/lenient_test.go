@@ -9,16 +9,16 @@ import (
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 )
 
-// TestR12: null is as if absent, in each field that need not be there. From spec.replicas the API server takes it away, except
+// TestOptionalFieldsAcceptNull: null is as if absent, in each field that need not be there. From spec.replicas the API server takes it away, except
 // in a server-side apply, which it refuses for the sake of the scale subresource.
-func TestR12(t *testing.T) {
+func TestOptionalFieldsAcceptNull(t *testing.T) {
 	c := readCRD(t)
 	var walk func(path string, schema *structuralschema.Structural)
 	walk = func(path string, schema *structuralschema.Structural) {
 		for name, property := range schema.Properties {
 			required := schema.ValueValidation != nil && slices.Contains(schema.ValueValidation.Required, name)
 			if !property.Nullable && !required && property.Default.Object == nil && path+"."+name != "spec.replicas" {
-				t.Errorf("%s.%s may not be null", path, name)
+				t.Errorf("%s.%s is optional, but not nullable", path, name)
 			}
 			walk(path+"."+name, &property)
 		}
@@ -38,12 +38,12 @@ func TestR12(t *testing.T) {
 		}
 	}
 	if got := c.validate(t, "web", "{image: a, port: , expose: ClusterIP}"); len(got) != 1 || !strings.Contains(got[0], "spec.expose needs spec.port") {
-		t.Errorf("a port of null counts as one: %q", got)
+		t.Errorf("a null port does not count as absent: %q", got)
 	}
 }
 
-// TestR13: a quantity may be any number, and any string that is one, and nothing else.
-func TestR13(t *testing.T) {
+// TestQuantitiesAcceptOnlyNumbersAndValidStrings: a quantity may be any number, and any string that is one, and nothing else.
+func TestQuantitiesAcceptOnlyNumbersAndValidStrings(t *testing.T) {
 	c := readCRD(t)
 	for _, field := range []string{"resources: {limits: {cpu: %}}", "resources: {requests: {example.com/gpu: %}}", "env: [{name: A, valueFrom: {resourceFieldRef: {resource: a, divisor: %}}}]"} {
 		for _, quantity := range []string{"0.5", "1", "1e9", "1.5e3", "1e300", "0", "500m", "'0.5'", "1Gi", "'1e-3'", "'+1E+05'", "1E", ".5Ei"} {
@@ -55,28 +55,28 @@ func TestR13(t *testing.T) {
 			// The form of a number is more than resource.Quantity reads, or more than it should compute.
 			"'1e1.5'", "'1e.5'", "'1e99999999999999999999'", "'1e-999999999'", "'" + strings.Repeat("1", 401) + "'"} {
 			if got := c.validate(t, "web", "{image: a, "+strings.Replace(field, "%", other, 1)+"}"); len(got) == 0 {
-				t.Errorf("%s of %s is accepted: no client could read the Application, and none of those listed with it", field, other)
+				t.Errorf("%s accepts %s: clients could not decode the Application, or any list that contains it", field, other)
 			}
 		}
 	}
 }
 
-// TestR17: kstatus, Helm and Flux take an Application for in progress from the first moment.
-func TestR17(t *testing.T) {
+// TestObservedGenerationDefaultsToMinusOne: kstatus, Helm and Flux take an Application for in progress from the first moment.
+func TestObservedGenerationDefaultsToMinusOne(t *testing.T) {
 	status := readCRD(t).structural.Properties["status"]
 	if got, _ := status.Default.Object.(map[string]any); len(got) != 1 || got["observedGeneration"] != int64(-1) {
-		t.Errorf("the status begins as %v", status.Default.Object)
+		t.Errorf("the default status is %v", status.Default.Object)
 	}
 }
 
-// TestR22: a client that takes the properties of an object for all that it can have, as Terraform's provider does, can send
+// TestOpenObjectsDoNotListOnlySomeProperties: a client that takes the properties of an object for all that it can have, as Terraform's provider does, can send
 // every field. What has no type it leaves as it is.
-func TestR22(t *testing.T) {
+func TestOpenObjectsDoNotListOnlySomeProperties(t *testing.T) {
 	all := []string{"metadata", "spec"} // of a partial object: the rest is not for users to write
 	var walk func(path string, schema *structuralschema.Structural)
 	walk = func(path string, schema *structuralschema.Structural) {
 		if names := slices.Sorted(maps.Keys(schema.Properties)); schema.Type == "object" && schema.XPreserveUnknownFields && len(names) > 0 && !slices.Equal(names, all) {
-			t.Errorf("%s names some of its fields, and others are allowed", path)
+			t.Errorf("%s lists some of its properties, but also allows others", path)
 		}
 		if schema.Type == "" {
 			return

@@ -79,8 +79,8 @@ func parse(t *testing.T, name, spec string) map[string]any {
 	return object
 }
 
-// TestSelectorIsSetOnce: a Deployment's selector cannot be changed. Without one, a mistake can be corrected.
-func TestSelectorIsSetOnce(t *testing.T) {
+// TestSelectorIsImmutableWhileTheDeploymentExists: a Deployment's selector cannot be changed. Without one, a mistake can be corrected.
+func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 	const absent, one, other = "{image: a}", "{image: a, selector: {matchLabels: {app: a}}}", "{image: a, selector: {matchLabels: {app: b}}}"
 	c := readCRD(t)
 	for _, change := range []struct {
@@ -103,7 +103,7 @@ func TestSelectorIsSetOnce(t *testing.T) {
 // badSpec is a field of a spec and what the API server says to it.
 type badSpec struct{ spec, message string }
 
-func TestValidationRefuses(t *testing.T) {
+func TestValidationRejectsInvalidSpecs(t *testing.T) {
 	const (
 		envSource = "valueFrom of an entry of spec.env needs exactly one source"
 		envFrom   = "each entry of spec.envFrom needs exactly one of configMapRef and secretRef"
@@ -201,7 +201,7 @@ func badProbes(probe string) []badSpec {
 	return append(cases, badSpec{of(handlers[0] + ", successThreshold: 2"), "spec." + probe + ".successThreshold must be 1: remove it"})
 }
 
-func TestValidationRefusesImagesAndNames(t *testing.T) {
+func TestValidationRejectsInvalidImagesAndNames(t *testing.T) {
 	const (
 		badName = "metadata.name becomes the name of a Service and the value of a label: use at most 63 lower case letters, digits or '-', beginning with a letter and ending with a letter or digit"
 		padded  = "spec.image must not begin or end with white space"
@@ -229,8 +229,8 @@ func TestValidationRefusesImagesAndNames(t *testing.T) {
 	}
 }
 
-// TestValidationAccepts: no rule refuses what the API server would take of a Deployment or Service.
-func TestValidationAccepts(t *testing.T) {
+// TestValidationAcceptsValidSpecs: no rule refuses what the API server would take of a Deployment or Service.
+func TestValidationAcceptsValidSpecs(t *testing.T) {
 	specs := []string{
 		"port: 1", "port: 65535", "replicas: 0", "imagePullPolicy: Never", "imagePullPolicy: IfNotPresent", "imagePullPolicy: Always",
 		"port: 80, expose: ClusterIP", "port: 80, expose: NodePort", "port: 80, expose: LoadBalancer, service: {spec: {}}", "deployment: {spec: {}}",
@@ -268,7 +268,7 @@ func TestValidationAccepts(t *testing.T) {
 	c := readCRD(t)
 	for _, spec := range specs {
 		if got := c.validate(t, "web", "{image: registry.example/web:1, "+spec+"}"); len(got) > 0 {
-			t.Errorf("%.200s: refused: %q", spec, got)
+			t.Errorf("%.200s: rejected: %q", spec, got)
 		}
 	}
 }
