@@ -11,8 +11,8 @@ func account(fields string) string {
 	return `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1"}], ` + fields + `}}}`
 }
 
-// TestAliases: the operator claims both names of the service account first if the copy would otherwise undo its change.
-func TestAliases(t *testing.T) {
+// TestServiceAccountChangeClaimsBothNames: the operator claims both names of the service account first if the copy would otherwise undo its change.
+func TestServiceAccountChangeClaimsBothNames(t *testing.T) {
 	const byOld, byNew = "serviceAccount: a", "serviceAccountName: a"
 	for _, c := range []struct{ ours, theirs, wanted, steps, conflicts string }{
 		{ours: byNew, wanted: "", steps: "operator operator"},
@@ -38,7 +38,7 @@ func TestAliases(t *testing.T) {
 func (s *realServer) expectAccount(want string) {
 	s.t.Helper()
 	if pod := s.live().Spec.Template.Spec; pod.ServiceAccountName != want || pod.DeprecatedServiceAccount != want {
-		s.t.Errorf("the service account is %q, and by its old name %q; want %q", pod.ServiceAccountName, pod.DeprecatedServiceAccount, want)
+		s.t.Errorf("serviceAccountName is %q and serviceAccount is %q; want %q", pod.ServiceAccountName, pod.DeprecatedServiceAccount, want)
 	}
 }
 
@@ -61,7 +61,7 @@ func testAliasesOnServer(t *testing.T, fresh freshServer) {
 		})
 	}
 
-	t.Run("whatever else changes comes with the last step", func(t *testing.T) {
+	t.Run("other changes are applied only in the last step", func(t *testing.T) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, account("serviceAccountName: one"), false))
 		planned := s.plan("{"+image2+"}", v1alpha1.ConflictAbort)
@@ -70,7 +70,7 @@ func testAliasesOnServer(t *testing.T, fresh freshServer) {
 		s.expectAccount("")
 	})
 
-	t.Run("what somebody else holds stays", func(t *testing.T) {
+	t.Run("a service account that another manager shares is not removed", func(t *testing.T) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, account("serviceAccountName: one"), false))
 		s.must(nil, s.apply("ops", "{template: {spec: {serviceAccountName: one}}}", false))
@@ -81,7 +81,7 @@ func testAliasesOnServer(t *testing.T, fresh freshServer) {
 		s.expectAccount("one")
 	})
 
-	t.Run("what somebody else holds by the name that counts is contested", func(t *testing.T) {
+	t.Run("serviceAccount conflicts with a different serviceAccountName of another manager", func(t *testing.T) {
 		s := fresh(t)
 		const byName = ".spec.template.spec.serviceAccountName"
 		s.must(nil, s.apply(v1alpha1.FieldManager, account("serviceAccount: one"), false))
@@ -91,7 +91,7 @@ func testAliasesOnServer(t *testing.T, fresh freshServer) {
 			t.Errorf("conflicts are %q, blocked %t", got, blocked.Blocked)
 		}
 		if same := s.plan(account("serviceAccount: one"), v1alpha1.ConflictAbort); len(same.Conflicts) > 0 {
-			t.Errorf("the same value is contested: %q", conflicts(same))
+			t.Errorf("an equal value conflicts: %q", conflicts(same))
 		}
 		s.reach(account("serviceAccount: two"), v1alpha1.ConflictYield, false)
 		s.expectAccount("one")

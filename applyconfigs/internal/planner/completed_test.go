@@ -13,9 +13,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// TestCompleted: a second IP family that the API server has added is no conflict, neither to the operator, which reads typed
+// TestSecondIPFamilyIsNoConflict: a second IP family that the API server has added is no conflict, neither to the operator, which reads typed
 // objects, nor to the plugin, which does not. Another first family is one.
-func TestCompleted(t *testing.T) {
+func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 	manager := managedfieldstest.NewTestFieldManager(types, corev1.SchemeGroupVersion.WithKind("Service"))
 	if err := manager.Update(serviceOf(t, "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]}"), "kubectl-client-side-apply"); err != nil {
 		t.Fatal(err)
@@ -49,8 +49,8 @@ func TestCompleted(t *testing.T) {
 	}
 }
 
-// TestEditKeepsFamilies: the second IP family stays when another field of the spec is edited.
-func TestEditKeepsFamilies(t *testing.T) {
+// TestEditKeepsTheSecondIPFamily: the second IP family stays when another field of the spec is edited.
+func TestEditKeepsTheSecondIPFamily(t *testing.T) {
 	intent := func(affinity string) *ownership.Intent {
 		config := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{
 			"ipFamilyPolicy": "PreferDualStack", "ipFamilies": []any{"IPv4"}, "sessionAffinity": affinity,
@@ -78,6 +78,6 @@ func TestEditKeepsFamilies(t *testing.T) {
 	}
 	families, _, _ := unstructured.NestedStringSlice(planned.Steps[0].Object().Object, "spec", "ipFamilies")
 	if len(families) != 2 {
-		t.Errorf("applies only %v", families)
+		t.Errorf("the apply has only the IP families %v", families)
 	}
 }

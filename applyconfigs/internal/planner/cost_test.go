@@ -25,13 +25,13 @@ func list(size int, format string) string {
 	return "[" + strings.Join(items, ", ") + "]"
 }
 
-// TestC4: a plan takes memory in proportion to the objects.
-func TestC4(t *testing.T) {
+// TestPlanTakesLinearMemory: a plan takes memory in proportion to the objects.
+func TestPlanTakesLinearMemory(t *testing.T) {
 	for _, c := range []struct{ name, before, after string }{
-		{"renamed containers of one program", `{name: "a#", image: r/app}`, `{name: "b#", image: r/app}`},
-		{"renamed containers of a program each", `{name: "a#", image: "r/app#"}`, `{name: "b#", image: "r/app#"}`},
-		{"handlers that others keep a rest of", `{name: "a#", image: i, livenessProbe: {periodSeconds: 5, exec: {command: [a]}}}`, `{name: "a#", image: i}`},
-		{"values that others own", `{name: "a#", image: i}`, `{name: "a#", image: j}`},
+		{"renamed containers with the same image", `{name: "a#", image: r/app}`, `{name: "b#", image: r/app}`},
+		{"renamed containers with different images", `{name: "a#", image: "r/app#"}`, `{name: "b#", image: "r/app#"}`},
+		{"removed probes that another manager also owns", `{name: "a#", image: i, livenessProbe: {periodSeconds: 5, exec: {command: [a]}}}`, `{name: "a#", image: i}`},
+		{"changed images that another manager owns", `{name: "a#", image: i}`, `{name: "a#", image: j}`},
 	} {
 		for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 			t.Run(c.name+", "+string(policy), func(t *testing.T) {
@@ -53,14 +53,14 @@ func TestC4(t *testing.T) {
 	}
 }
 
-// TestC4Refused: so does the search for what a refusal is due to, however many fields the API server names.
-func TestC4Refused(t *testing.T) {
+// TestDiagnosisTakesLinearMemory: so does the search for what a refusal is due to, however many fields the API server names.
+func TestDiagnosisTakesLinearMemory(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	for _, c := range []struct {
 		name, theirs, wanted, field string
 		cause                       metav1.CauseType
 	}{
-		{"ports of one name", `ports: @{containerPort: 1#, name: p}`, `ports: @{containerPort: 2#, name: p}`, "ports[#].name", metav1.CauseTypeFieldValueDuplicate},
+		{"ports with duplicate names", `ports: @{containerPort: 1#, name: p}`, `ports: @{containerPort: 2#, name: p}`, "ports[#].name", metav1.CauseTypeFieldValueDuplicate},
 		{"mounts without a volume", `volumeMounts: @{mountPath: "/#", name: "v#"}`, `env: @{name: "V#", value: v}`, "volumeMounts[#].name", metav1.CauseTypeFieldValueNotFound},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -88,8 +88,8 @@ func TestC4Refused(t *testing.T) {
 	}
 }
 
-// TestCostOfALongPath: the field that a refusal names may have a key of the spec in it, or be a webhook's invention.
-func TestCostOfALongPath(t *testing.T) {
+// TestDiagnosisIsLinearInThePathLength: the field that a refusal names may have a key of the spec in it, or be a webhook's invention.
+func TestDiagnosisIsLinearInThePathLength(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
 	wanted, live := intent(t, podSpec("nginx:2", "", "")), s.live()

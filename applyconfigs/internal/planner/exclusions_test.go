@@ -31,64 +31,64 @@ const (
 
 var exclusionTests = []exclusionTest{
 	{
-		name: "a variable gets a source", ours: "env: [{name: A, value: ours}]",
+		name: "another manager replaces the value of a variable with valueFrom", ours: "env: [{name: A, value: ours}]",
 		theirs:    "env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]",
 		conflicts: someEnv + ".valueFrom.fieldRef against " + someEnv + ".value",
 	},
 	{
-		name: "a variable gets a value", ours: "env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: a}}}]",
+		name: "another manager replaces the valueFrom of a variable with a value", ours: "env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: a}}}]",
 		theirs:    "env: [{name: A, value: theirs}]",
 		conflicts: someEnv + ".value against " + someEnv + ".valueFrom",
 	},
 	{
-		name: "a variable gets another source", ours: "env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: a}}}, {name: B, value: b}]",
+		name: "another manager changes the source of a variable", ours: "env: [{name: A, valueFrom: {configMapKeyRef: {name: a, key: a}}}, {name: B, value: b}]",
 		theirs:    "env: [{name: A, valueFrom: {secretKeyRef: {name: a, key: a}}}, {name: B, value: b}]",
 		conflicts: someEnv + ".valueFrom.secretKeyRef against " + someEnv + ".valueFrom.configMapKeyRef",
 	},
 	{
-		name: "a probe gets another handler", ours: "readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 7}",
+		name: "another manager changes the handler of a probe", ours: "readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 7}",
 		theirs:    "readinessProbe: {tcpSocket: {port: 81}, periodSeconds: 7}",
 		conflicts: "readinessProbe.tcpSocket.port against readinessProbe.httpGet",
 	},
 	{
-		name: "a probe gets a command", ours: "startupProbe: {grpc: {port: 80}}", theirs: "startupProbe: {exec: {command: [a]}}",
+		name: "another manager changes a gRPC probe to a command", ours: "startupProbe: {grpc: {port: 80}}", theirs: "startupProbe: {exec: {command: [a]}}",
 		conflicts: "startupProbe.exec.command against startupProbe.grpc",
 	},
 	{
-		name: "a hook gets another handler", ours: "lifecycle: {preStop: {exec: {command: [a]}}}", theirs: "lifecycle: {preStop: {sleep: {seconds: 3}}}",
+		name: "another manager changes the handler of a lifecycle hook", ours: "lifecycle: {preStop: {exec: {command: [a]}}}", theirs: "lifecycle: {preStop: {sleep: {seconds: 3}}}",
 		conflicts: "lifecycle.preStop.sleep.seconds against lifecycle.preStop.exec",
 	},
 	{
-		name: "a port gets another number", ours: "ports: [{name: app, containerPort: 8080}]", theirs: "ports: [{name: app, containerPort: 9090}]",
+		name: "another manager changes the number of a named port", ours: "ports: [{name: app, containerPort: 8080}]", theirs: "ports: [{name: app, containerPort: 9090}]",
 		conflicts: `ports[containerPort=9090,protocol="TCP"].name against ports[containerPort=8080,protocol="TCP"]`,
 	},
 	{
-		name: "a port gets another protocol", ours: "ports: [{name: app, containerPort: 8080}, {name: more, containerPort: 1}]",
+		name: "another manager changes the protocol of a named port", ours: "ports: [{name: app, containerPort: 8080}, {name: more, containerPort: 1}]",
 		theirs:    "ports: [{name: app, containerPort: 8080, protocol: UDP}, {name: more, containerPort: 1}]",
 		conflicts: `ports[containerPort=8080,protocol="UDP"].name against ports[containerPort=8080,protocol="TCP"]`,
 	},
 	{
-		name: "a port gets another number, beside one without a name", ours: "ports: [{name: app, containerPort: 8080}, {containerPort: 1}]",
+		name: "another manager changes the number of a named port beside an unnamed port", ours: "ports: [{name: app, containerPort: 8080}, {containerPort: 1}]",
 		theirs:    "ports: [{name: app, containerPort: 9090}, {containerPort: 1}]",
 		conflicts: `ports[containerPort=9090,protocol="TCP"].name against ports[containerPort=8080,protocol="TCP"]`,
 	},
 	{
-		name: "the wanted handler changes, and somebody holds a part of the old one", ours: "livenessProbe: " + someProbe,
+		name: "the intent changes a probe handler, and another manager owns a field of the old handler", ours: "livenessProbe: " + someProbe,
 		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", wanted: "livenessProbe: {tcpSocket: {port: 80}}",
 		conflicts: "livenessProbe.httpGet.path against livenessProbe.tcpSocket",
 	},
 	{
-		name: "no probe is wanted any more, and somebody holds a part of it", ours: "livenessProbe: " + someProbe,
+		name: "the intent removes a probe, and another manager owns a field of the probe", ours: "livenessProbe: " + someProbe,
 		theirs: "livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 33}", wanted: "workingDir: /",
 		conflicts: "livenessProbe.periodSeconds against livenessProbe",
 	},
 	{
-		name: "no probe is wanted any more, and somebody holds a part of its handler", ours: "livenessProbe: " + someProbe,
+		name: "the intent removes a probe, and another manager owns a field of its handler", ours: "livenessProbe: " + someProbe,
 		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", wanted: "workingDir: /",
 		conflicts: "livenessProbe.httpGet.path against livenessProbe.httpGet",
 	},
 	{
-		name: "a volume gets another source", volumes: [2]string{"{name: v, emptyDir: {}}", "{name: v, persistentVolumeClaim: {claimName: a}}"},
+		name: "another manager changes the source of a volume", volumes: [2]string{"{name: v, emptyDir: {}}", "{name: v, persistentVolumeClaim: {claimName: a}}"},
 		conflicts: `volumes[name="v"].persistentVolumeClaim.claimName against volumes[name="v"].emptyDir`,
 	},
 }
@@ -118,8 +118,8 @@ func against(planned *plan.Plan) string {
 	return strings.ReplaceAll(short, ".spec.template.spec.", "")
 }
 
-// TestExclusions: what is foretold, and which steps there are, for each kind of exclusion.
-func TestExclusions(t *testing.T) {
+// TestExclusionsAreConflicts: what is foretold, and which steps there are, for each kind of exclusion.
+func TestExclusionsAreConflicts(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -144,12 +144,12 @@ func TestExclusions(t *testing.T) {
 			play(t, s, yielding, 0)
 			rest := planned("nginx:2", v1alpha1.ConflictYield)
 			if got := steps(rest); got != "" || against(rest) != c.conflicts {
-				t.Errorf("at rest under Yield: steps %q, conflicts %q", got, against(rest))
+				t.Errorf("second plan under Yield: steps %q, conflicts %q", got, against(rest))
 			}
 			s.update("ops", c.before())
 			play(t, s, planned("nginx:2", v1alpha1.ConflictYield), 0)
 			if over := planned("nginx:2", v1alpha1.ConflictAbort); len(over.Steps) > 0 && c.wanted == "" {
-				t.Errorf("at rest after it was undone: steps %q (%+v), conflicts %q", steps(over), over.Difference, against(over))
+				t.Errorf("second plan after the change was reverted: steps %q (%+v), conflicts %q", steps(over), over.Difference, against(over))
 			}
 		})
 	}
@@ -168,7 +168,7 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 			s.replace("ops", c.change())
 			theirs := podOf(s)
 			if err := s.apply(v1alpha1.FieldManager, c.wants("nginx:2"), false); !apierrors.IsInvalid(err) {
-				t.Fatalf("a plain apply gives %v", err)
+				t.Fatalf("a plain apply returned %v, want an Invalid error", err)
 			}
 			if got := s.plan(c.wants("nginx:2"), v1alpha1.ConflictAbort); against(got) != c.conflicts {
 				t.Errorf("conflicts are %q", against(got))
@@ -176,26 +176,26 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 			s.reach(c.wants("nginx:2"), v1alpha1.ConflictYield, false)
 			yielded := podOf(s)
 			if got := yielded.Containers[0].Image; got != "nginx:2" {
-				t.Errorf("the rest did not come: image is %s", got)
+				t.Errorf("the other fields were not applied: image is %s", got)
 			}
 			yielded.Containers[0].Image = "nginx:1"
 			yielded.Containers[0].WorkingDir = ""
 			if diff := cmp.Diff(theirs, yielded); diff != "" {
-				t.Errorf("theirs was not left alone (-theirs +got):\n%s", diff)
+				t.Errorf("the other manager's fields changed (-theirs +got):\n%s", diff)
 			}
 
 			// They let go: of their claim alone, and the operator crashes at each step.
 			s.forget("ops")
 			s.reach(c.wants("nginx:2"), v1alpha1.ConflictYield, true)
 			if diff := cmp.Diff(wanted, podOf(s)); diff != "" {
-				t.Errorf("it was not taken back (-want +got):\n%s", diff)
+				t.Errorf("the yielded fields were not taken back (-want +got):\n%s", diff)
 			}
 		})
 	}
 }
 
-// TestUnownedExclusions: what is in the way and has no owner is claimed first, so that the next apply removes it.
-func TestUnownedExclusions(t *testing.T) {
+// TestUnownedObstaclesAreClaimed: what is in the way and has no owner is claimed first, so that the next apply removes it.
+func TestUnownedObstaclesAreClaimed(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -214,8 +214,8 @@ func TestUnownedExclusions(t *testing.T) {
 	}
 }
 
-// TestUnownedRest: a probe that has no handler and no owner would make each apply invalid, although it excludes nothing that is desired.
-func TestUnownedRest(t *testing.T) {
+// TestUnownedProbeWithoutHandlerIsClaimed: a probe that has no handler and no owner would make each apply invalid, although it excludes nothing that is desired.
+func TestUnownedProbeWithoutHandlerIsClaimed(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, podSpec("nginx:1", "", ""))
 	live := s.live()
@@ -225,12 +225,12 @@ func TestUnownedRest(t *testing.T) {
 		t.Fatal(err)
 	}
 	if len(planned.Steps) != 2 || !strings.Contains(planned.Steps[0].Fields().String(), "livenessProbe") {
-		t.Errorf("it is not claimed: steps %q", steps(planned))
+		t.Errorf("the probe is not claimed: steps %q", steps(planned))
 	}
 }
 
-// TestStrategies: rollingUpdate and the type exclude each other only if both are there, and the type is another.
-func TestStrategies(t *testing.T) {
+// TestRollingUpdateExcludesOtherStrategyTypes: rollingUpdate and the type exclude each other only if both are there, and the type is another.
+func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 	const surge = "rollingUpdate: {maxSurge: 2}"
 	for _, c := range []struct{ ours, theirs, conflicts string }{
 		{"type: Recreate", surge, ".spec.strategy.rollingUpdate.maxSurge against .spec.strategy.type"},
@@ -253,8 +253,8 @@ func TestStrategies(t *testing.T) {
 	}
 }
 
-// TestConflictBesideExclusion: both are told at once.
-func TestConflictBesideExclusion(t *testing.T) {
+// TestConflictAndExclusionAreReportedTogether: both are told at once.
+func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
 	s, ours := newServer(t), "{replicas: 3, "+podSpec("nginx:1", "livenessProbe: "+someProbe, "")[1:]
 	s.apply(v1alpha1.FieldManager, ours)
 	s.update("ops", "{replicas: 4, "+podSpec("nginx:1", "livenessProbe: {tcpSocket: {port: 80}}", "")[1:])
@@ -267,9 +267,9 @@ func TestConflictBesideExclusion(t *testing.T) {
 	}
 }
 
-// TestRenamedContainer: as long as others keep the old container, the program would run twice. An edit that adds a container, or one
+// TestContainerRenamedByTheIntent: as long as others keep the old container, the program would run twice. An edit that adds a container, or one
 // that removes it, is no change of its name.
-func TestRenamedContainer(t *testing.T) {
+func TestContainerRenamedByTheIntent(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]}}}`
 		worker  = `{name: worker, image: "r/worker:1"}`
@@ -283,15 +283,15 @@ func TestRenamedContainer(t *testing.T) {
 		before, after string
 		conflicts     string
 	}{
-		{"others keep the old one", spec(worker), spec(worker), spec(app), contested},
-		{"nobody keeps the old one", "", spec(worker), spec(app), ""},
-		{"another is added", spec(worker), spec(worker), spec(worker, app), ""},
-		{"one of two is removed, and kept by others", spec(worker), spec(worker, app), spec(app), ""},
-		{"another program takes the place of one that others keep", spec(worker), spec(worker, log), spec(`{name: app, image: "r/otel:1"}`, log), ""},
-		{"the new one has another tag", spec(worker), spec(worker), spec(`{name: app, image: "r/worker@sha256:0"}`), contested},
-		{"the new one comes from another registry", spec(worker), spec(worker), spec(`{name: app, image: "new:5000/mirror/worker:2"}`), contested},
-		{"others have one of their own", spec(worker), spec(`{name: old, image: a}`), spec(app), ""},
-		{"others have one field of the old one", spec(`{name: worker, tty: true}`), spec(worker), spec(app),
+		{"another manager owns the old container", spec(worker), spec(worker), spec(app), contested},
+		{"no other manager owns the old container", "", spec(worker), spec(app), ""},
+		{"a second container is added", spec(worker), spec(worker), spec(worker, app), ""},
+		{"one of two containers is removed, and another manager owns it", spec(worker), spec(worker, app), spec(app), ""},
+		{"a different program replaces a container that another manager owns", spec(worker), spec(worker, log), spec(`{name: app, image: "r/otel:1"}`, log), ""},
+		{"the new container has a different tag", spec(worker), spec(worker), spec(`{name: app, image: "r/worker@sha256:0"}`), contested},
+		{"the new image comes from a different registry", spec(worker), spec(worker), spec(`{name: app, image: "new:5000/mirror/worker:2"}`), contested},
+		{"another manager has its own container", spec(worker), spec(`{name: old, image: a}`), spec(app), ""},
+		{"another manager owns one field of the old container", spec(`{name: worker, tty: true}`), spec(worker), spec(app),
 			`containers[name="worker"].name against containers[name="app"] containers[name="worker"].tty against containers[name="app"]`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -308,7 +308,7 @@ func TestRenamedContainer(t *testing.T) {
 			}
 			play(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictYield), 0)
 			if rest := planned(t, c.after, s.live(), v1alpha1.ConflictYield); len(rest.Steps) > 0 {
-				t.Errorf("at rest under Yield: steps %q", steps(rest))
+				t.Errorf("second plan under Yield: steps %q", steps(rest))
 			}
 			if n := len(s.live().Spec.Template.Spec.Containers); c.conflicts != "" && n != 1 {
 				t.Errorf("%d containers run", n)
@@ -317,8 +317,8 @@ func TestRenamedContainer(t *testing.T) {
 	}
 }
 
-// TestContainerRenamedBySomebody: the operator's own container would run beside the one that was made of it.
-func TestContainerRenamedBySomebody(t *testing.T) {
+// TestContainerRenamedByAnotherManager: the operator's own container would run beside the one that was made of it.
+func TestContainerRenamedByAnotherManager(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]%s}}}`
 		app     = `{name: app, image: "r/worker:2"}`
@@ -335,15 +335,15 @@ func TestContainerRenamedBySomebody(t *testing.T) {
 		conflicts             string
 		left                  int // containers, once they have let go
 	}{
-		{"renamed", spec(app), spec(worker), spec(app), contested, 1},
-		{"renamed, and the spec has another image by now", spec(app), spec(worker), spec(`{name: app, image: "new/worker:3"}`), contested, 1},
-		{"renamed beside one of their own", spec(app), spec(log, worker), spec(app), contested, 2},
-		{"one more", spec(app), spec(app, worker), spec(app), "", 2},
-		{"one more, and the spec has another, too", spec(app), spec(app, worker), spec(app, `{name: more, image: "r/worker:1"}`), "", 3},
-		{"another program in its place", spec(app), spec(log), spec(app), "", 2},
-		{"another process of the program in its place", spec(app), spec(`{name: cron, image: "r/worker:1", args: [cron]}`), spec(app), "", 2},
-		{"one more to initialize, as the spec has, too", spec(app), initialized("theirs"), initialized("ours"), "", 1},
-		{"never applied", "", spec(app, worker), spec(app, `{name: more, image: "r/worker:1"}`), "", 3},
+		{"the container is renamed", spec(app), spec(worker), spec(app), contested, 1},
+		{"the container is renamed, and the intent has a new image", spec(app), spec(worker), spec(`{name: app, image: "new/worker:3"}`), contested, 1},
+		{"the container is renamed, and a sidecar is added", spec(app), spec(log, worker), spec(app), contested, 2},
+		{"the other manager adds a container", spec(app), spec(app, worker), spec(app), "", 2},
+		{"both managers add a container", spec(app), spec(app, worker), spec(app, `{name: more, image: "r/worker:1"}`), "", 3},
+		{"a different program replaces the container", spec(app), spec(log), spec(app), "", 2},
+		{"the same image with different arguments replaces the container", spec(app), spec(`{name: cron, image: "r/worker:1", args: [cron]}`), spec(app), "", 2},
+		{"both managers add an init container", spec(app), initialized("theirs"), initialized("ours"), "", 1},
+		{"the operator has never applied", "", spec(app, worker), spec(app, `{name: more, image: "r/worker:1"}`), "", 3},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -362,7 +362,7 @@ func TestContainerRenamedBySomebody(t *testing.T) {
 			}
 			play(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictAbort), 0)
 			if rest := planned(t, c.after, s.live(), v1alpha1.ConflictAbort); len(rest.Steps) > 0 {
-				t.Errorf("at rest: steps %q", steps(rest))
+				t.Errorf("second plan: steps %q", steps(rest))
 			}
 			if n := len(s.live().Spec.Template.Spec.Containers); n != c.left {
 				t.Errorf("%d containers run", n)

@@ -41,19 +41,19 @@ type planTest struct {
 
 var planTests = []planTest{
 	{
-		name:   "as wanted",
+		name:   "a matching object needs no apply",
 		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
 		wanted: "{replicas: 3, " + selector + "}",
 		steps:  "", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "one apply",
+		name:   "a changed spec needs one apply",
 		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
 		wanted: "{replicas: 5, " + image2 + "}",
 		steps:  "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "another count beside fields of others",
+		name: "unrelated fields of another manager do not block a new count",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("gitops", "{paused: true}")
@@ -62,14 +62,14 @@ var planTests = []planTest{
 		steps:  "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "replicas are let go of at their live value",
+		name:   "removed replicas are handed over at their live value",
 		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
 		wanted: "{" + selector + "}",
 		steps:  "handover operator", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManagerHandover}},
 	},
 	{
-		name: "replicas that another manager shares are just let go of",
+		name: "replicas that another manager shares are released without a hand-over",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("scaler", "{replicas: 3}")
@@ -79,7 +79,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"scaler"}},
 	},
 	{
-		name: "a crash after the first step of letting go",
+		name: "a hand-over resumes after a crash in its first step",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
@@ -89,7 +89,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {v1alpha1.FieldManagerHandover}},
 	},
 	{
-		name: "replicas that nobody took come back",
+		name: "handed-over replicas are reclaimed with a new count",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
@@ -99,7 +99,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "replicas come back at the value that they have",
+		name: "handed-over replicas are reclaimed at their live count",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
@@ -109,7 +109,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "a crash before the last step of coming back",
+		name: "reclaiming the replicas resumes after a crash before the last step",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 5, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 5}")
@@ -119,7 +119,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "another count after a crash within letting go",
+		name: "a new count is applied after a crash during the hand-over",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
@@ -129,7 +129,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "replicas that somebody took do not come back",
+		name: "replicas that another manager took after the hand-over conflict",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
@@ -140,7 +140,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"kubectl"}},
 	},
 	{
-		name: "Abort applies nothing",
+		name: "Abort applies nothing while a field conflicts",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.update("kubectl", "{replicas: 4}")
@@ -150,7 +150,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"kubectl"}, image: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "Yield applies the rest",
+		name: "Yield applies the fields that do not conflict",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.update("kubectl", "{replicas: 4}")
@@ -160,7 +160,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"kubectl"}, image: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "Yield gives up a share, too",
+		name: "Yield releases a shared field whose new value conflicts",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("scaler", "{replicas: 3}")
@@ -170,7 +170,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"scaler"}},
 	},
 	{
-		name: "Yield at rest sends nothing",
+		name: "Yield sends nothing if only yielded fields differ",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.force("gitops", "{replicas: 4}")
@@ -180,7 +180,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: {"gitops"}},
 	},
 	{
-		name: "what somebody scaled to zero stays",
+		name: "a scale to zero conflicts with the desired count",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
@@ -190,7 +190,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: nil, image: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "Yield applies the rest of what somebody scaled to zero",
+		name: "Yield keeps a scale to zero and applies the other fields",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
@@ -200,7 +200,7 @@ var planTests = []planTest{
 		owners: map[string][]string{path: nil, image: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "a spec that wants zero agrees with whoever scaled to it",
+		name: "a desired count of zero does not conflict with a scale to zero",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
@@ -209,7 +209,7 @@ var planTests = []planTest{
 		steps:  "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "a spec without a count leaves it to whoever scaled to zero",
+		name: "a spec without a count keeps a scale to zero",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
@@ -218,7 +218,7 @@ var planTests = []planTest{
 		steps:  "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: nil},
 	},
 	{
-		name: "any other count without an owner is anybody's",
+		name: "an unowned count other than zero is overwritten",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.count(4)
@@ -227,13 +227,13 @@ var planTests = []planTest{
 		steps:  "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "a zero of the operator's own is no scale to zero",
+		name:   "a zero that the operator applied is not a scale to zero",
 		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 0, "+selector+"}") },
 		wanted: "{replicas: 3, " + selector + "}",
 		steps:  "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name: "a zero that was handed over is no scale to zero",
+		name: "a zero that was handed over is not a scale to zero",
 		world: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 0}")
@@ -277,12 +277,12 @@ func expectRest(t *testing.T, s *server, c planTest) {
 	t.Helper()
 	again := planned(t, c.wanted, s.live(), c.policy)
 	if len(again.Steps) > 0 {
-		t.Errorf("at rest there are steps %q (difference: %+v)", steps(again), again.Difference)
+		t.Errorf("the second plan has the steps %q (difference: %+v)", steps(again), again.Difference)
 	}
 }
 
-// TestCrash plays each plan anew after each of its steps, as an operator does that crashed there.
-func TestCrash(t *testing.T) {
+// TestPlanResumesAfterACrash plays each plan anew after each of its steps, as an operator does that crashed there.
+func TestPlanResumesAfterACrash(t *testing.T) {
 	for _, c := range planTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -308,8 +308,8 @@ func TestCrash(t *testing.T) {
 	}
 }
 
-// TestScaledToZeroOnWipedRecord: where nobody owns anything, a count of 0 says nothing of who set it.
-func TestScaledToZeroOnWipedRecord(t *testing.T) {
+// TestZeroReplicasWithClearedManagedFields: where nobody owns anything, a count of 0 says nothing of who set it.
+func TestZeroReplicasWithClearedManagedFields(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 	s.scaleToZero()
@@ -321,8 +321,8 @@ func TestScaledToZeroOnWipedRecord(t *testing.T) {
 	}
 }
 
-// TestValueThatMatters: to change values alone takes a plan where others share them, and where something depends on the value.
-func TestValueThatMatters(t *testing.T) {
+// TestPlanWhenOnlyValuesChange: to change values alone takes a plan where others share them, and where something depends on the value.
+func TestPlanWhenOnlyValuesChange(t *testing.T) {
 	const rolling, recreating = "strategy: {type: RollingUpdate}, ", "strategy: {type: Recreate}, "
 	const http, metrics = `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: http}]`, `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: metrics}]`
 	for _, c := range []struct {
@@ -330,11 +330,11 @@ func TestValueThatMatters(t *testing.T) {
 		owned, shared, wanted    string
 		wantSteps, wantConflicts string
 	}{
-		{"a value", rolling + selector, "", rolling + image2, "operator", ""},
-		{"a value that others share", selector, selector, image2, "", image + "=gitops"},
-		{"another value that others own", selector, "paused: true", image2, "operator", ""},
-		{"a name that a port has which nobody owns", strings.Replace(selector, `image: "nginx:1"`, http, 1), "", strings.Replace(selector, `image: "nginx:1"`, metrics, 1), "operator operator", ""},
-		{"a discriminator beside a default", rolling + selector, "", recreating + selector, "operator operator", ""},
+		{"a changed image", rolling + selector, "", rolling + image2, "operator", ""},
+		{"a changed image that another manager shares", selector, selector, image2, "", image + "=gitops"},
+		{"a changed image beside a field of another manager", selector, "paused: true", image2, "operator", ""},
+		{"a new port name that an unowned port already has", strings.Replace(selector, `image: "nginx:1"`, http, 1), "", strings.Replace(selector, `image: "nginx:1"`, metrics, 1), "operator operator", ""},
+		{"a changed strategy type beside a defaulted rollingUpdate", rolling + selector, "", recreating + selector, "operator operator", ""},
 	} {
 		s := newServer(t)
 		s.apply(v1alpha1.FieldManager, "{"+c.owned+"}")
@@ -355,7 +355,7 @@ func TestValueThatMatters(t *testing.T) {
 	}
 }
 
-func TestPlanForNothing(t *testing.T) {
+func TestPlanCreatesAMissingObject(t *testing.T) {
 	planned, err := plan.For(types, intent(t, "{replicas: 3, "+selector+"}"), nil, "")
 	if err != nil {
 		t.Fatal(err)

@@ -18,8 +18,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestMovedContainer: a container that others have a part in moves to the init containers, where none may have its name.
-func TestMovedContainer(t *testing.T) {
+// TestContainerMovedToInitContainers: a container that others have a part in moves to the init containers, where none may have its name.
+func TestContainerMovedToInitContainers(t *testing.T) {
 	const app, proxy = `{name: server, image: "web:1"}`, `{name: proxy, image: "proxy:1"`
 	pod := func(containers string) string {
 		return "{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {" + containers + "}}}"
@@ -65,19 +65,19 @@ func TestMovedContainer(t *testing.T) {
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "other" })
 	found, complete, err = plan.ExplainRefusal(moved, live, duplicate, nil)
 	if err != nil || !complete || len(found) != 1 || len(found.Conflicts()) > 0 {
-		t.Errorf("of nobody's container: complete: %t, %+v, %v", complete, found, err)
+		t.Errorf("with an unowned container: complete: %t, %+v, %v", complete, found, err)
 	}
 
 	s = newServer(t)
 	s.update("other", pod("volumes: [{name: proxy, emptyDir: {}}]"))
 	moved = intent(t, pod("containers: ["+app+", "+proxy+"}], initContainers: ["+proxy+"}]"))
 	if found, complete := refused(s); complete || len(found) > 0 {
-		t.Errorf("a mistake of the spec's own is blamed on %+v", found)
+		t.Errorf("an error in the intent itself is blamed on %+v", found)
 	}
 }
 
-// TestRefused: whose fields the API server's words on an apply lead to, and that nobody else is blamed.
-func TestRefused(t *testing.T) {
+// TestDiagnoseRejection: whose fields the API server's words on an apply lead to, and that nobody else is blamed.
+func TestDiagnoseRejection(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	cause := func(kind metav1.CauseType, field, message string) metav1.StatusCause {
 		return metav1.StatusCause{Type: kind, Field: field, Message: message}
@@ -99,31 +99,31 @@ func TestRefused(t *testing.T) {
 		incomplete bool
 	}{
 		{
-			name: "a limit below the request", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}",
+			name: "another manager's limit is below the desired request", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests",
 				`Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`)},
 			conflicts: "resources.limits.memory against resources.requests.memory",
 		},
 		{
-			name: "a value of the spec's own that others happen to have, too", theirs: "env: [{name: THEIRS, value: Sometimes}]", wanted: "terminationMessagePolicy: Sometimes",
+			name: "an unsupported value equals a value of another manager", theirs: "env: [{name: THEIRS, value: Sometimes}]", wanted: "terminationMessagePolicy: Sometimes",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueNotSupported, inApp+"terminationMessagePolicy",
 				`Unsupported value: "Sometimes": supported values: "FallbackToLogsOnError", "File"`)},
 			incomplete: true,
 		},
 		{
-			name: "a word in the value that is the name of a field of others", theirs: "workingDir: /a", wanted: "imagePullPolicy: workingDir",
+			name: "an unsupported value equals the name of another manager's field", theirs: "workingDir: /a", wanted: "imagePullPolicy: workingDir",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueNotSupported, inApp+"imagePullPolicy",
 				`Unsupported value: "workingDir": supported values: "Always", "IfNotPresent", "Never"`)},
 			incomplete: true,
 		},
 		{
-			name: "what nobody else has a part in", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "ports: [{containerPort: 99999}]",
+			name: "the rejected field is unrelated to the fields of another manager", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "ports: [{containerPort: 99999}]",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"ports[0].containerPort",
 				"Invalid value: 99999: must be between 1 and 65535, inclusive")},
 			incomplete: true,
 		},
 		{
-			name: "a conflict and a mistake", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}, terminationMessagePolicy: Sometimes",
+			name: "one cause is a conflict and the other an invalid value", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}, terminationMessagePolicy: Sometimes",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests", `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`),
 				cause(metav1.CauseTypeFieldValueNotSupported, inApp+"terminationMessagePolicy", `Unsupported value: "Sometimes": supported values: "FallbackToLogsOnError", "File"`),
@@ -131,24 +131,24 @@ func TestRefused(t *testing.T) {
 			conflicts: "resources.limits.memory against resources.requests.memory", incomplete: true,
 		},
 		{
-			name: "a name that two have", theirs: "ports: [{containerPort: 80, name: http}]", wanted: "ports: [{containerPort: 81, name: http}]",
+			name: "another manager's port has the desired port name", theirs: "ports: [{containerPort: 80, name: http}]", wanted: "ports: [{containerPort: 81, name: http}]",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeFieldValueDuplicate, inApp+"ports[1].name", `Duplicate value: "http"`)},
 			conflicts: `ports[containerPort=80,protocol="TCP"].name against ports[containerPort=81,protocol="TCP"].name`,
 		},
 		{
-			name: "a port of the host that another container has", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
+			name: "another container has the desired host port", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
 			theirs: "}, {name: sidecar, ports: [{containerPort: 81, hostPort: 80}]",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueDuplicate, "spec.template.spec.containers[1].ports[0].hostPort", `Duplicate value: "TCP/0.0.0.0/80"`)},
 			conflicts: `.spec.template.spec.containers[name="sidecar"].ports[containerPort=81,protocol="TCP"].hostPort against ` +
 				`ports[containerPort=80,protocol="TCP"].hostPort`,
 		},
 		{
-			name: "the rest of an item that is not wanted any more", theirs: "volumeMounts: [{mountPath: /a, readOnly: true}]", wanted: "imagePullPolicy: Never",
+			name: "another manager owns an incomplete volume mount", theirs: "volumeMounts: [{mountPath: /a, readOnly: true}]", wanted: "imagePullPolicy: Never",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeFieldValueRequired, inApp+"volumeMounts[0].name", "Required value")},
 			conflicts: `volumeMounts[mountPath="/a"].readOnly against imagePullPolicy`,
 		},
 		{
-			name: "a value that is written wrong: the API server tells how any such value is written", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
+			name: "the message describes a value format with words that are also field names", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
 			theirs: `env: [{name: DEBUG, value: "1"}], ports: [{containerPort: 80, name: http}]`,
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, "spec.template.labels", `Invalid value: "a b": a valid label must be an empty string or consist of `+
@@ -161,12 +161,12 @@ func TestRefused(t *testing.T) {
 			incomplete: true,
 		},
 		{
-			name: "a value that is missing", theirs: `env: [{name: DEBUG, value: "1"}]`, wanted: "lifecycle: {preStop: {httpGet: {path: /}}}",
+			name: "the intent lacks a required field", theirs: `env: [{name: DEBUG, value: "1"}]`, wanted: "lifecycle: {preStop: {httpGet: {path: /}}}",
 			causes:     []metav1.StatusCause{cause(metav1.CauseTypeFieldValueRequired, inApp+"lifecycle.preStop.httpGet.port", "Required value")},
 			incomplete: true,
 		},
 		{
-			name: "a general word that is also the name of a distant field", wanted: "volumeMounts: [{name: data, mountPath: /a, subPath: ..}]",
+			name: "a common word in the message is also the name of a distant field", wanted: "volumeMounts: [{name: data, mountPath: /a, subPath: ..}]",
 			theirs: "securityContext: {seccompProfile: {type: RuntimeDefault}}, livenessProbe: {httpGet: {path: /, port: 80}}",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, inApp+"volumeMounts[0].subPath", `Invalid value: "..": must be a relative path`),
@@ -175,20 +175,20 @@ func TestRefused(t *testing.T) {
 			incomplete: true,
 		},
 		{
-			name: "a limit of a resource whose name is no single word", theirs: "resources: {limits: {ephemeral-storage: 1Gi}}", wanted: "resources: {requests: {ephemeral-storage: 2Gi}}",
+			name: "the resource name of a conflicting limit contains a hyphen", theirs: "resources: {limits: {ephemeral-storage: 1Gi}}", wanted: "resources: {requests: {ephemeral-storage: 2Gi}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests",
 				`Invalid value: "2Gi": must be less than or equal to ephemeral-storage limit of 1Gi`)},
 			conflicts: "resources.limits.ephemeral-storage against resources.requests.ephemeral-storage",
 		},
 		{
-			name: "the restart policy that a sidecar lacks: not the pod's", theirs: "}], restartPolicy: Always, volumes: [{name: a",
+			name: "the message means the restartPolicy of a container, not of the pod", theirs: "}], restartPolicy: Always, volumes: [{name: a",
 			wanted: "}], initContainers: [{name: proxy, image: a, startupProbe: {tcpSocket: {port: 80}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeForbidden, "spec.template.spec.initContainers[0].startupProbe",
 				"Forbidden: may not be set for init containers without restartPolicy=Always")},
 			incomplete: true,
 		},
 		{
-			name: "fields that the API server calls as Go does", theirs: "}], hostPID: true, hostIPC: true, volumes: [{name: a",
+			name: "the message uses the Go names of the fields", theirs: "}], hostPID: true, hostIPC: true, volumes: [{name: a",
 			wanted: "}], enableServiceLinks: false, shareProcessNamespace: true, hostUsers: false, volumes: [{name: b",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, "spec.template.spec.shareProcessNamespace",
@@ -199,34 +199,34 @@ func TestRefused(t *testing.T) {
 				".spec.template.spec.hostIPC against .spec.template.spec.hostUsers",
 		},
 		{
-			name: "a field that excludes one of the changes, and a variable that is removed", ours: "env: [{name: FOO, value: a}]",
+			name: "another manager's field excludes one change, and an unrelated variable is removed", ours: "env: [{name: FOO, value: a}]",
 			theirs: "}], hostIPC: true, volumes: [{name: a", wanted: "}], hostUsers: false, volumes: [{name: b",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeForbidden, "spec.template.spec.HostIPC", "Forbidden: when `hostUsers` is false")},
 			conflicts: ".spec.template.spec.hostIPC against .spec.template.spec.hostUsers",
 		},
 		{
-			name: "a field that excludes a change further up, and one that is nearer", theirs: "}, {name: sidecar, ports: [{containerPort: 8080, hostPort: 80}]",
+			name: "another manager's field excludes a distant change, not the nearer one", theirs: "}, {name: sidecar, ports: [{containerPort: 8080, hostPort: 80}]",
 			wanted: "imagePullPolicy: Never}], hostNetwork: true, volumes: [{name: b",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, "spec.template.spec.containers[1].ports[0].hostPort",
 				"Invalid value: 80: must match `containerPort` when `hostNetwork` is true")},
 			conflicts: `.spec.template.spec.containers[name="sidecar"].ports[containerPort=8080,protocol="TCP"].hostPort against .spec.template.spec.hostNetwork`,
 		},
 		{
-			name: "a default that others own", theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", wanted: withSleep,
+			name: "another manager owns the default grace period", theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", wanted: withSleep,
 			causes: longSleep("30"), incomplete: true,
 		},
 		{
-			name: "a default that others own, and that is left to them although another value was asked for", wanted: withSleep,
+			name: "the desired grace period is yielded to the owner of the default", wanted: withSleep,
 			theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", causes: longSleep("30"),
 			yielded:   []ownership.Conflict{{Path: fixture.Path(".spec.template.spec.terminationGracePeriodSeconds")}},
 			conflicts: ".spec.template.spec.terminationGracePeriodSeconds against lifecycle.preStop.sleep.seconds",
 		},
 		{
-			name: "another value than the default", theirs: "}], terminationGracePeriodSeconds: 40, volumes: [{name: a", wanted: withSleep,
+			name: "another manager owns a grace period other than the default", theirs: "}], terminationGracePeriodSeconds: 40, volumes: [{name: a", wanted: withSleep,
 			causes:    longSleep("40"),
 			conflicts: ".spec.template.spec.terminationGracePeriodSeconds against lifecycle.preStop.sleep.seconds",
 		},
-		{name: "no causes", theirs: "workingDir: /a", wanted: "imagePullPolicy: Never", incomplete: true},
+		{name: "the rejection has no causes", theirs: "workingDir: /a", wanted: "imagePullPolicy: Never", incomplete: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
@@ -239,7 +239,7 @@ func TestRefused(t *testing.T) {
 			var got []string
 			for _, conflict := range found.Conflicts() {
 				if conflict.Manager != "other" || !conflict.Refused {
-					t.Errorf("%s is blamed, refused: %t", conflict.Manager, conflict.Refused)
+					t.Errorf("%s is blamed, Refused: %t", conflict.Manager, conflict.Refused)
 				}
 				got = append(got, conflict.Field+" against "+conflict.Against)
 			}
@@ -253,8 +253,8 @@ func TestRefused(t *testing.T) {
 	}
 }
 
-// TestRefusedDefault: the API server refuses a default itself, which whoever created the Deployment owns.
-func TestRefusedDefault(t *testing.T) {
+// TestOwnerOfARejectedDefaultIsNotBlamed: the API server refuses a default itself, which whoever created the Deployment owns.
+func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 	rest := podSpec("nginx:1", "", "")[1:]
 	wanted := intent(t, "{minReadySeconds: 700, "+rest)
 	for deadline, blamed := range map[int]bool{600: false, 500: true} {
@@ -271,9 +271,9 @@ func TestRefusedDefault(t *testing.T) {
 	}
 }
 
-// TestRefusedBesideWhatIsLeft: another manager owns a part of what the spec drops. Under Yield, the operator keeps all of it: once the other one
+// TestYieldKeepsAllOfAPartlySharedObstacle: another manager owns a part of what the spec drops. Under Yield, the operator keeps all of it: once the other one
 // lets go, the rest alone would be invalid, and that apply refused.
-func TestRefusedBesideWhatIsLeft(t *testing.T) {
+func TestYieldKeepsAllOfAPartlySharedObstacle(t *testing.T) {
 	const localhost, profile = "securityContext: {seccompProfile: {type: Localhost, ", "localhostProfile: a.json}}"
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", localhost+profile, ""))
@@ -332,8 +332,8 @@ func FuzzRefused(f *testing.F) {
 	})
 }
 
-// TestRefusedByNobody: a limit whose manager is forgotten is in the way of a request. It is named, and not removed.
-func TestRefusedByNobody(t *testing.T) {
+// TestUnownedObstacleIsReportedButNotRemoved: a limit whose manager is forgotten is in the way of a request. It is named, and not removed.
+func TestUnownedObstacleIsReportedButNotRemoved(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
 	s.apply("other", "{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi, cpu: 2}}}]}}}")
@@ -353,8 +353,8 @@ func TestRefusedByNobody(t *testing.T) {
 	}
 }
 
-// TestRefusedForKeyOfNobody: the API server's words on a key of a list item are no reason to remove the items that nobody owns.
-func TestRefusedForKeyOfNobody(t *testing.T) {
+// TestRejectedListKeyDoesNotRemoveUnownedItems: the API server's words on a key of a list item are no reason to remove the items that nobody owns.
+func TestRejectedListKeyDoesNotRemoveUnownedItems(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
 	s.apply("other", "{template: {spec: {containers: [{name: app, env: [{name: TOKEN, value: a}]}]}}}")
@@ -370,8 +370,8 @@ func TestRefusedForKeyOfNobody(t *testing.T) {
 	}
 }
 
-// TestRefusedForDefaultOfNobody: to remove a grace period that nobody owns is to have the default, so the operator does not claim it.
-func TestRefusedForDefaultOfNobody(t *testing.T) {
+// TestUnownedGracePeriodIsNotClaimed: to remove a grace period that nobody owns is to have the default, so the operator does not claim it.
+func TestUnownedGracePeriodIsNotClaimed(t *testing.T) {
 	wanted := intent(t, podSpec("nginx:1", "lifecycle: {preStop: {sleep: {seconds: 45}}}", ""))
 	for _, period := range []int64{30, 40} {
 		s := newServer(t)

@@ -11,8 +11,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// TestNamesOfServicePorts: if a Service has several ports, each needs a name of its own.
-func TestNamesOfServicePorts(t *testing.T) {
+// TestServicePortsNeedDistinctNames: if a Service has several ports, each needs a name of its own.
+func TestServicePortsNeedDistinctNames(t *testing.T) {
 	for _, c := range []struct {
 		ours, theirs string
 		blocked      bool

@@ -53,20 +53,20 @@ func (s *realServer) expectOnlyClaims(step plan.Step) {
 func TestOnServer(t *testing.T) {
 	fresh := startServer(t)
 	t.Run("Strategy", func(t *testing.T) { testStrategyOnServer(t, fresh) })
-	t.Run("Aliases", func(t *testing.T) { testAliasesOnServer(t, fresh) })
+	t.Run("ServiceAccount", func(t *testing.T) { testAliasesOnServer(t, fresh) })
 	t.Run("Exclusions", func(t *testing.T) { testExclusionsOnServer(t, fresh) })
 }
 
 // testStrategyOnServer is FR-20: a running Deployment moves between strategies, in place, by unforced applies.
 func testStrategyOnServer(t *testing.T, fresh freshServer) {
 	for name, crashing := range map[string]bool{"without a crash": false, "with a crash after each step": true} {
-		t.Run("FR-20 "+name, func(t *testing.T) {
+		t.Run("the strategy changes in place "+name, func(t *testing.T) {
 			s := fresh(t)
 			s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
 			s.expectStrategy(defaulted)
 			uid := s.live().UID
 			if err := s.apply(v1alpha1.FieldManager, recreate, false); !apierrors.IsInvalid(err) {
-				t.Fatalf("a plain apply would do: %v", err)
+				t.Fatalf("a plain apply returned %v, want an Invalid error", err)
 			}
 			for _, c := range []struct{ wanted, strategy string }{
 				{recreate, "Recreate"}, {rolling, "RollingUpdate 1 0"}, {recreate, "Recreate"}, {noStrategy, defaulted},
@@ -76,12 +76,12 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 				s.expectStrategy(c.strategy)
 			}
 			if got := s.live().UID; got != uid {
-				t.Error("it is another Deployment")
+				t.Error("the Deployment was re-created")
 			}
 		})
 	}
 
-	t.Run("a leftover is claimed, then dropped, and whatever else changes comes with the last step", func(t *testing.T) {
+	t.Run("an unowned rollingUpdate is claimed first, and removed together with the other changes", func(t *testing.T) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
 		planned := s.plan("{strategy: {type: Recreate}, "+image2+"}", v1alpha1.ConflictAbort)
@@ -96,7 +96,7 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 		}
 	})
 
-	t.Run("FR-20 another manager's Recreate does not trouble an intent without a strategy", func(t *testing.T) {
+	t.Run("another manager's Recreate does not conflict with an intent without a strategy", func(t *testing.T) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
 		s.edit("ops", "{strategy: {type: Recreate, rollingUpdate: null}}")
@@ -104,8 +104,8 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 		s.expectStrategy("Recreate")
 	})
 
-	for name, wanted := range map[string]string{"yielded": "RollingUpdate", "not wanted": ""} {
-		t.Run("the parameters of a strategy whose type is "+name, func(t *testing.T) {
+	for name, wanted := range map[string]string{"yielded": "RollingUpdate", "absent from the intent": ""} {
+		t.Run("rollingUpdate waits for another manager's Recreate if the type is "+name, func(t *testing.T) {
 			s := fresh(t)
 			intent := "{strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, " + image2 + "}"
 			if wanted != "" {
@@ -134,7 +134,7 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			s.must(nil, s.apply("ops", "{strategy: {rollingUpdate: {maxSurge: 3}}}", true))
 		},
 	} {
-		t.Run("a leftover that somebody holds by "+name, func(t *testing.T) {
+		t.Run("Recreate conflicts with a rollingUpdate that another manager owns by "+name, func(t *testing.T) {
 			s := fresh(t)
 			s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
 			hold(s)
@@ -151,10 +151,10 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			s.reach(wanted, v1alpha1.ConflictYield, false)
 			s.expectStrategy("RollingUpdate 3 25%")
 			if got := s.live().Spec.Template.Spec.Containers[0].Image; got != "nginx:2" {
-				t.Errorf("the rest did not come: image is %s", got)
+				t.Errorf("the other fields were not applied: image is %s", got)
 			}
 			if managed, err := managedfields.Parse(s.live().ManagedFields); err != nil || managed.Fields(operator).Has(fixture.Path(strategyType)) {
-				t.Errorf("the type did not yield (%v)", err)
+				t.Errorf("the strategy type was not yielded (%v)", err)
 			}
 
 			// The holder lets go: of the field, or of its claim alone.
@@ -168,7 +168,7 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 		})
 	}
 
-	t.Run("a leftover that is shared with somebody is not the operator's to drop", func(t *testing.T) {
+	t.Run("Recreate conflicts with a rollingUpdate that another manager shares", func(t *testing.T) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, rolling, false))
 		s.must(nil, s.apply("ops", "{strategy: {rollingUpdate: {maxSurge: 1}}}", false))

@@ -133,11 +133,11 @@ func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashi
 		default:
 			s.send(planned.Steps...)
 			if rest := s.plan(wanted, policy); len(rest.Steps) > 0 {
-				s.t.Fatalf("at rest there are steps %q (%+v)", steps(rest), rest.Difference)
+				s.t.Fatalf("the second plan has the steps %q (%+v)", steps(rest), rest.Difference)
 			}
 		}
 	}
-	s.t.Fatal("never at rest")
+	s.t.Fatal("the plans do not converge")
 }
 
 // forget takes a manager out of the record, and changes nothing else.

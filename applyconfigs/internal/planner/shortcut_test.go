@@ -12,17 +12,17 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestMostEditsArePlain: the shortcut changes no result, so no other test would notice if it were never taken.
-func TestMostEditsArePlain(t *testing.T) {
+// TestCommonEditsTakeTheShortcut: the shortcut changes no result, so no other test would notice if it were never taken.
+func TestCommonEditsTakeTheShortcut(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 	live := s.live()
 	live.ManagedFields = append(live.ManagedFields, fixture.OwnedFields("kube-controller-manager", metav1.ManagedFieldsOperationUpdate, `{"f:status":{"f:replicas":{}}}`))
 	if !planned(t, "{"+selector+"}", live, v1alpha1.ConflictAbort).Fits {
-		t.Error("a Deployment that is as wanted does not fit")
+		t.Error("a matching Deployment does not fit")
 	}
 	if !planner.IsPlain(intent(t, "{"+image2+"}"), live, fieldpath.NewSet(fixture.Path(image))) {
-		t.Error("a new image takes a full plan")
+		t.Error("a new image does not take the shortcut")
 	}
 }
 
@@ -31,10 +31,10 @@ func TestConflictShortcutAgreesWithMerge(t *testing.T) {
 		name, desired string
 		shortcut      bool
 	}{
-		{"a taken field", "{replicas: 2, " + selector + "}", true},
-		{"beside a new image", "{replicas: 2, " + image2 + "}", true},
-		{"the same value", "{replicas: 5, " + selector + "}", false},
-		{"beside a new field", "{replicas: 2, paused: true, " + selector + "}", false},
+		{"another manager changed the replicas", "{replicas: 2, " + selector + "}", true},
+		{"another manager changed the replicas, and the image is new", "{replicas: 2, " + image2 + "}", true},
+		{"another manager set the desired replicas", "{replicas: 5, " + selector + "}", false},
+		{"another manager changed the replicas, and a field is added", "{replicas: 2, paused: true, " + selector + "}", false},
 	} {
 		s := newServer(t)
 		s.apply(v1alpha1.FieldManager, "{replicas: 2, "+selector+"}")
