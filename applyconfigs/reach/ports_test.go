@@ -31,8 +31,8 @@ func TestReachedPortsByProtocol(t *testing.T) {
 	}
 }
 
-// TestReachedPortsOfMany: however many ports and containers there are, the containers are gone through once.
-func TestReachedPortsOfMany(t *testing.T) {
+// TestReachedPortsIsLinear: however many ports and containers there are, the containers are gone through once.
+func TestReachedPortsIsLinear(t *testing.T) {
 	fixture.ExpectLinear(t, 200, func(size int) func() map[servicePort]bool {
 		pods := &corev1.PodTemplateSpec{}
 		for n := range size {
@@ -60,8 +60,8 @@ func TestServiceVerdictWithoutKnownPods(t *testing.T) {
 		want       Verdict
 	}{
 		{"an update waits for an unread Deployment", &Child{ReadFailed: true}, fixture.Service(), Wait},
-		{"a creation does not", &Child{ReadFailed: true}, nil, Proceed},
-		{"no Deployment exists", &Child{Stuck: true}, fixture.Service(), Proceed},
+		{"a creation does not wait for an unread Deployment", &Child{ReadFailed: true}, nil, Proceed},
+		{"an update proceeds if no Deployment exists", &Child{Stuck: true}, fixture.Service(), Proceed},
 	} {
 		service := &Child{Live: c.service, Steps: make([]*ownership.Intent, 1)}
 		got, err := Check(desired.ServiceID, map[desired.ID]*Child{desired.DeploymentID: c.deployment, desired.ServiceID: service})

@@ -45,7 +45,7 @@ func TestEveryPortKeepsEndpoints(t *testing.T) {
 		bridged, held = bridged+m.bridged, held+m.held
 	}
 	if bridged == 0 || held == 0 {
-		t.Errorf("the histories are too tame: %d bridged applies, %d held ones", bridged, held)
+		t.Errorf("the random histories cover too little: %d bridged applies, %d postponed applies", bridged, held)
 	}
 }
 
