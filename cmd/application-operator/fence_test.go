@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-func TestFence(t *testing.T) {
+func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 	start := time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC)
 	now := start
 	f := newFence(10 * time.Second)
@@ -69,14 +69,14 @@ func TestFence(t *testing.T) {
 		open bool
 	}{
 		{"before the first renewal", func() {}, false},
-		{"a look at the Lease is no renewal", func() { send(http.MethodGet, lease, 200) }, false},
-		{"nor is a refused one", func() { send(http.MethodPut, lease, 409) }, false},
-		{"nor an Event about it", func() { send(http.MethodPost, events, 201) }, false},
-		{"renewed", func() { send(http.MethodPut, lease, 200) }, true},
+		{"reading the Lease is not a renewal", func() { send(http.MethodGet, lease, 200) }, false},
+		{"a rejected update of the Lease is not a renewal", func() { send(http.MethodPut, lease, 409) }, false},
+		{"an Event before the first renewal is not a renewal", func() { send(http.MethodPost, events, 201) }, false},
+		{"after a renewal", func() { send(http.MethodPut, lease, 200) }, true},
 		{"just before the deadline", func() { now = start.Add(10*time.Second - 1) }, true},
 		{"at the deadline", func() { now = start.Add(10 * time.Second) }, false},
-		{"lost, which an Event tells", func() { send(http.MethodPost, events, 201) }, false},
-		{"renewed late", func() { send(http.MethodPut, lease, 200) }, true},
+		{"an Event after the deadline is not a renewal", func() { send(http.MethodPost, events, 201) }, false},
+		{"after a late renewal", func() { send(http.MethodPut, lease, 200) }, true},
 	} {
 		step.do()
 		before := writes
@@ -90,8 +90,8 @@ func TestFence(t *testing.T) {
 	}
 }
 
-// TestFenceReadsLeaderElection: what leader election sends is what the fence takes for a renewal.
-func TestFenceReadsLeaderElection(t *testing.T) {
+// TestFenceRecognizesLeaderElectionRequests: what leader election sends is what the fence takes for a renewal.
+func TestFenceRecognizesLeaderElectionRequests(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		if request.Method == http.MethodPost {
@@ -108,26 +108,26 @@ func TestFenceReadsLeaderElection(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := lock.Create(t.Context(), resourcelock.LeaderElectionRecord{HolderIdentity: "me"}); err != nil || !f.open() {
-		t.Errorf("the Lease is created: %v, and the fence open: %t", err, f.open())
+		t.Errorf("after creating the Lease: error %v, fence open: %t", err, f.open())
 	}
 	f.renewed = nil
 	if err := lock.Update(t.Context(), resourcelock.LeaderElectionRecord{HolderIdentity: "me"}); err != nil || !f.open() {
-		t.Errorf("the Lease is renewed: %v, and the fence open: %t", err, f.open())
+		t.Errorf("after renewing the Lease: error %v, fence open: %t", err, f.open())
 	}
 	if err := lock.Update(t.Context(), resourcelock.LeaderElectionRecord{}); err != nil || f.open() {
-		t.Errorf("the Lease is given up: %v, and the fence open: %t", err, f.open())
+		t.Errorf("after releasing the Lease: error %v, fence open: %t", err, f.open())
 	}
 }
 
-// TestFenceClocks: each of the two clocks may stand still or be set back while the other goes on.
-func TestFenceClocks(t *testing.T) {
+// TestFenceUsesTheClockThatAdvancedMore: each of the two clocks may stand still or be set back while the other goes on.
+func TestFenceUsesTheClockThatAdvancedMore(t *testing.T) {
 	begin := instant{wall: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC), monotonic: time.Hour}
 	for _, c := range []struct {
 		name            string
 		wall, monotonic time.Duration
 		open            bool
 	}{
-		{"both go on", 9 * time.Second, 9 * time.Second, true},
+		{"both clocks advance", 9 * time.Second, 9 * time.Second, true},
 		{"the machine slept", time.Minute, time.Second, false},
 		{"the wall clock was set back", -time.Hour, time.Minute, false},
 		{"the wall clock was set back a little", -time.Second, time.Second, true},

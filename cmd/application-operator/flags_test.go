@@ -31,19 +31,19 @@ func TestFlags(t *testing.T) {
 		args   []string
 		change func(*options)
 	}{
-		{"none", nil, func(*options) {}},
+		{"no flags", nil, func(*options) {}},
 		{"addresses", []string{"--metrics-bind-address=0", "--health-probe-bind-address", ":9090"}, func(o *options) { o.metricsAddress, o.probeAddress = "0", ":9090" }},
 		{"webhook", []string{"--webhook-bind-address=127.0.0.1:9443", "--webhook-cert-dir=/certs"}, func(o *options) {
 			o.webhookAddress, o.webhookHost, o.webhookPort, o.webhookCertDir = "127.0.0.1:9443", "127.0.0.1", 9443, "/certs"
 		}},
-		{"metrics", []string{"--metrics-cert-dir=/certs"}, func(o *options) { o.metricsCertDir = "/certs" }},
+		{"metrics certificate", []string{"--metrics-cert-dir=/certs"}, func(o *options) { o.metricsCertDir = "/certs" }},
 		{"metrics in clear text", []string{"--metrics-secure=false"}, func(o *options) { o.metricsSecure = false }},
 		{"leader election", []string{"--leader-elect", "--leader-election-namespace=ops"}, func(o *options) { o.leaderElect, o.leaderElection = true, "ops" }},
-		{"lease", []string{"--leader-election-lease-duration=5s", "--leader-election-renew-deadline=3s", "--leader-election-retry-period=1s"}, func(o *options) {
+		{"Lease timing", []string{"--leader-election-lease-duration=5s", "--leader-election-renew-deadline=3s", "--leader-election-retry-period=1s"}, func(o *options) {
 			o.leaseDuration, o.renewDeadline, o.retryPeriod = 5*time.Second, 3*time.Second, time.Second
 		}},
-		{"API", []string{"--kube-api-qps=2.5", "--kube-api-burst=1"}, func(o *options) { o.apiQPS, o.apiBurst = 2.5, 1 }},
-		{"work", []string{"--max-concurrent-reconciles=1", "--min-backoff=1s", "--max-backoff=1s", "--reconciliation-timeout=5s", "--write-burst=12", "--write-interval=1s"}, func(o *options) {
+		{"API rate limit", []string{"--kube-api-qps=2.5", "--kube-api-burst=1"}, func(o *options) { o.apiQPS, o.apiBurst = 2.5, 1 }},
+		{"concurrency, back-off and write budget", []string{"--max-concurrent-reconciles=1", "--min-backoff=1s", "--max-backoff=1s", "--reconciliation-timeout=5s", "--write-burst=12", "--write-interval=1s"}, func(o *options) {
 			o.controller = controllers.Options{MaxConcurrentReconciles: 1, MinBackoff: time.Second, MaxBackoff: time.Second, ReconciliationTimeout: 5 * time.Second,
 				WriteBudget: controllers.WriteBudget{Burst: 12, Interval: time.Second}}
 		}},
@@ -57,7 +57,7 @@ func TestFlags(t *testing.T) {
 		{"legacy field managers", []string{"--legacy-field-managers=old operator, older"}, func(o *options) {
 			o.controller.LegacyFieldManagers = []string{"old operator", "older"}
 		}},
-		{"deprecated", []string{"--trusted-operator-namespaces", "a,b"}, func(o *options) { o.deprecated = []string{"trusted-operator-namespaces"} }},
+		{"deprecated flag", []string{"--trusted-operator-namespaces", "a,b"}, func(o *options) { o.deprecated = []string{"trusted-operator-namespaces"} }},
 		{"released manifests with the components webhook, single-namespace and shard", []string{
 			"--leader-elect", "--metrics-bind-address=:8080", "--health-probe-bind-address=:8081",
 			"--webhook-bind-address=:9443", "--webhook-cert-dir=/etc/webhook",
@@ -133,7 +133,7 @@ func TestBadFlags(t *testing.T) {
 			}
 			lines := strings.Split(strings.TrimSpace(stderr.String()), "\n")
 			if len(lines) != 2 || !strings.HasPrefix(lines[0], "application-operator: ") || !strings.Contains(lines[0], c.want) || !strings.Contains(lines[1], "--help") {
-				t.Errorf("stderr %q, want a line with %q and one that leads to --help", stderr.String(), c.want)
+				t.Errorf("stderr %q, want a line with %q and a line that mentions --help", stderr.String(), c.want)
 			}
 			if stdout.Len() > 0 {
 				t.Errorf("stdout %q", stdout.String())
@@ -154,7 +154,7 @@ func TestHelp(t *testing.T) {
 			"enable-http2", "min-backoff", "max-backoff", "write-burst", "write-interval", "reconciliation-timeout", "kube-api-qps", "kube-api-burst", "watch-namespaces", "application-selector", "legacy-field-managers", "one-time-field-managers", "version", "zap-log-level",
 		} {
 			if !strings.Contains(usage, "-"+name) {
-				t.Errorf("%s does not tell of --%s", arg, name)
+				t.Errorf("%s does not mention --%s", arg, name)
 			}
 		}
 		// Who owns what outlives any process, so its names are not for a command line to change; and nothing forces.

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestHTTP2IsOff(t *testing.T) {
+func TestHTTP2IsOffUnlessEnabled(t *testing.T) {
 	for enabled, want := range map[bool][]string{false: {"http/1.1"}, true: {"h2"}} {
 		config := &tls.Config{NextProtos: []string{"h2"}, MinVersion: tls.VersionTLS12}
 		for _, set := range tlsOptions(&options{http2: enabled}) {
@@ -17,6 +17,6 @@ func TestHTTP2IsOff(t *testing.T) {
 		}
 	}
 	if got := len(metricsOptions(&options{}).TLSOpts); got != 1 {
-		t.Errorf("metrics have %d options", got)
+		t.Errorf("the metrics server has %d TLS options, want 1", got)
 	}
 }

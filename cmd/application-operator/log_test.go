@@ -15,8 +15,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// TestLogIsVisible: whatever is logged, each line is one line, of a bounded length, and nothing in it moves a cursor.
-func TestLogIsVisible(t *testing.T) {
+// TestLogLinesAreEscapedAndBounded: whatever is logged, each line is one line, of a bounded length, and nothing in it moves a cursor.
+func TestLogLinesAreEscapedAndBounded(t *testing.T) {
 	const hostile = "a\x1b[2J\u009b\u202e\x7f\nb"
 	long := strings.Repeat("x", 1<<20)
 	for name, encoder := range map[string]zap.Opts{"json": zap.JSONEncoder(), "console": zap.ConsoleEncoder()} {
@@ -33,10 +33,10 @@ func TestLogIsVisible(t *testing.T) {
 					t.Errorf("%d bytes: %q", len(line), line[:min(len(line), 300)])
 				}
 				if strings.Contains(line, "Applied") && !strings.Contains(line, "configured") {
-					t.Errorf("what follows long fields is lost: %q", line[len(line)-300:])
+					t.Errorf("the field after the long ones is lost: %q", line[len(line)-300:])
 				}
 				if name == "json" && !json.Valid([]byte(line)) {
-					t.Errorf("no JSON: %s", line[:min(len(line), 300)])
+					t.Errorf("invalid JSON: %s", line[:min(len(line), 300)])
 				}
 			}
 			if name == "json" && len(lines) != 3 {
@@ -58,8 +58,8 @@ func logged(t *testing.T, write func(logr.Logger), args ...string) []string {
 	return strings.SplitAfter(strings.TrimSuffix(output.String(), "\n"), "\n")
 }
 
-// TestLogShowsWhatItLeavesOut: the log is the record of which fields the operator released.
-func TestLogShowsWhatItLeavesOut(t *testing.T) {
+// TestLogMarksTruncatedLists: the log is the record of which fields the operator released.
+func TestLogMarksTruncatedLists(t *testing.T) {
 	path := strings.Repeat("x", 70)
 	lines := logged(t, func(logger logr.Logger) {
 		many := slices.Repeat([]string{path}, 32)
@@ -98,8 +98,8 @@ func TestLogOfAnErrorHasNoStackTrace(t *testing.T) {
 	}
 }
 
-// TestLogLeavesOutEvents: their notes may quote values.
-func TestLogLeavesOutEvents(t *testing.T) {
+// TestLogOmitsEvents: their notes may quote values.
+func TestLogOmitsEvents(t *testing.T) {
 	lines := logged(t, func(logger logr.Logger) {
 		events := logger.WithName("events")
 		events.V(1).Info("Event occurred", "note", "secret")

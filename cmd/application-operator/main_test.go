@@ -44,10 +44,10 @@ func TestOperatorProcess(t *testing.T) {
 		stdout      string
 		says        []string // in one line of stderr
 	}{
-		{"version", nil, []string{"--version"}, 0, "application-operator " + version, nil},
-		{"no configuration at all", nil, nil, 1, "", []string{"application-operator: no configuration of a cluster", "--kubeconfig"}},
-		{"KUBECONFIG to nowhere", []string{"KUBECONFIG=/does/not/exist"}, nil, 1, "", []string{"application-operator: no configuration of a cluster"}},
-		{"no CRD", []string{"KUBECONFIG=" + kubeconfig(t, noCRD.URL)}, nil, 1, "", []string{"application-operator: the API server ", "CustomResourceDefinition"}},
+		{"--version prints the version", nil, []string{"--version"}, 0, "application-operator " + version, nil},
+		{"a missing cluster configuration is reported", nil, nil, 1, "", []string{"application-operator: no configuration of a cluster", "--kubeconfig"}},
+		{"a KUBECONFIG that does not exist is reported", []string{"KUBECONFIG=/does/not/exist"}, nil, 1, "", []string{"application-operator: no configuration of a cluster"}},
+		{"a missing CRD is reported", []string{"KUBECONFIG=" + kubeconfig(t, noCRD.URL)}, nil, 1, "", []string{"application-operator: the API server ", "CustomResourceDefinition"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			code, stdout, stderr := operator(t, c.environment, c.args...)

@@ -35,7 +35,7 @@ func TestScheme(t *testing.T) {
 
 func TestNamespaceCaches(t *testing.T) {
 	if got := controllers.NamespaceCaches(nil); got != nil {
-		t.Errorf("all namespaces: %v, of which the cache makes none", got)
+		t.Errorf("got %v for all namespaces, want nil", got)
 	}
 	got := controllers.NamespaceCaches([]string{"a", "b"})
 	if diff := cmp.Diff(map[string]cache.Config{"a": {}, "b": {}}, got); diff != "" {
@@ -103,7 +103,7 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 	// And it asked for the operator's own objects of that namespace alone.
 	for _, request := range server.asked() {
 		if strings.HasPrefix(request, path) && !strings.Contains(request, "labelSelector=owner%3Dapplication-operator") {
-			t.Errorf("the cache asks for more than it may hold: %s", request)
+			t.Errorf("the cache sent a request without the label selector: %s", request)
 		}
 	}
 
@@ -117,12 +117,12 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 	waiting, stop := context.WithTimeout(ctx, 100*time.Millisecond)
 	defer stop()
 	if err := mgr.GetClient().Get(waiting, client.ObjectKeyFromObject(&stored), live); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("a read that does not wait for the operator's own write: %v", err)
+		t.Errorf("the read did not wait for the operator's own write: %v", err)
 	}
 }
 
-// TestRequestsAreLimitedTogether: the limit holds for the operator, whatever clients it has, but not for its Lease.
-func TestRequestsAreLimitedTogether(t *testing.T) {
+// TestClientsShareOneRateLimit: the limit holds for the operator, whatever clients it has, but not for its Lease.
+func TestClientsShareOneRateLimit(t *testing.T) {
 	server := newAPIServer(t, nil)
 	options, err := parseFlags([]string{"--kubeconfig", kubeconfig(t, server.URL), "--kube-api-qps=0.001", "--kube-api-burst=1"}, io.Discard)
 	if err != nil {
@@ -138,11 +138,11 @@ func TestRequestsAreLimitedTogether(t *testing.T) {
 		cancel()
 	}
 	if asked := server.asked(); len(asked) != 2 {
-		t.Errorf("%d requests, want one, and one for the Lease", len(asked))
+		t.Errorf("got %d requests, want one rate-limited request and one for the Lease", len(asked))
 	}
 }
 
-func TestManagerOfABadConfiguration(t *testing.T) {
+func TestNewManagerRejectsAnInvalidHost(t *testing.T) {
 	_, err := newManager(&rest.Config{Host: "https://api\x00"}, logr.Discard(), &options{metricsAddress: "0", probeAddress: "0"})
 	if err == nil || !strings.Contains(err.Error(), "creating the manager") {
 		t.Errorf("got %v", err)

@@ -18,8 +18,8 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TestOnlyReaders: metrics are for those of whom the API server says so, and it is not asked each time.
-func TestOnlyReaders(t *testing.T) {
+// TestMetricsRequireAuthorization: metrics are for those of whom the API server says so, and it is not asked each time.
+func TestMetricsRequireAuthorization(t *testing.T) {
 	asked := 0
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		asked++
@@ -88,8 +88,8 @@ func TestOnlyReaders(t *testing.T) {
 	}
 }
 
-// TestReadersAreReviewedInTurn: whoever reaches the port can make up any number of tokens.
-func TestReadersAreReviewedInTurn(t *testing.T) {
+// TestConcurrentTokenReviewsAreBounded: whoever reaches the port can make up any number of tokens.
+func TestConcurrentTokenReviewsAreBounded(t *testing.T) {
 	asked, answer := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		asked <- struct{}{}
@@ -111,14 +111,14 @@ func TestReadersAreReviewedInTurn(t *testing.T) {
 	impatient, cancel := context.WithCancel(t.Context())
 	cancel()
 	if code := get(impatient, "one more"); code != http.StatusServiceUnavailable {
-		t.Errorf("got %d while others are reviewed", code)
+		t.Errorf("got %d while all review slots are in use, want 503", code)
 	}
 	close(answer)
 	reading.Wait()
 }
 
-// TestAllowedReadersDoNotWait: made-up tokens push the answer for a reader out, and take all places.
-func TestAllowedReadersDoNotWait(t *testing.T) {
+// TestRecentlyAuthorizedClientsDoNotWait: made-up tokens push the answer for a reader out, and take all places.
+func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
 	busy, answer := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		body, err := io.ReadAll(request.Body)
@@ -148,7 +148,7 @@ func TestAllowedReadersDoNotWait(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), askTimeout/2)
 	defer cancel()
 	if code := get(ctx, "prometheus"); code != http.StatusOK {
-		t.Errorf("got %d while others are reviewed", code)
+		t.Errorf("got %d while all review slots are in use, want 200", code)
 	}
 	close(answer)
 	reading.Wait()

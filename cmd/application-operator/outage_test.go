@@ -26,13 +26,13 @@ func TestRelistAfterOutage(t *testing.T) {
 		expired bool
 		tries   int
 	}{
-		"a watch that goes on":                       {query: goesOn, answers: []int{0, 0}, expired: true, tries: 2},
-		"a server that is cut off":                   {query: goesOn, answers: []int{0, 200}, takes: time.Minute, expired: true, tries: 1},
-		"a load balancer without servers":            {query: goesOn, answers: []int{503, 503}, expired: true, tries: 2},
-		"one of several servers that stops":          {query: goesOn, answers: []int{0, 200}, tries: 2},
-		"a watch that is refused for another reason": {query: goesOn, answers: []int{0, 429}, tries: 2},
-		"a watch that begins":                        {query: goesOn + "&sendInitialEvents=true", answers: []int{0}, tries: 1},
-		"a list":                                     {query: "resourceVersion=7", answers: []int{0}, tries: 1},
+		"a resumed watch expires after two failed connections":          {query: goesOn, answers: []int{0, 0}, expired: true, tries: 2},
+		"a resumed watch expires after one slow failure":                {query: goesOn, answers: []int{0, 200}, takes: time.Minute, expired: true, tries: 1},
+		"a resumed watch expires if a load balancer has no backends":    {query: goesOn, answers: []int{503, 503}, expired: true, tries: 2},
+		"a resumed watch continues if the retry reaches another server": {query: goesOn, answers: []int{0, 200}, tries: 2},
+		"a resumed watch does not expire if the retry is throttled":     {query: goesOn, answers: []int{0, 429}, tries: 2},
+		"an initial watch is not retried":                               {query: goesOn + "&sendInitialEvents=true", answers: []int{0}, tries: 1},
+		"a list is not retried":                                         {query: "resourceVersion=7", answers: []int{0}, tries: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -54,18 +54,18 @@ func TestRelistAfterOutage(t *testing.T) {
 					t.Errorf("got %v", err)
 				}
 				if err != nil && !c.expired && !errors.Is(err, reset) {
-					t.Errorf("got %v instead of what happened", err)
+					t.Errorf("got %v instead of the original error", err)
 				}
 				if tries != c.tries || open != 0 {
-					t.Errorf("tried %d times, want %d; %d answers are left open", tries, c.tries, open)
+					t.Errorf("tried %d times, want %d; %d response bodies are left open", tries, c.tries, open)
 				}
 			})
 		})
 	}
 }
 
-// TestRelistAfterOutageEnds: an operator that is to end does not wait.
-func TestRelistAfterOutageEnds(t *testing.T) {
+// TestRelistAfterOutageStopsWhenCancelled: an operator that is to end does not wait.
+func TestRelistAfterOutageStopsWhenCancelled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, end := context.WithCancel(t.Context())
 		end()

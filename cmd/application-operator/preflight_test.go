@@ -34,8 +34,8 @@ var preflightCases = []struct {
 	says []string
 }{
 	{"no CRD", apierrors.NewNotFound(applications, ""), []string{"does not serve applications.application.mycompany.io v1alpha1", "CustomResourceDefinition", "kubectl apply --server-side -k deploy/crd"}},
-	{"no rights", apierrors.NewForbidden(applications, "", errors.New(`user "joe" cannot list`)), []string{"lacks rights", `user "joe" cannot list`, "the chart that it was installed with", "-k deploy/rbac"}},
-	{"no entry", apierrors.NewUnauthorized("token expired"), []string{"does not accept the operator's credentials", "token expired", "kubeconfig"}},
+	{"missing permissions", apierrors.NewForbidden(applications, "", errors.New(`user "joe" cannot list`)), []string{"lacks rights", `user "joe" cannot list`, "the chart that it was installed with", "-k deploy/rbac"}},
+	{"rejected credentials", apierrors.NewUnauthorized("token expired"), []string{"does not accept the operator's credentials", "token expired", "kubeconfig"}},
 }
 
 func TestExplainPreflight(t *testing.T) {
@@ -45,11 +45,11 @@ func TestExplainPreflight(t *testing.T) {
 		if c.name != "no CRD" && !errors.Is(got, c.err) {
 			t.Errorf("%s: the cause is lost", c.name)
 		}
-		if c.name != "no rights" && !strings.Contains(got.Error(), "https://api:6443") {
-			t.Errorf("%s: which server? %s", c.name, got)
+		if c.name != "missing permissions" && !strings.Contains(got.Error(), "https://api:6443") {
+			t.Errorf("%s: the error does not name the server: %s", c.name, got)
 		}
 	}
-	checkSentence(t, "ill", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"does not answer", "etcd is down"})
+	checkSentence(t, "unavailable server", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"does not answer", "etcd is down"})
 	checkSentence(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"does not answer", "deadline"})
 }
 
@@ -66,8 +66,8 @@ func checkSentence(t *testing.T, name, got string, parts []string) {
 	}
 }
 
-// TestRunFailsWithASentence, soon and with exit code 1, whatever is wrong with the cluster.
-func TestRunFailsWithASentence(t *testing.T) {
+// TestRunFailsWithAOneLineError, soon and with exit code 1, whatever is wrong with the cluster.
+func TestRunFailsWithAOneLineError(t *testing.T) {
 	t.Setenv("KUBECONFIG", "")
 	check := func(name, kubeconfig string, says []string) {
 		t.Helper()
@@ -84,15 +84,15 @@ func TestRunFailsWithASentence(t *testing.T) {
 		server := newAPIServer(t, map[string]any{listAll: c.err})
 		check(c.name, kubeconfig(t, server.URL), c.says)
 	}
-	check("no file", filepath.Join(t.TempDir(), "missing"), []string{"no configuration of a cluster", "missing", "--kubeconfig"})
+	check("missing kubeconfig", filepath.Join(t.TempDir(), "missing"), []string{"no configuration of a cluster", "missing", "--kubeconfig"})
 }
 
-// TestRunAwaitsTheAPIServer: an operator that exited would be away longer than the API server.
-func TestRunAwaitsTheAPIServer(t *testing.T) {
+// TestRunWaitsForTheAPIServer: an operator that exited would be away longer than the API server.
+func TestRunWaitsForTheAPIServer(t *testing.T) {
 	ill := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
 	gone := newAPIServer(t, nil)
 	gone.Close()
-	for _, c := range []struct{ name, server, says string }{{"ill", ill.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
+	for _, c := range []struct{ name, server, says string }{{"unavailable server", ill.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
 		ctx, cancel := context.WithCancel(t.Context())
 		stderr := &untilSaid{words: "does not answer", end: cancel}
 		if code := run(ctx, []string{"--kubeconfig", kubeconfig(t, c.server)}, io.Discard, stderr); code != 0 || ctx.Err() == nil {
@@ -119,7 +119,7 @@ func (u *untilSaid) Write(text []byte) (int, error) {
 	return u.Buffer.Write(text)
 }
 
-func TestPreflightGoesOnAfterAnOutage(t *testing.T) {
+func TestPreflightRetriesAfterAnOutage(t *testing.T) {
 	server := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
 	time.AfterFunc(retryInterval/2, func() { server.answer(listAll, apierrors.NewForbidden(applications, "", errors.New("no"))) })
 	if _, _, err := preflight(t.Context(), testr.New(t), &rest.Config{Host: server.URL}, nil); !apierrors.IsForbidden(err) {
@@ -127,7 +127,7 @@ func TestPreflightGoesOnAfterAnOutage(t *testing.T) {
 	}
 }
 
-func TestPreflightAsksForWhatTheOperatorWatches(t *testing.T) {
+func TestPreflightChecksEveryWatchedResource(t *testing.T) {
 	list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadataList"}}
 	// paths of what is watched, in a namespace or all.
 	paths := func(in string) []string {
@@ -146,10 +146,10 @@ func TestPreflightAsksForWhatTheOperatorWatches(t *testing.T) {
 	}{
 		{"all namespaces", nil, paths(""), "", nil, false},
 		{"two namespaces", []string{"a", "b"}, append(a, b...), "", []string{"a", "b"}, false},
-		{"no rights in the second", []string{"a", "b"}, append(a, b...), b[0], []string{"a"}, false},
-		{"no rights in the only one", []string{"b"}, b, b[0], nil, true},
-		{"no right to read Deployments", nil, paths(""), paths("")[1], nil, true},
-		{"no right to read Services", nil, paths(""), paths("")[2], nil, true},
+		{"no permissions in the second namespace", []string{"a", "b"}, append(a, b...), b[0], []string{"a"}, false},
+		{"no permissions in the only namespace", []string{"b"}, b, b[0], nil, true},
+		{"no permission to read Deployments", nil, paths(""), paths("")[1], nil, true},
+		{"no permission to read Services", nil, paths(""), paths("")[2], nil, true},
 	} {
 		answers := map[string]any{}
 		var want []string
@@ -176,20 +176,20 @@ func TestPreflightAsksForWhatTheOperatorWatches(t *testing.T) {
 		missing.interval = time.Millisecond
 		ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 		if err := missing.Start(ctx); err != nil {
-			t.Errorf("%s: ends without the rights: %v", c.name, err)
+			t.Errorf("%s: Start failed although the permissions are still missing: %v", c.name, err)
 		}
 		cancel()
 		for _, path := range c.paths {
 			server.answer(path, list)
 		}
 		if err := missing.Start(t.Context()); err == nil || !strings.Contains(err.Error(), missing.namespaces[0]) {
-			t.Errorf("%s: with the rights: %v", c.name, err)
+			t.Errorf("%s: after the permissions were granted, got %v, want an error that names the namespace", c.name, err)
 		}
 	}
 }
 
-// TestRightsOneByOne: one restart is to do for all namespaces that get their rights about the same time.
-func TestRightsOneByOne(t *testing.T) {
+// TestOneRestartCoversPermissionsGrantedInSuccession: one restart is to do for all namespaces that get their rights about the same time.
+func TestOneRestartCoversPermissionsGrantedInSuccession(t *testing.T) {
 	client, denied := fake.NewSimpleMetadataClient(fake.NewTestScheme()), 0
 	client.PrependReactor("list", "*", func(action clienttesting.Action) (bool, runtime.Object, error) {
 		if action.GetNamespace() == "b" && denied == 0 {
@@ -200,11 +200,11 @@ func TestRightsOneByOne(t *testing.T) {
 	})
 	missing := &awaited{client: client, namespaces: []string{"a", "b"}, interval: time.Millisecond}
 	if err := missing.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "a, b") {
-		t.Errorf("ends with %v", err)
+		t.Errorf("got %v, want an error that names both namespaces", err)
 	}
 }
 
-func TestPreflightOfABadConfiguration(t *testing.T) {
+func TestPreflightRejectsAnInvalidHost(t *testing.T) {
 	_, _, err := preflight(t.Context(), testr.New(t), &rest.Config{Host: "https://api\x00"}, nil)
 	if err == nil || !strings.Contains(err.Error(), "creating a client") {
 		t.Errorf("got %v", err)

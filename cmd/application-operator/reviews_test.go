@@ -43,7 +43,7 @@ func review(t *testing.T, server *httptest.Server, body io.Reader) (code int, te
 	return response.StatusCode, string(said)
 }
 
-func TestReviewsTogetherAreBounded(t *testing.T) {
+func TestConcurrentAdmissionReviewsAreBounded(t *testing.T) {
 	var together, most atomic.Int64
 	server := reviewServer(t, func(_ http.ResponseWriter, r *http.Request) {
 		now := together.Add(1)
@@ -71,14 +71,14 @@ func TestReviewsTogetherAreBounded(t *testing.T) {
 	}
 	_ = sending.Wait() // they report by t
 	if looked.Load() <= reviewsTogether {
-		t.Error("those that were looked at left no room for others")
+		t.Error("finished reviews did not free their slots")
 	}
 	if most.Load() > reviewsTogether {
-		t.Errorf("%d reviews were looked at together, at most %d should be", most.Load(), reviewsTogether)
+		t.Errorf("%d reviews were handled concurrently, want at most %d", most.Load(), reviewsTogether)
 	}
 }
 
-func TestReviewThatFindsNoRoomIsTurnedAway(t *testing.T) {
+func TestAdmissionReviewIsRejectedWhenAllSlotsAreInUse(t *testing.T) {
 	inside, done := make(chan struct{}), make(chan struct{})
 	server := reviewServer(t, func(http.ResponseWriter, *http.Request) {
 		inside <- struct{}{}
@@ -100,7 +100,7 @@ func TestReviewThatFindsNoRoomIsTurnedAway(t *testing.T) {
 	_ = first.Wait() // it reports by t
 }
 
-func TestReviewThatIsSentByteByByteIsGivenUp(t *testing.T) {
+func TestAdmissionReviewWithASlowBodyTimesOut(t *testing.T) {
 	read := make(chan error)
 	server := reviewServer(t, func(_ http.ResponseWriter, r *http.Request) {
 		_, err := io.Copy(io.Discard, r.Body)
@@ -123,7 +123,7 @@ func TestReviewThatIsSentByteByByteIsGivenUp(t *testing.T) {
 	select {
 	case err := <-read:
 		if err == nil {
-			t.Error("the body was read to its end, which never came")
+			t.Error("reading an unfinished body succeeded")
 		}
 	case <-time.After(time.Minute):
 		t.Error("still waiting for the body")
