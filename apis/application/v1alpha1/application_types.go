@@ -67,29 +67,31 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.trim() == self",message="spec.image must not begin or end with white space"
 	Image string `json:"image"`
 
-	// containerName is the name of the main container. Absent: app. If you change it, the pods are replaced.
+	// containerName is the name of the main container. Defaults to app. Changing it replaces the pods.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"
 	ContainerName string `json:"containerName,omitempty"`
 
-	// imagePullPolicy says when the kubelet pulls the image. Absent: Always if the Deployment was created with the tag latest
-	// or without a tag or digest, otherwise IfNotPresent. Kubernetes does not update this default when the tag changes.
+	// imagePullPolicy specifies when the kubelet pulls the image. Defaults to Always if the Deployment was created with the
+	// tag latest, or without a tag or digest, and otherwise to IfNotPresent. Kubernetes does not update this default when
+	// the tag changes.
 	// +optional
 	// +kubebuilder:validation:Enum=Always;Never;IfNotPresent
 	ImagePullPolicy corev1.PullPolicy `json:"imagePullPolicy,omitempty"`
 
-	// command replaces the image's entry point. $(NAME) is replaced by the variable of that name.
+	// command replaces the image's entry point. $(NAME) expands to the environment variable NAME.
 	// +optional
 	// +listType=atomic
 	Command []string `json:"command,omitempty"`
 
-	// args are the arguments of the entry point. $(NAME) is replaced by the variable of that name.
+	// args are the arguments of the entry point. $(NAME) expands to the environment variable NAME.
 	// +optional
 	// +listType=atomic
 	Args []string `json:"args,omitempty"`
 
-	// env lists environment variables. Names must be unique. They precede the variables of deployment, so $(NAME) cannot refer to those.
+	// env lists environment variables. Names must be unique. These variables precede the ones in spec.deployment, so a
+	// $(NAME) here cannot refer to a variable that only spec.deployment sets.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -111,7 +113,7 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.claims) || self.claims.size() == 0",message="spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
-	// livenessProbe restarts the container when it fails.
+	// livenessProbe checks the main container. The kubelet restarts the container if the probe fails.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[has(self.exec), has(self.httpGet), has(self.tcpSocket), has(self.grpc)].exists_one(h, h)",message="spec.livenessProbe needs exactly one of exec, httpGet, tcpSocket and grpc"
 	// +kubebuilder:validation:XValidation:rule="[has(self.initialDelaySeconds) ? self.initialDelaySeconds : 0, has(self.timeoutSeconds) ? self.timeoutSeconds : 1, has(self.periodSeconds) ? self.periodSeconds : 1, has(self.successThreshold) ? self.successThreshold : 1, has(self.failureThreshold) ? self.failureThreshold : 1].all(n, n >= 0)",message="spec.livenessProbe has a negative number: delays, periods and thresholds are 0 or more"
@@ -121,7 +123,8 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in ['HTTP', 'HTTPS', '']",message="spec.livenessProbe.httpGet.scheme must be HTTP or HTTPS"
 	LivenessProbe *corev1.Probe `json:"livenessProbe,omitempty"`
 
-	// readinessProbe removes the pod from the Service while it fails.
+	// readinessProbe checks whether the main container can serve. The pod gets no traffic from the Service while the probe
+	// fails.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[has(self.exec), has(self.httpGet), has(self.tcpSocket), has(self.grpc)].exists_one(h, h)",message="spec.readinessProbe needs exactly one of exec, httpGet, tcpSocket and grpc"
 	// +kubebuilder:validation:XValidation:rule="[has(self.initialDelaySeconds) ? self.initialDelaySeconds : 0, has(self.timeoutSeconds) ? self.timeoutSeconds : 1, has(self.periodSeconds) ? self.periodSeconds : 1, has(self.successThreshold) ? self.successThreshold : 1, has(self.failureThreshold) ? self.failureThreshold : 1].all(n, n >= 0)",message="spec.readinessProbe has a negative number: delays, periods and thresholds are 0 or more"
@@ -141,7 +144,8 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme in ['HTTP', 'HTTPS', '']",message="spec.startupProbe.httpGet.scheme must be HTTP or HTTPS"
 	StartupProbe *corev1.Probe `json:"startupProbe,omitempty"`
 
-	// replicas is the number of pods. 0 stops the program. Absent: not owned; an autoscaler or `kubectl scale` decides.
+	// replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
+	// count, so an autoscaler or `kubectl scale` can set it.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replicas *int32 `json:"replicas,omitempty"`
@@ -153,34 +157,35 @@ type ApplicationSpec struct {
 	// +kubebuilder:validation:Maximum=65535
 	Port *int32 `json:"port,omitempty"`
 
-	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
-	// out, the Service targets the number.
+	// portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
+	// port unnamed. While a new name rolls out, the Service targets the port by number.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.portName must be lower case letters, digits or single '-' between them, and have a letter"
 	PortName *string `json:"portName,omitempty"`
 
-	// servicePort is the port of the Service that forwards to port. Absent: the same number as port.
+	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	ServicePort *int32 `json:"servicePort,omitempty"`
 
-	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. Absent: no Service. Requires port, or ports in service.
+	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
+	// spec.port, or ports in spec.service.
 	// +optional
 	Expose ExposeType `json:"expose,omitempty"`
 
-	// serviceName is the name of the Service. Absent: the Application's name. It cannot be changed while expose is set.
+	// serviceName is the name of the Service. Defaults to the Application's name. It cannot be changed while expose is set.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"
 	ServiceName string `json:"serviceName,omitempty"`
 
-	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It excludes replicas.
+	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It cannot be combined with replicas.
 	// +optional
 	Autoscaling *Autoscaling `json:"autoscaling,omitempty"`
 
-	// disruptionBudget creates a PodDisruptionBudget for the pods. {} allows one eviction at a time.
+	// disruptionBudget creates a PodDisruptionBudget for the pods. An empty object, {}, allows one eviction at a time.
 	// +optional
 	DisruptionBudget *DisruptionBudget `json:"disruptionBudget,omitempty"`
 
@@ -189,31 +194,32 @@ type ApplicationSpec struct {
 	Route *Route `json:"route,omitempty"`
 
 	// selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
-	// Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
-	// selector. It cannot be changed while there is a Deployment, whose selector is immutable.
+	// Defaults to the labels app=NAME and owner=application-operator, where NAME is the Application's name. To adopt an
+	// existing Deployment, set this field to that Deployment's selector. It cannot be changed while the Deployment exists,
+	// because a Deployment's selector is immutable.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 
-	// conflictPolicy says what happens while another field manager owns a field of a child with a value
-	// that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
-	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
-	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
-	// lists the fields. Absent: Abort.
+	// conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
+	// with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
+	// Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
+	// its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+	// place of a new one. With either policy, status.conflicts lists the fields.
 	// +optional
 	ConflictPolicy ConflictPolicy `json:"conflictPolicy,omitempty"`
 
-	// deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
-	// Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
+	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
+	// Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.
 	// +optional
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 
-	// paused stops the operator from writing to the children. It still reports the status.
+	// paused stops the operator from writing to the children. The operator still reports the status.
 	// +optional
 	Paused bool `json:"paused,omitempty"`
 
-	// deployment is a partial Deployment, for all fields that the rest of the spec does not have. It is merged over the
-	// generated Deployment by the rules of Server-Side Apply, lists by their keys. The operator owns only the fields that it
-	// names. The main container is called "app", unless containerName is set. For example:
+	// deployment is a partial Deployment, for the fields that have no equivalent elsewhere in the spec. It is merged over
+	// the generated Deployment by the rules of Server-Side Apply, so list items are merged by their keys. The operator
+	// does not own the fields that are omitted. The main container is called "app", unless containerName is set. For example:
 	//
 	//   deployment:
 	//     spec:
@@ -227,14 +233,15 @@ type ApplicationSpec struct {
 	//             image: envoy:1.34
 	//
 	// See `kubectl explain deployment` for the fields. Names, owners, selectors and their labels, and the status cannot be set
-	// here. Other defaults of the operator, such as labels, can be replaced. It is an error to set a field that another field of
-	// the spec also sets, such as replicas, or one that a Deployment does not have. The condition Synced then has the reason
-	// Invalid, and nothing is applied.
+	// here. The operator's other defaults, such as labels, can be overridden. It is an error to set a field that another
+	// field of the spec also sets, such as replicas, or a field that a Deployment does not have. The Synced condition then
+	// has the reason Invalid, and nothing is applied.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Deployment *runtime.RawExtension `json:"deployment,omitempty"`
 
-	// service is a partial Service, merged over the generated one in the same way. Requires expose. For example:
+	// service is a partial Service. It is merged over the generated Service by the rules of Server-Side Apply. Requires
+	// expose. For example:
 	//
 	//   service:
 	//     metadata:
@@ -255,14 +262,14 @@ type ApplicationSpec struct {
 // +kubebuilder:validation:Enum=ClusterIP;NodePort;LoadBalancer
 type ExposeType string
 
-// The types of Service that an Application can ask for.
+// The Service types that spec.expose accepts.
 const (
 	ExposeClusterIP    ExposeType = ExposeType(corev1.ServiceTypeClusterIP)
 	ExposeNodePort     ExposeType = ExposeType(corev1.ServiceTypeNodePort)
 	ExposeLoadBalancer ExposeType = ExposeType(corev1.ServiceTypeLoadBalancer)
 )
 
-// ConflictPolicy says what happens to a child with conflicting fields.
+// ConflictPolicy specifies how the operator handles a child with conflicting fields.
 //
 // +kubebuilder:validation:Enum=Abort;Yield
 type ConflictPolicy string
@@ -270,11 +277,11 @@ type ConflictPolicy string
 const (
 	// ConflictAbort does not update a child with conflicting fields.
 	ConflictAbort ConflictPolicy = "Abort"
-	// ConflictYield gives up the conflicting fields and applies all others.
+	// ConflictYield omits the conflicting fields and applies all others.
 	ConflictYield ConflictPolicy = "Yield"
 )
 
-// DeletionPolicy says what happens to the children of a deleted Application.
+// DeletionPolicy specifies whether the children are deleted with their Application.
 //
 // +kubebuilder:validation:Enum=Delete;Orphan
 type DeletionPolicy string
@@ -288,11 +295,11 @@ const (
 
 // ApplicationStatus is the observed state.
 type ApplicationStatus struct {
-	// observedGeneration is the metadata.generation that this status describes. -1: nothing has been observed yet.
+	// observedGeneration is the metadata.generation that this status describes. It is -1 until the operator first reports.
 	// +optional
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
 
-	// phase summarizes the state: Pending, Running or Failed. The conditions say why.
+	// phase summarizes the state: Pending, Running or Failed. The conditions have the details.
 	// +optional
 	Phase ApplicationPhase `json:"phase,omitempty"`
 
@@ -304,8 +311,9 @@ type ApplicationStatus struct {
 	// +optional
 	Selector string `json:"selector,omitempty"`
 
-	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
-	// balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its
+	// load balancer, its cluster IP or, for a headless Service, its DNS name. It is unset if the Application has no
+	// Service, or if its load balancer is pending.
 	// +optional
 	Address string `json:"address,omitempty"`
 
@@ -314,41 +322,43 @@ type ApplicationStatus struct {
 	// +listType=atomic
 	OptionalChildren []string `json:"optionalChildren,omitempty"`
 
-	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
-	// status is empty.
+	// deploymentStatus is a copy of the Deployment's status. It is unset if the Application has no Deployment, or if the
+	// Deployment's status is empty.
 	// +optional
 	DeploymentStatus *appsv1.DeploymentStatus `json:"deploymentStatus,omitempty"`
 
-	// mutationDigest stands for what admission webhooks and policies changed in the Deployment's pod template when the operator
-	// last applied it. After a restart, the operator knows by it which values are theirs. Absent: they changed nothing there.
+	// mutationDigest is a hash of the changes that admission webhooks and policies made to the Deployment's pod template
+	// when the operator last applied it. The operator uses it to recognize those changes after a restart. It is unset if
+	// admission did not change the pod template.
 	// +optional
 	MutationDigest string `json:"mutationDigest,omitempty"`
 
-	// serviceStatus is a copy of the Service's status. Absent: this Application has no Service, or the Service's status is
-	// empty, as it is without a load balancer.
+	// serviceStatus is a copy of the Service's status. It is unset if the Application has no Service, or if the Service's
+	// status is empty, which is normal without a load balancer.
 	// +optional
 	ServiceStatus *corev1.ServiceStatus `json:"serviceStatus,omitempty"`
 
-	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only while it is true, Stalled. Other controllers may add their own.
+	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and Stalled (only while it is true). Other
+	// controllers may add their own.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
 
-	// conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
-	// fewer fields.
+	// conflictCount is the number of conflicting fields. A field counts once, even if it has several managers. The count
+	// includes fields that do not fit into status.conflicts.
 	// +optional
 	ConflictCount int32 `json:"conflictCount,omitempty"`
 
-	// conflicts lists the fields that another manager owns with a value that differs from the spec, sorted, and once for each
-	// of their managers. It has at most 250 entries, or fewer if the paths are long. It also lists fields of the Application's
-	// status that another manager owns. It never shows values.
+	// conflicts lists the fields that another manager owns with a value that differs from the spec. The list is sorted, and
+	// has one entry for each field and manager. It has at most 250 entries, or fewer if the paths are long. It also lists
+	// fields of the Application's status that another manager owns. It never shows values.
 	// +optional
 	// +listType=atomic
 	Conflicts []FieldConflict `json:"conflicts,omitempty"`
 }
 
-// ApplicationPhase summarizes the state.
+// ApplicationPhase summarizes the state of an Application in one word.
 //
 // +kubebuilder:validation:Enum=Pending;Running;Failed
 type ApplicationPhase string
@@ -358,32 +368,32 @@ const (
 	PhasePending ApplicationPhase = "Pending"
 	// PhaseRunning: the Deployment has rolled out and its pods are available.
 	PhaseRunning ApplicationPhase = "Running"
-	// PhaseFailed: the rollout is stuck, or the API server refuses what the spec describes.
+	// PhaseFailed: the rollout is stuck, or the API server rejects a child that the spec describes.
 	PhaseFailed ApplicationPhase = "Failed"
 )
 
 // FieldConflict is a field that another field manager owns with a value that differs from the spec.
 type FieldConflict struct {
-	// kind of the object: that of a child, or Application for a field of the status.
+	// kind is the kind of the child, or Application for a field of the status.
 	// +required
 	Kind string `json:"kind"`
-	// name of the object.
+	// name is the name of the object that has the field.
 	// +required
 	Name string `json:"name"`
 	// field is the path of the field, in the API server's notation.
 	// +required
 	Field string `json:"field"`
-	// manager is the field manager that owns the field. It is empty if the API server has no record of it, which happens when
-	// somebody scales to zero. operation is then Update, and subresource is scale.
+	// manager is the field manager that owns the field. It is empty after a scale to zero, for which the API server records
+	// no manager; operation is then Update, and subresource is scale.
 	// +required
 	Manager string `json:"manager"`
-	// operation with which the manager wrote the field: Apply or Update.
+	// operation is the operation with which the manager wrote the field: Apply or Update.
 	// +optional
 	Operation metav1.ManagedFieldsOperationType `json:"operation,omitempty"`
-	// subresource through which the manager wrote the field, for instance scale.
+	// subresource is the subresource through which the manager wrote the field, such as scale.
 	// +optional
 	Subresource string `json:"subresource,omitempty"`
-	// apiVersion in which the manager wrote the field.
+	// apiVersion is the API version in which the manager wrote the field.
 	// +optional
 	APIVersion string `json:"apiVersion,omitempty"`
 }

@@ -4,23 +4,23 @@ package v1alpha1
 const (
 	// ConditionReady: the children match the spec, and the Deployment has rolled out.
 	ConditionReady = "Ready"
-	// ConditionSynced is about the objects: whether the children's owned fields match the spec.
+	// ConditionSynced: the fields that the operator owns in the children match the spec.
 	ConditionSynced = "Synced"
-	// ConditionAvailable is about the pods: the Deployment's own Available condition.
+	// ConditionAvailable: enough pods are available, according to the Deployment's Available condition.
 	ConditionAvailable = "Available"
-	// ConditionReachable is about the Service: whether it has an address, and leads to the pods on each port. It is absent without
-	// spec.expose.
+	// ConditionReachable: the Service has an address, and each of its ports reaches the pods. The condition is absent
+	// without spec.expose.
 	ConditionReachable = "Reachable"
 	// ConditionStalled is present, with status True, only while a person or another field manager has to act. It is absent
 	// while a retry may succeed, because kstatus, and tools built on it, treat it as a failure.
 	ConditionStalled = "Stalled"
 )
 
-// Reasons of conditions and Events: one vocabulary for both.
+// Reasons of conditions and Events.
 const (
 	// ReasonSynced: every child matches the spec.
 	ReasonSynced = "Synced"
-	// ReasonFieldConflict: another field manager owns a field of a child with another value.
+	// ReasonFieldConflict: another field manager owns a field of a child with a value that differs from the spec.
 	ReasonFieldConflict = "FieldConflict"
 	// ReasonFieldsYielded: the child matches the spec, except for fields that conflictPolicy Yield leaves to other managers.
 	ReasonFieldsYielded = "FieldsYielded"
@@ -29,39 +29,40 @@ const (
 	ReasonFieldsMutated = "FieldsMutated"
 	// ReasonOwnershipLost: a client cleared managedFields, so the owners of a child's fields are unknown.
 	ReasonOwnershipLost = "OwnershipLost"
-	// ReasonStatusContested: another manager holds a field of the Application's status.
+	// ReasonStatusContested: another manager owns a field of the Application's status.
 	ReasonStatusContested = "StatusContested"
-	// ReasonResourceExists: an object of the child's name exists that this Application does not control.
+	// ReasonResourceExists: an object with the child's name exists, and this Application does not control it.
 	ReasonResourceExists = "ResourceExists"
-	// ReasonInvalid: the API server refuses the object that the spec describes.
+	// ReasonInvalid: the API server rejects a child that the spec describes as invalid.
 	ReasonInvalid = "Invalid"
-	// ReasonForbidden: the operator's rights, a quota or a policy do not allow the write.
+	// ReasonForbidden: the operator's permissions, a quota or a policy do not allow the write.
 	ReasonForbidden = "Forbidden"
 	// ReasonKindMissing: the cluster does not serve the kind of a child, such as HTTPRoute without the Gateway API.
 	ReasonKindMissing = "KindMissing"
-	// ReasonApplyFailed: the API server failed at the write; the operator retries with back-off.
+	// ReasonApplyFailed: a write to the API server failed; the operator retries with back-off.
 	ReasonApplyFailed = "ApplyFailed"
 	// ReasonThrottled: another client keeps undoing the operator's writes, so the operator writes less often until that stops.
 	ReasonThrottled = "Throttled"
 	// ReasonOrderContested: another client keeps reordering a list, and the operator no longer restores the order.
 	ReasonOrderContested = "OrderContested"
-	// ReasonVersionDropped: managedFields of the Application name a version that the CustomResourceDefinition no longer has,
-	// so nobody can apply to it. Only an Event reports this, because the status cannot be written.
+	// ReasonVersionDropped: the Application's managedFields name a version that the CustomResourceDefinition no longer has,
+	// so every apply to the Application fails. Only an Event reports this, because the status cannot be written.
 	ReasonVersionDropped = "VersionDropped"
 	// ReasonDefinitionOutdated: the CustomResourceDefinition is older than the operator and lacks a field of the status.
 	// Only an Event reports this, because the status cannot be written.
 	ReasonDefinitionOutdated = "DefinitionOutdated"
-	// ReasonTerminating: the Application, a child, or the namespace, is being deleted.
+	// ReasonTerminating: the Application, a child or the namespace is being deleted.
 	ReasonTerminating = "Terminating"
 	// ReasonChildrenLost: children that should have been orphaned were deleted, most likely by a foreground deletion.
 	ReasonChildrenLost = "ChildrenLost"
-	// ReasonRestored: somebody changed fields of a child that the spec sets, and the operator restored them. Only an Event reports this.
+	// ReasonRestored: another client changed fields of a child that the spec sets, and the operator restored them. Only an
+	// Event reports this.
 	ReasonRestored = "Restored"
 	// ReasonFieldsRetained: fields that the spec no longer sets stay in a child, since other managers own them as well. Only an Event
 	// reports this.
 	ReasonFieldsRetained = "FieldsRetained"
-	// ReasonClaimDropped: the operator took fields from a manager in --one-time-field-managers, because the spec has the same values. Only
-	// an Event reports this.
+	// ReasonClaimDropped: the operator removed the claims of a manager in --one-time-field-managers, because the spec has
+	// the same values. Only an Event reports this.
 	ReasonClaimDropped = "ClaimDropped"
 	// ReasonPaused: spec.paused keeps the operator from writing.
 	ReasonPaused = "Paused"
@@ -76,12 +77,12 @@ const (
 	ReasonReplicaFailure = "ReplicaFailure"
 	// ReasonDeploymentMissing: there is no Deployment yet.
 	ReasonDeploymentMissing = "DeploymentMissing"
-	// ReasonDeploymentUnknown: the operator cannot read the Deployment, or learn whether there is one.
+	// ReasonDeploymentUnknown: the operator cannot read the Deployment, or cannot determine whether it exists.
 	ReasonDeploymentUnknown = "DeploymentUnknown"
 	// ReasonAvailabilityUnknown: the Deployment has not reported yet whether its pods are available.
 	ReasonAvailabilityUnknown = "AvailabilityUnknown"
 
-	// ReasonReachable: the Service has an address, and leads to the pods on each port.
+	// ReasonReachable: the Service has an address, and each of its ports reaches the pods.
 	ReasonReachable = "Reachable"
 	// ReasonServiceMissing: the Application has no Service yet.
 	ReasonServiceMissing = "ServiceMissing"
@@ -101,5 +102,5 @@ const (
 	ReasonReachabilityUnknown = "ReachabilityUnknown"
 )
 
-// OwnConditions are the conditions that the operator sets. All others in an Application's status are of other controllers.
+// OwnConditions are the condition types that the operator sets. Any other condition belongs to another controller.
 var OwnConditions = []string{ConditionReady, ConditionSynced, ConditionAvailable, ConditionStalled, ConditionReachable}

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// contract is what users, other controllers and live objects rely on. A change of a literal here breaks them: children
-// get a stranger for an owner, selectors miss their pods, alerts and scripts wait for a word that never comes.
+// contract lists the constants that users, other controllers and live objects rely on. Changing a value breaks them: the
+// operator conflicts with its own fields, selectors miss their pods, and alerts and scripts no longer match.
 var contract = map[string]struct{ got, want string }{
 	"GroupName": {v1alpha1.GroupName, "application.mycompany.io"},
 	"Kind":      {v1alpha1.Kind, "Application"},
@@ -30,7 +30,7 @@ var contract = map[string]struct{ got, want string }{
 	"FieldManagerKept":      {v1alpha1.FieldManagerKept, "application-kept"},
 	"FieldManagerFinalizer": {v1alpha1.FieldManagerFinalizer, "application-operator-finalizer"},
 
-	// Two releases that disagree on it would both write.
+	// Two releases with different Lease names would both lead during an upgrade.
 	"LeaseName": {v1alpha1.LeaseName, "application-operator.application.mycompany.io"},
 
 	"Finalizer":       {v1alpha1.Finalizer, "application.mycompany.io/orphan"},
@@ -118,7 +118,7 @@ func TestConstantsKeepTheirValues(t *testing.T) {
 	}
 }
 
-// TestContractListsEveryExportedConstant: a constant that is not in the table could change unnoticed.
+// A constant that is missing from the contract table could change unnoticed.
 func TestContractListsEveryExportedConstant(t *testing.T) {
 	if diff := cmp.Diff(slices.Sorted(maps.Keys(contract)), exportedConstants(t)); diff != "" {
 		t.Errorf("constants of the package (-in the table +in the source):\n%s", diff)
@@ -136,7 +136,7 @@ func TestSelectorLabels(t *testing.T) {
 	}
 }
 
-// TestJSONNames: these are what manifests, JSON paths and printer columns say.
+// Manifests, JSON paths and printer columns depend on the JSON names.
 func TestJSONNames(t *testing.T) {
 	for _, c := range []struct {
 		of   reflect.Type

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// oddValues are what the parser behind some Go type refuses or takes long for, and a few that are fine.
+// oddValues are JSON values that some Go type fails to decode or decodes slowly, and a few ordinary ones.
 var oddValues = []string{
 	`null`, `true`, `{}`, `{"a": null}`, `[]`, `[null]`, `80`, `-1`, `0.5`, `80.0`, `2147483648`, `1e10`, `9223372036854775808`, `1e300`, `1e-300`,
 	`""`, `"a"`, `"80"`, `" 1"`, `"1\n"`, `"+1"`, `"."`, `"1."`, `"+.5Ei"`, `"1e"`, `"1E"`, `"1Ee5"`, `"1Ei5"`, `"1e.5"`, `"1e1."`, `"1e1.5"`, `"1e+05"`, `"1e-999"`,
@@ -22,8 +22,8 @@ var oddValues = []string{
 	`"2026-01-02T03:04:05+99:99"`, `"2026-01-02T03:04:05,5Z"`, `"2026-01-02"`,
 }
 
-// TestTypedClientsCanDecodeEveryAcceptedValue: every typed client can read what the API server accepts in any one field, and soon. An Application that it
-// cannot read keeps all others from it: the operator's cache would stand still.
+// Typed clients must be able to decode, quickly, every value that the API server accepts in any one field. A single
+// Application that cannot be decoded fails the whole list, so the operator's cache would stop updating.
 func TestTypedClientsCanDecodeEveryAcceptedValue(t *testing.T) {
 	c := readCRD(t)
 	var walk func(place string, schema *structuralschema.Structural)
@@ -42,13 +42,14 @@ func TestTypedClientsCanDecodeEveryAcceptedValue(t *testing.T) {
 			stored[i], _ = json.Marshal(object)
 		}
 		for i, value := range oddValues {
-			// What every value is refused for is missing elsewhere. An object with nothing in it lacks as much as what is none.
+			// Errors that every value gets are about other, missing fields, so the values with the fewest errors count as
+			// accepted. That does not work for objects and lists with required content: an empty one has errors too.
 			needsItems := schema.Type == "array" && schema.ValueValidation != nil && schema.ValueValidation.MinItems != nil
 			if schema.Type == "object" || needsItems || refusals[i] > slices.Min(refusals) {
 				continue
 			}
 			took, err := time.Hour, error(nil)
-			for try := 0; try < 3 && took > time.Second; try++ { // the machine may have stood still
+			for try := 0; try < 3 && took > time.Second; try++ { // retry in case the machine stalled
 				begun := time.Now()
 				err = utiljson.Unmarshal(stored[i], &v1alpha1.Application{})
 				took = time.Since(begun)
@@ -67,8 +68,8 @@ func TestTypedClientsCanDecodeEveryAcceptedValue(t *testing.T) {
 			walk(strings.Replace(place, "%", "[%]", 1), schema.Items)
 		}
 	}
-	spec := c.structural.Properties["spec"]                 // nobody but the operator writes the status
-	for _, raw := range []string{"deployment", "service"} { // Go does not look into them
+	spec := c.structural.Properties["spec"]                 // only the operator writes the status
+	for _, raw := range []string{"deployment", "service"} { // these are decoded as raw JSON
 		delete(spec.Properties, raw)
 	}
 	walk(`{"spec": %}`, &spec)

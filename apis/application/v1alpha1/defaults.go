@@ -9,12 +9,12 @@ import (
 const (
 	// DefaultContainerName is the name of the container that runs spec.image.
 	DefaultContainerName = "app"
-	// DefaultPortName names the port of the container and of the Service. It claims no protocol (unlike "http", by which
-	// service meshes would decide how to parse the traffic).
+	// DefaultPortName is the name of the port in the container and in the Service. It implies no protocol: service meshes
+	// would parse the traffic of a port named "http" as HTTP.
 	DefaultPortName = "app"
 )
 
-// SelectorLabels returns the labels that by default select the pods of the named Application. The map is the caller's.
+// SelectorLabels returns the default selector labels for the pods of the named Application. The caller may modify the map.
 func SelectorLabels(name string) map[string]string {
 	return map[string]string{LabelApp: name, LabelOwner: LabelOwnerValue}
 }
@@ -35,7 +35,7 @@ func (a *Application) ContainerName() string {
 	return DefaultContainerName
 }
 
-// PortName returns the name of spec.port in the container and in the Service, which is empty if it has none.
+// PortName returns the name of spec.port in the container and in the Service. It is empty for an unnamed port.
 func (a *Application) PortName() string {
 	if a.Spec.PortName != nil {
 		return *a.Spec.PortName
@@ -51,7 +51,7 @@ func (a *Application) ServiceName() string {
 	return a.Name
 }
 
-// ServicePort returns the port of the Service that leads to spec.port, or nil if there is no such port.
+// ServicePort returns the port of the Service that forwards to spec.port, or nil if there is no such port.
 func (a *Application) ServicePort() *int32 {
 	if a.Spec.ServicePort != nil {
 		return a.Spec.ServicePort

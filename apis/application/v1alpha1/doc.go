@@ -1,4 +1,4 @@
-// Package v1alpha1 is the Application API: what users write and what the operator reports back.
+// Package v1alpha1 defines the Application API: the spec that users write, and the status that the operator reports.
 //
 // It also holds the names that are part of the contract with users and other controllers: field managers,
 // labels, annotations, condition types and reasons.

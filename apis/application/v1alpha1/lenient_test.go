@@ -9,8 +9,8 @@ import (
 	structuralschema "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 )
 
-// TestOptionalFieldsAcceptNull: null is as if absent, in each field that need not be there. From spec.replicas the API server takes it away, except
-// in a server-side apply, which it refuses for the sake of the scale subresource.
+// In every optional field, null means absent. The exception is spec.replicas, which cannot be nullable because of the scale
+// subresource: the API server rejects a null there in a Server-Side Apply, and drops it in other writes.
 func TestOptionalFieldsAcceptNull(t *testing.T) {
 	c := readCRD(t)
 	var walk func(path string, schema *structuralschema.Structural)
@@ -42,7 +42,6 @@ func TestOptionalFieldsAcceptNull(t *testing.T) {
 	}
 }
 
-// TestQuantitiesAcceptOnlyNumbersAndValidStrings: a quantity may be any number, and any string that is one, and nothing else.
 func TestQuantitiesAcceptOnlyNumbersAndValidStrings(t *testing.T) {
 	c := readCRD(t)
 	for _, field := range []string{"resources: {limits: {cpu: %}}", "resources: {requests: {example.com/gpu: %}}", "env: [{name: A, valueFrom: {resourceFieldRef: {resource: a, divisor: %}}}]"} {
@@ -52,7 +51,7 @@ func TestQuantitiesAcceptOnlyNumbersAndValidStrings(t *testing.T) {
 			}
 		}
 		for _, other := range []string{"half", "''", "true", "false", "[]", "[1]", "{}", "{a: b}", "1 Gi",
-			// The form of a number is more than resource.Quantity reads, or more than it should compute.
+			// These look like numbers, but resource.Quantity cannot parse them, or takes too long.
 			"'1e1.5'", "'1e.5'", "'1e99999999999999999999'", "'1e-999999999'", "'" + strings.Repeat("1", 401) + "'"} {
 			if got := c.validate(t, "web", "{image: a, "+strings.Replace(field, "%", other, 1)+"}"); len(got) == 0 {
 				t.Errorf("%s accepts %s: clients could not decode the Application, or any list that contains it", field, other)
@@ -61,7 +60,7 @@ func TestQuantitiesAcceptOnlyNumbersAndValidStrings(t *testing.T) {
 	}
 }
 
-// TestObservedGenerationDefaultsToMinusOne: kstatus, Helm and Flux take an Application for in progress from the first moment.
+// The default makes kstatus, Helm and Flux treat a new Application as in progress until the operator reports.
 func TestObservedGenerationDefaultsToMinusOne(t *testing.T) {
 	status := readCRD(t).structural.Properties["status"]
 	if got, _ := status.Default.Object.(map[string]any); len(got) != 1 || got["observedGeneration"] != int64(-1) {
@@ -69,10 +68,10 @@ func TestObservedGenerationDefaultsToMinusOne(t *testing.T) {
 	}
 }
 
-// TestOpenObjectsDoNotListOnlySomeProperties: a client that takes the properties of an object for all that it can have, as Terraform's provider does, can send
-// every field. What has no type it leaves as it is.
+// Some clients, such as Terraform's provider, reject any field that is missing from the listed properties of an object.
+// They must still be able to send every field. They pass a schema without a type through unchanged.
 func TestOpenObjectsDoNotListOnlySomeProperties(t *testing.T) {
-	all := []string{"metadata", "spec"} // of a partial object: the rest is not for users to write
+	all := []string{"metadata", "spec"} // the only fields that users may set in a partial object
 	var walk func(path string, schema *structuralschema.Structural)
 	walk = func(path string, schema *structuralschema.Structural) {
 		if names := slices.Sorted(maps.Keys(schema.Properties)); schema.Type == "object" && schema.XPreserveUnknownFields && len(names) > 0 && !slices.Equal(names, all) {

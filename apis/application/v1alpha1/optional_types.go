@@ -10,7 +10,7 @@ import (
 // +kubebuilder:validation:XValidation:rule="!has(self.minReplicas) || self.minReplicas <= self.maxReplicas",message="spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second"
 // +kubebuilder:validation:XValidation:rule="!has(self.targetCPUUtilizationPercentage) || !has(self.metrics)",message="spec.autoscaling has both targetCPUUtilizationPercentage and metrics: keep one of the two"
 type Autoscaling struct {
-	// minReplicas is the lowest number of pods, with which a new Deployment starts. Absent: 1.
+	// minReplicas is the lowest number of pods, and the number that a new Deployment starts with. Defaults to 1.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
@@ -20,13 +20,13 @@ type Autoscaling struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// targetCPUUtilizationPercentage is the average CPU usage to aim for, in percent of the pods' requests. Absent, and without
-	// metrics: 80.
+	// targetCPUUtilizationPercentage is the target average CPU usage, as a percentage of the pods' requests. Defaults to 80,
+	// unless metrics is set.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	TargetCPUUtilizationPercentage *int32 `json:"targetCPUUtilizationPercentage,omitempty"`
 
-	// metrics are those of an autoscaling/v2 HorizontalPodAutoscaler.
+	// metrics are the metrics to scale on, as in an autoscaling/v2 HorizontalPodAutoscaler.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
@@ -47,19 +47,21 @@ type DisruptionBudget struct {
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 && int(self) <= 2147483647 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.minAvailable must be a number of pods, or a percentage from 0% to 100%"
 	MinAvailable *intstr.IntOrString `json:"minAvailable,omitempty"`
 
-	// maxUnavailable is the number or percentage of pods that evictions may make unavailable. Absent, and without minAvailable: 1.
+	// maxUnavailable is the number or percentage of pods that evictions may make unavailable. Defaults to 1, unless
+	// minAvailable is set.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? int(self) >= 0 && int(self) <= 2147483647 : string(self).matches('^(100|[0-9]?[0-9])%$')",message="spec.disruptionBudget.maxUnavailable must be a number of pods, or a percentage from 0% to 100%"
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
-	// block the drain of its node. Empty: not set, which Kubernetes treats as IfHealthyBudget.
+	// unhealthyPodEvictionPolicy specifies when a pod that is not ready may be evicted. Defaults to AlwaysAllow, so that a
+	// failing pod does not block the drain of its node. An empty string leaves the policy unset, which Kubernetes treats as
+	// IfHealthyBudget.
 	// +optional
 	// +kubebuilder:validation:Enum=AlwaysAllow;IfHealthyBudget;""
 	UnhealthyPodEvictionPolicy *string `json:"unhealthyPodEvictionPolicy,omitempty"`
 }
 
-// Route describes the Gateway API HTTPRoute that leads to the Service.
+// Route describes the Gateway API HTTPRoute that sends requests to the Service.
 type Route struct {
 	// parentRefs are the Gateways that the route attaches to.
 	// +required
@@ -68,7 +70,7 @@ type Route struct {
 	// +kubebuilder:validation:MaxItems=32
 	ParentRefs []ParentReference `json:"parentRefs"`
 
-	// hostnames are those of the requests to route. Absent: all hostnames of the Gateway's listener.
+	// hostnames limits the route to requests for these hosts. Defaults to all hostnames of the Gateway's listener.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -76,7 +78,7 @@ type Route struct {
 	// +kubebuilder:validation:items:Pattern=`^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Hostnames []string `json:"hostnames,omitempty"`
 
-	// pathPrefix limits the route to the paths with this prefix. Absent: /.
+	// pathPrefix limits the route to the paths with this prefix. Defaults to "/".
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.startsWith('/')",message="spec.route.pathPrefix must begin with /"
@@ -86,19 +88,19 @@ type Route struct {
 // ParentReference names a Gateway, as in an HTTPRoute. Unlike the Gateway API's type it has no defaults, so the stored spec equals the
 // applied one.
 type ParentReference struct {
-	// group of the parent. Absent: gateway.networking.k8s.io.
+	// group is the API group of the parent. Defaults to gateway.networking.k8s.io.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Group *string `json:"group,omitempty"`
-	// kind of the parent. Absent: Gateway.
+	// kind is the kind of the parent. Defaults to Gateway.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind,omitempty"`
-	// namespace of the parent. Absent: that of the Application.
+	// namespace is the namespace of the parent. Defaults to the Application's namespace.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace,omitempty"`
-	// name of the parent.
+	// name is the name of the parent.
 	// +required
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253

@@ -1,13 +1,14 @@
-# What the CustomResourceDefinition says of the insides of spec.deployment and spec.service, by the name of the field.
+# Additions to the schemas of spec.deployment, spec.service and spec.selector, by field name. `make generate` merges them
+# into the CustomResourceDefinition.
 #
-# No more than the lists that have keys: the API server then merges these entry by entry, so that several managers of
-# one Application can each own entries of one list. It keeps whatever else there is, without looking at it: maps are
-# merged by their keys, all other lists are replaced as a whole, as most are in a Deployment. The operator itself knows
-# all fields; `make generate` adds this file to the definition.
+# For the partial objects, only the keyed lists are described. The API server then merges these lists item by item, so
+# that several managers of one Application can own different items of one list. It stores all other content without
+# validation: maps are merged by key, and other lists are replaced as a whole, like most lists in a Deployment. The
+# operator validates all fields.
 #
-# metadata and spec have no type. Clients that take the properties of an object for all that it can have, as Terraform's
-# provider does, would refuse every other field; what has no type they leave as it is. The API server merges by the
-# properties all the same.
+# metadata and spec have no type. Some clients, such as Terraform's provider, reject any field that is missing from the
+# listed properties of an object, but pass a schema without a type through unchanged. The API server still merges by the
+# listed properties.
 
 deployment:
   x-kubernetes-preserve-unknown-fields: true
@@ -133,7 +134,7 @@ service:
               port: {type: integer, format: int32}
               protocol: {type: string, default: TCP}
 
-# The Go type of a selector does not say that it selects something, nor what a label may be.
+# The Go type of a selector neither requires a label nor validates label values.
 selector:
   required: [matchLabels]
   properties:

@@ -10,9 +10,9 @@ const (
 	// GroupName is the API group of Application. Argo CD and others have a kind of the same name, so people and
 	// programs should always name the group: applications.application.mycompany.io.
 	GroupName = "application.mycompany.io"
-	// Kind is the kind that users write.
+	// Kind is the kind of an Application, as written in manifests.
 	Kind = "Application"
-	// Resource is the plural under which the API server serves the kind.
+	// Resource is the plural resource name under which the API server serves Applications.
 	Resource = "applications"
 )
 

@@ -16,7 +16,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// crd validates as the API server does, with its own code: by the schema of the CustomResourceDefinition, then by its rules.
+// crd validates objects with the API server's own code: against the schema of the CustomResourceDefinition, and then
+// against its CEL rules.
 type crd struct {
 	structural *structuralschema.Structural
 	schema     validation.SchemaValidator
@@ -48,7 +49,7 @@ func readCRD(t *testing.T) *crd {
 	return c
 }
 
-// validate returns what the API server says against the creation of an Application of this name and spec.
+// validate returns the API server's errors for the creation of an Application with this name and spec.
 func (c *crd) validate(t *testing.T, name, spec string) []string {
 	t.Helper()
 	return c.refusals(t, parse(t, name, spec))
@@ -73,13 +74,13 @@ func parse(t *testing.T, name, spec string) map[string]any {
 		t.Fatalf("%s: %v", manifest, err)
 	}
 	object := map[string]any{}
-	if err := utiljson.Unmarshal(encoded, &object); err != nil { // whole numbers stay whole
+	if err := utiljson.Unmarshal(encoded, &object); err != nil { // decodes integers as int64, not float64
 		t.Fatalf("%s: %v", manifest, err)
 	}
 	return object
 }
 
-// TestSelectorIsImmutableWhileTheDeploymentExists: a Deployment's selector cannot be changed. Without one, a mistake can be corrected.
+// A Deployment's selector is immutable. Until the Deployment exists, a wrong selector can be corrected.
 func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 	const absent, one, other = "{image: a}", "{image: a, selector: {matchLabels: {app: a}}}", "{image: a, selector: {matchLabels: {app: b}}}"
 	c := readCRD(t)
@@ -100,7 +101,7 @@ func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 	}
 }
 
-// badSpec is a field of a spec and what the API server says to it.
+// badSpec is an invalid part of a spec, and the expected error message.
 type badSpec struct{ spec, message string }
 
 func TestValidationRejectsInvalidSpecs(t *testing.T) {
@@ -136,7 +137,7 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		{"envFrom: [" + entries("prefix", 1001) + "]", "spec.envFrom: Too many: 1001: must have at most 1000 items"},
 		{"resources: {claims: [{name: gpu}]}", "spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"},
 	}
-	// Any two sources of a variable.
+	// Every pair of sources in one variable is invalid.
 	for i, one := range envSources {
 		for _, other := range envSources[i+1:] {
 			cases = append(cases, badSpec{"env: [{name: A, valueFrom: {" + one + ", " + other + "}}]", envSource})
@@ -149,7 +150,7 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 	c := readCRD(t)
 	for _, bad := range cases {
 		got := c.validate(t, "web", "{image: registry.example/web:1, "+bad.spec+"}")
-		// One fault has one message: a second one would be about something that is right, or about a rule that cannot be evaluated.
+		// One mistake must cause one message. A second would be about a valid field, or about a rule that cannot be evaluated.
 		if len(got) != 1 || !strings.Contains(got[0], bad.message) || strings.Contains(got[0], "evaluating rule") {
 			t.Errorf("%.200s:\ngot  %q\nwant %q", bad.spec, got, bad.message)
 		}
@@ -162,7 +163,7 @@ var (
 		"secretKeyRef: {name: a, key: b}", "fileKeyRef: {volumeName: a, path: b, key: c}",
 	}
 	handlers = []string{"exec: {command: [a]}", "httpGet: {port: 80}", "tcpSocket: {port: 80}", "grpc: {port: 80}"}
-	// Ports that are given by number or name, and those that are given by number only.
+	// badPorts are the invalid ports of each probe handler. A gRPC port cannot be a name.
 	badPorts = map[string][]string{
 		"httpGet":   {"0", "-1", "65536", "abcdefghijklmnop", "App", "app-", "-app", "a--b", "a_b", "'8080'", "''"},
 		"tcpSocket": {"0", "-1", "65536", "abcdefghijklmnop", "App", "app-", "-app", "a--b", "a_b", "'8080'", "''"},
@@ -170,7 +171,7 @@ var (
 	}
 )
 
-// badProbes returns what no probe of that name can be. Each of the three has its own copy of the rules.
+// badProbes returns the invalid variants of the named probe. Each of the three probes has its own copy of the rules.
 func badProbes(probe string) []badSpec {
 	of := func(content string) string { return probe + ": {" + content + "}" }
 	one := "spec." + probe + " needs exactly one of exec, httpGet, tcpSocket and grpc"
@@ -229,7 +230,7 @@ func TestValidationRejectsInvalidImagesAndNames(t *testing.T) {
 	}
 }
 
-// TestValidationAcceptsValidSpecs: no rule refuses what the API server would take of a Deployment or Service.
+// No rule may reject a value that the API server would accept in a Deployment or Service.
 func TestValidationAcceptsValidSpecs(t *testing.T) {
 	specs := []string{
 		"port: 1", "port: 65535", "replicas: 0", "imagePullPolicy: Never", "imagePullPolicy: IfNotPresent", "imagePullPolicy: Always",
@@ -239,9 +240,9 @@ func TestValidationAcceptsValidSpecs(t *testing.T) {
 		"env: [" + entries("name", 1000) + "]",
 		"envFrom: [{configMapRef: {name: a}}, {secretRef: {name: a}, prefix: A_}]",
 		"resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1000m, memory: 1024Mi}}",
-		"resources: {requests: {cpu: 900m}, limits: {cpu: 1}}", // smaller, though it is longer
+		"resources: {requests: {cpu: 900m}, limits: {cpu: 1}}", // the request is smaller, although its text is longer
 		"resources: {requests: {cpu: 2, memory: 1Gi}}", "resources: {limits: {cpu: 2}}", "resources: {requests: {cpu: 2}, limits: {memory: 1}}",
-		"resources: {requests: {example.com/gpu: 2}, limits: {example.com/gpu: 1}}", // the Deployment's own validation tells
+		"resources: {requests: {example.com/gpu: 2}, limits: {example.com/gpu: 1}}", // left to the Deployment's own validation
 		"resources: {claims: []}", "resources: {}",
 	}
 	for _, source := range envSources {
@@ -273,7 +274,7 @@ func TestValidationAcceptsValidSpecs(t *testing.T) {
 	}
 }
 
-// entries lists n entries with one field each.
+// entries returns n comma-separated list items with distinct values in the given field.
 func entries(field string, n int) string {
 	list := make([]string, n)
 	for i := range list {
