@@ -7,8 +7,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner. A released field is
-// therefore restored from its copy. If both are set, serviceAccountName wins.
+// The API server copies serviceAccountName and the deprecated serviceAccount to each other, and the copy has no owner. A
+// released field is therefore restored from its copy. If both are set, serviceAccountName wins.
+// See https://github.com/kubernetes/kubernetes/issues/108208.
 var (
 	accountPath    = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccountName")
 	oldAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
@@ -27,7 +28,8 @@ func (s *state) heldAccount(owners managedfields.Entries, intent *ownership.Inte
 	return []Exclusion{e}
 }
 
-// copiedAccount returns both fields if the manager alone owns one of them, and the intent releases it or changes serviceAccount.
+// copiedAccount returns the service account fields to claim, so that the unowned copy cannot undo the apply. It returns
+// both fields if the manager alone owns one of them, and the intent releases that field or changes serviceAccount.
 func (s *state) copiedAccount(intent *ownership.Intent) *fieldpath.Set {
 	_, isWanted := intent.Value(accountPath)
 	wanted, isWantedByOld := intent.Value(oldAccountPath)

@@ -6,12 +6,12 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// account is an intent with these fields in the pod's spec.
+// account returns a Deployment spec with these fields in its pod spec.
 func account(fields string) string {
 	return `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [{name: app, image: "nginx:1"}], ` + fields + `}}}`
 }
 
-// TestServiceAccountChangeClaimsBothNames: the operator claims both names of the service account first if the copy would otherwise undo its change.
+// The operator first claims both serviceAccount and serviceAccountName if the unowned copy would undo its change.
 func TestServiceAccountChangeClaimsBothNames(t *testing.T) {
 	const byOld, byNew = "serviceAccount: a", "serviceAccountName: a"
 	for _, c := range []struct{ ours, theirs, wanted, steps, conflicts string }{
@@ -28,7 +28,7 @@ func TestServiceAccountChangeClaimsBothNames(t *testing.T) {
 		s.apply(v1alpha1.FieldManager, account(c.ours))
 		s.apply("ops", account(c.theirs))
 		live := s.live()
-		live.Spec.Template.Spec.ServiceAccountName, live.Spec.Template.Spec.DeprecatedServiceAccount = "a", "a" // as an API server copies it
+		live.Spec.Template.Spec.ServiceAccountName, live.Spec.Template.Spec.DeprecatedServiceAccount = "a", "a" // a real API server sets both
 		if planned := planned(t, account(c.wanted), live, v1alpha1.ConflictAbort); steps(planned) != c.steps || against(planned) != c.conflicts {
 			t.Errorf("%+v: steps %q, conflicts %q", c, steps(planned), against(planned))
 		}
@@ -42,15 +42,15 @@ func (s *realServer) expectAccount(want string) {
 	}
 }
 
-// testAliasesOnServer: a field of which the API server keeps a copy under another name goes when the intent lets go of it,
-// by whichever name it was wanted.
+// testAliasesOnServer checks that the service account is removed when the intent releases it, whether it was set as
+// serviceAccount or as serviceAccountName.
 func testAliasesOnServer(t *testing.T, fresh freshServer) {
 	for name, crashing := range map[string]bool{"without a crash": false, "with a crash after each step": true} {
 		t.Run(name, func(t *testing.T) {
 			s := fresh(t)
 			s.must(nil, s.apply(v1alpha1.FieldManager, account("serviceAccountName: one"), false))
 			s.must(nil, s.apply(v1alpha1.FieldManager, account(""), false))
-			s.expectAccount("one") // a plain apply does not do
+			s.expectAccount("one") // a plain apply does not remove it
 			for _, c := range []struct{ wanted, account string }{
 				{"serviceAccountName: one", "one"}, {"", ""}, {"serviceAccount: two", "two"}, {"serviceAccount: again", "again"}, {"", ""},
 				{"serviceAccountName: three", "three"}, {"serviceAccount: four", "four"}, {"serviceAccountName: five, serviceAccount: five", "five"}, {"", ""},

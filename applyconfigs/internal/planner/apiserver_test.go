@@ -28,8 +28,8 @@ var (
 	handover = managedfields.Applier(v1alpha1.FieldManagerHandover)
 )
 
-// server is one Deployment as the API server's own field manager keeps it. What it lacks is defaulting and validation,
-// which the suites on a real API server add.
+// server holds one Deployment in the API server's field manager, in memory. It has no defaulting or validation; the
+// tests on realServer cover those.
 type server struct {
 	t       *testing.T
 	manager managedfieldstest.TestFieldManager
@@ -55,7 +55,7 @@ func (s *server) force(manager, config string) {
 	}
 }
 
-// update merges into the live object and writes it back, as every write does that is no apply.
+// update merges a change into the live object and writes it back with the Update operation.
 func (s *server) update(manager, change string) {
 	s.t.Helper()
 	live := s.live()
@@ -70,10 +70,10 @@ func (s *server) update(manager, change string) {
 	}
 }
 
-// scaleToZero leaves what a scale to zero does: a count of 0 that nobody owns.
+// scaleToZero simulates a scale to zero, which leaves a replica count of 0 without an owner.
 func (s *server) scaleToZero() { s.count(0) }
 
-// count leaves a count that nobody owns.
+// count sets a replica count that has no owner.
 func (s *server) count(replicas int) {
 	s.t.Helper()
 	const scaler = "scale"
@@ -81,7 +81,7 @@ func (s *server) count(replicas int) {
 	s.forget(scaler)
 }
 
-// forget takes a manager out of the record, and changes nothing else.
+// forget removes a manager's entries from managedFields, and changes nothing else.
 func (s *server) forget(manager string) {
 	s.t.Helper()
 	live := s.live()
@@ -143,7 +143,7 @@ func deployment(t *testing.T, spec string) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: content}
 }
 
-// merge writes change over content, maps key by key, everything else whole.
+// merge writes change over content. Maps are merged by key, nil deletes a key, and other values are replaced.
 func merge(content, change map[string]any) {
 	for key, value := range change {
 		inner, isMap := value.(map[string]any)

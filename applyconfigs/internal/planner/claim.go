@@ -9,8 +9,8 @@ import (
 // claimSteps returns the step that makes the manager an owner of fields that the last step must change or remove. Omitting a field only
 // removes it if the manager owned it.
 //
-// The step repeats the live values of all other fields of the manager, so it changes nothing but ownership. Otherwise a Deployment that
-// gets a new strategy and a new image would roll the image out with the old strategy.
+// The step repeats the live values of all other fields of the manager, so it changes nothing but ownership. Otherwise a
+// Deployment that gets a new strategy and a new image would roll the image out with the old strategy.
 func (s *state) claimSteps(claimed *fieldpath.Set) ([]*ownership.Intent, error) {
 	if claimed.Empty() {
 		return nil, nil

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// TestSecondIPFamilyIsNoConflict: a second IP family that the API server has added is no conflict, neither to the operator, which reads typed
-// objects, nor to the plugin, which does not. Another first family is one.
+// A second IP family that the API server has added is no conflict, for typed objects (the operator) and for unstructured
+// ones (the plugin). A different first family is a conflict.
 func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 	manager := managedfieldstest.NewTestFieldManager(types, corev1.SchemeGroupVersion.WithKind("Service"))
 	if err := manager.Update(serviceOf(t, "{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4, IPv6]}"), "kubectl-client-side-apply"); err != nil {
@@ -49,7 +49,6 @@ func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 	}
 }
 
-// TestEditKeepsTheSecondIPFamily: the second IP family stays when another field of the spec is edited.
 func TestEditKeepsTheSecondIPFamily(t *testing.T) {
 	intent := func(affinity string) *ownership.Intent {
 		config := &unstructured.Unstructured{Object: map[string]any{"spec": map[string]any{

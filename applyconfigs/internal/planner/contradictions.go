@@ -11,8 +11,8 @@ type Contradiction struct {
 	Field, Beside fieldpath.Path
 }
 
-// Contradictions returns the fields of an intent that exclude some of its other fields. They may come from different sources, each valid by
-// itself.
+// Contradictions returns the fields of an intent that exclude one of the given fields of the same intent. An intent can
+// contradict itself if it is merged from several sources, each of which is valid alone.
 func Contradictions(intent *ownership.Intent, some *fieldpath.Set) (found []Contradiction) {
 	for _, r := range kindOf(intent).rules {
 		switch r.(type) {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// containers returns a spec with so many containers, each made from its number.
+// containers returns a spec with size containers. Each is the format with # replaced by the container's index.
 func containers(size int, format string) string {
 	return "{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: " + list(size, format) + "}}}"
 }
@@ -25,7 +25,6 @@ func list(size int, format string) string {
 	return "[" + strings.Join(items, ", ") + "]"
 }
 
-// TestPlanTakesLinearMemory: a plan takes memory in proportion to the objects.
 func TestPlanTakesLinearMemory(t *testing.T) {
 	for _, c := range []struct{ name, before, after string }{
 		{"renamed containers with the same image", `{name: "a#", image: r/app}`, `{name: "b#", image: r/app}`},
@@ -53,7 +52,7 @@ func TestPlanTakesLinearMemory(t *testing.T) {
 	}
 }
 
-// TestDiagnosisTakesLinearMemory: so does the search for what a refusal is due to, however many fields the API server names.
+// The memory for diagnosing a rejection grows linearly with the object, however many fields the API server names.
 func TestDiagnosisTakesLinearMemory(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	for _, c := range []struct {
@@ -88,7 +87,7 @@ func TestDiagnosisTakesLinearMemory(t *testing.T) {
 	}
 }
 
-// TestDiagnosisIsLinearInThePathLength: the field that a refusal names may have a key of the spec in it, or be a webhook's invention.
+// The field path in a rejection can be arbitrarily long: it may contain a map key from the spec, or come from a webhook.
 func TestDiagnosisIsLinearInThePathLength(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))

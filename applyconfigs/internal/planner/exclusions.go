@@ -12,14 +12,16 @@ import (
 // Exclusion is a part of the live object that is incompatible with the intent, and that an apply would not remove because the manager is
 // not its sole owner. An example is rollingUpdate in a Deployment whose strategy becomes Recreate.
 type Exclusion struct {
-	// desired are the fields or items of the intent that it excludes, if any. Exclusions may share this slice, which keeps memory linear.
+	// desired are the fields or items of the intent that the obstacle excludes, if any. Exclusions may share this slice,
+	// which keeps memory linear.
 	desired []fieldpath.Path
 	// obstacle is the field or item that has to be removed first.
 	obstacle fieldpath.Path
-	// contested is the path to report if another manager owns it. Otherwise all owned fields of the obstacle are reported.
+	// contested is the path to report if another manager owns that path. Otherwise all owned fields of the obstacle are
+	// reported.
 	contested fieldpath.Path
 
-	// conflicts are the parts of it that other managers own.
+	// conflicts are the fields of the obstacle that other managers own.
 	conflicts []ownership.Conflict
 }
 
@@ -87,8 +89,8 @@ func (s *state) holders(owners managedfields.Entries, e *Exclusion) []ownership.
 	return within
 }
 
-// withoutExcluded removes the fields that other managers exclude from the intent. The manager's own share of an obstacle keeps its live
-// values, so that the obstacle stays valid.
+// withoutExcluded returns the intent without the fields that other managers' obstacles exclude. The fields of an obstacle
+// that this manager owns keep their live values, so that the obstacle stays valid.
 func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
 	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
 	obstacle, drop := placesOf(exclusions)

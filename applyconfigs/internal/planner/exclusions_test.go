@@ -15,12 +15,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// exclusionTest: the operator applied ours, somebody changed that to theirs, and the operator wants ours still, or
-// something else. All are fields of the container, but for volumes.
+// exclusionTest is a case in which the operator applies ours, another manager changes that to theirs, and the operator
+// then plans wanted, or ours again if wanted is empty. All three are container fields. volumes has the pod's volume before
+// and after the other manager's change.
 type exclusionTest struct {
 	name, ours, theirs, wanted string
 	volumes                    [2]string
-	// conflicts are the contested fields of the pod's spec, and after each what it is against.
+	// conflicts are the expected conflicting fields of the pod spec, each followed by the desired field that it excludes.
 	conflicts string
 }
 
@@ -108,7 +109,7 @@ func podSpec(image, container, volume string) string {
 		containers: [{name: app, image: %q, %s}], volumes: [%s]}}}`, image, container, volume)
 }
 
-// against renders the conflicts as the tests write them.
+// against formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the pod spec.
 func against(planned *plan.Plan) string {
 	var list []string
 	for _, c := range planned.Conflicts {
@@ -118,7 +119,7 @@ func against(planned *plan.Plan) string {
 	return strings.ReplaceAll(short, ".spec.template.spec.", "")
 }
 
-// TestExclusionsAreConflicts: what is foretold, and which steps there are, for each kind of exclusion.
+// For each kind of exclusion, the plan must predict the conflicts and have the right steps under both policies.
 func TestExclusionsAreConflicts(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
@@ -155,7 +156,7 @@ func TestExclusionsAreConflicts(t *testing.T) {
 	}
 }
 
-// testExclusionsOnServer: the API server does refuse a plain apply, and takes all that is planned instead.
+// testExclusionsOnServer checks that the API server rejects a plain apply, and accepts the planned steps.
 func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
@@ -184,7 +185,7 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 				t.Errorf("the other manager's fields changed (-theirs +got):\n%s", diff)
 			}
 
-			// They let go: of their claim alone, and the operator crashes at each step.
+			// The other manager's claims are removed while its values stay, and the operator crashes after each step.
 			s.forget("ops")
 			s.reach(c.wants("nginx:2"), v1alpha1.ConflictYield, true)
 			if diff := cmp.Diff(wanted, podOf(s)); diff != "" {
@@ -194,7 +195,7 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 	}
 }
 
-// TestUnownedObstaclesAreClaimed: what is in the way and has no owner is claimed first, so that the next apply removes it.
+// An obstacle without an owner is claimed first, so that the next apply removes it.
 func TestUnownedObstaclesAreClaimed(t *testing.T) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
@@ -214,7 +215,7 @@ func TestUnownedObstaclesAreClaimed(t *testing.T) {
 	}
 }
 
-// TestUnownedProbeWithoutHandlerIsClaimed: a probe that has no handler and no owner would make each apply invalid, although it excludes nothing that is desired.
+// A probe without a handler and without an owner would make every apply invalid, although it excludes no desired field.
 func TestUnownedProbeWithoutHandlerIsClaimed(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, podSpec("nginx:1", "", ""))
@@ -229,7 +230,7 @@ func TestUnownedProbeWithoutHandlerIsClaimed(t *testing.T) {
 	}
 }
 
-// TestRollingUpdateExcludesOtherStrategyTypes: rollingUpdate and the type exclude each other only if both are there, and the type is another.
+// rollingUpdate and the strategy type exclude each other only if both are set and the type is not RollingUpdate.
 func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 	const surge = "rollingUpdate: {maxSurge: 2}"
 	for _, c := range []struct{ ours, theirs, conflicts string }{
@@ -238,7 +239,7 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 		{"type: RollingUpdate", surge, ""},
 		{surge, "type: RollingUpdate", ""},
 		{"type: Recreate", "type: Recreate", ""},
-		{"type: Recreate, " + surge, "type: Recreate, " + surge, ""}, // the intent contradicts itself, which the API server will say
+		{"type: Recreate, " + surge, "type: Recreate, " + surge, ""}, // the intent contradicts itself, which the API server will report
 	} {
 		s, pods := newServer(t), podSpec("nginx:1", "", "")
 		s.apply(v1alpha1.FieldManager, pods)
@@ -253,7 +254,6 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 	}
 }
 
-// TestConflictAndExclusionAreReportedTogether: both are told at once.
 func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
 	s, ours := newServer(t), "{replicas: 3, "+podSpec("nginx:1", "livenessProbe: "+someProbe, "")[1:]
 	s.apply(v1alpha1.FieldManager, ours)
@@ -267,8 +267,8 @@ func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
 	}
 }
 
-// TestContainerRenamedByTheIntent: as long as others keep the old container, the program would run twice. An edit that adds a container, or one
-// that removes it, is no change of its name.
+// While another manager owns the old container, a rename would run the program twice. Adding or removing a container is
+// not a rename.
 func TestContainerRenamedByTheIntent(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]}}}`
@@ -317,7 +317,7 @@ func TestContainerRenamedByTheIntent(t *testing.T) {
 	}
 }
 
-// TestContainerRenamedByAnotherManager: the operator's own container would run beside the one that was made of it.
+// After another manager has renamed the container, an apply would add the original container beside the renamed one.
 func TestContainerRenamedByAnotherManager(t *testing.T) {
 	const (
 		created = `{selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {containers: [%s]%s}}}`
@@ -333,7 +333,7 @@ func TestContainerRenamedByAnotherManager(t *testing.T) {
 		name                  string
 		before, theirs, after string
 		conflicts             string
-		left                  int // containers, once they have let go
+		left                  int // containers after the other manager has released its claims
 	}{
 		{"the container is renamed", spec(app), spec(worker), spec(app), contested, 1},
 		{"the container is renamed, and the intent has a new image", spec(app), spec(worker), spec(`{name: app, image: "new/worker:3"}`), contested, 1},

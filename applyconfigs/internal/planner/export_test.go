@@ -6,7 +6,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Explainer returns Diagnose for one apply. The merge, which takes nearly all of its time, is done only once.
+// Explainer returns a Diagnose function for one apply. It runs the merge, which takes nearly all the time, only once.
 func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.StatusCause) ([]Exclusion, bool), error) {
 	r, err := newRejection(intent, live, nil)
 	return func(causes ...metav1.StatusCause) ([]Exclusion, bool) {
@@ -19,7 +19,7 @@ func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.
 // IsPlain reports whether an edit takes the shortcut.
 var IsPlain = isPlain
 
-// BlockOnTakenFields returns the plan of the shortcut for conflicts, or nil.
+// BlockOnTakenFields returns the blocked plan that the conflict shortcut computes, or nil if the shortcut does not apply.
 func BlockOnTakenFields(intent *ownership.Intent, live ownership.Object) *Plan {
 	if plan := (&Plan{Desired: intent, Live: live, Target: intent}); plan.blockOnTakenFields() {
 		return plan

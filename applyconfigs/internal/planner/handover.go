@@ -14,19 +14,19 @@ import (
 )
 
 // The hand-over follows https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership: a second manager keeps
-// the replica count while nobody else owns it.
+// the replica count while no other manager owns it.
 
 var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 
-// defaultReplicas is the API server's default.
+// defaultReplicas is the count that the API server sets if .spec.replicas is absent.
 const defaultReplicas = 1
 
-// HandoverManager returns the manager that keeps the replica count after another one has released it.
+// HandoverManager returns the manager that keeps the replica count after the given manager has released it.
 func HandoverManager(of managedfields.Manager) managedfields.Manager {
 	return managedfields.Applier(of.Name + "-handover")
 }
 
-// IsHandedOver reports whether the hand-over manager of a manager has an entry in an object.
+// IsHandedOver reports whether the object has a managedFields entry for the HandoverManager of the given manager.
 func IsHandedOver(live ownership.Object, by managedfields.Manager) bool {
 	handover := HandoverManager(by).Name
 	return slices.ContainsFunc(live.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == handover })
@@ -88,8 +88,9 @@ func (p *Plan) KeepReplicas(types apimanagedfields.TypeConverter, replicas int32
 	return err
 }
 
-// scaledToZero returns a conflict if the intent sets a count and somebody has scaled the object to zero. A scale to zero records no owner,
-// so its only trace is an unowned 0. An owner that released a 0 leaves the same trace; waiting is safer than starting a stopped workload.
+// scaledToZero returns a conflict if the intent sets a count and another client has scaled the object to zero. A scale to
+// zero records no owner, so its only trace is an unowned 0. An owner that released a 0 leaves the same trace; waiting is
+// safer than starting a stopped workload.
 func (s *state) scaledToZero(intent *ownership.Intent) []ownership.Conflict {
 	count, desired := intent.Value(replicasPath)
 	if !s.scalable || !s.tracked || !desired || count == int64(0) || s.value(replicasPath) != int64(0) || len(s.managed.Owners(replicasPath)) > 0 {

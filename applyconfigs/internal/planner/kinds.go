@@ -10,7 +10,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// kind describes the behaviour of the API server for one kind, as far as the schema does not. The zero value suits every other kind.
+// kind describes behaviour of the API server that the schema of a kind does not express. The zero value is used for the
+// kinds without special behaviour.
 type kind struct {
 	rules []rule
 	// scalable: .spec.replicas falls back to 1 when its last owner releases it.
@@ -63,6 +64,7 @@ func Normalize(types apimanagedfields.TypeConverter, intent *ownership.Intent) (
 
 // encodeStringData moves the stringData of a Secret into its data. The API server does that after it has tracked ownership, so a key of
 // stringData would overwrite another manager's value without a conflict, and would stay after it is removed from the configuration.
+// See https://github.com/kubernetes/kubernetes/issues/108008.
 func encodeStringData(secret map[string]any) {
 	texts, _ := secret["stringData"].(map[string]any)
 	delete(secret, "stringData")

@@ -21,7 +21,7 @@ func (p pattern) with(more ...string) pattern { return append(slices.Clip(p), mo
 // in returns the matching paths that are in the set or have children in it, sorted.
 func (p pattern) in(fields *fieldpath.Set) []fieldpath.Path { return p.under(nil, fields) }
 
-// under is like in, for the subset below parent.
+// under returns the matching paths below parent. fields is the part of the set that is below parent.
 func (p pattern) under(parent fieldpath.Path, fields *fieldpath.Set) (found []fieldpath.Path) {
 	if len(p) == 0 {
 		return []fieldpath.Path{parent.Copy()}

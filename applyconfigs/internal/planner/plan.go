@@ -27,7 +27,7 @@ type Plan struct {
 	Blocked bool
 	// Difference is the difference between Live and Target.
 	Difference ownership.Difference
-	// Fits is set if Live matches Target and has no further list items in its spec.
+	// Fits is set if Live matches Target, and the lists in its spec have no items beyond the desired ones.
 	Fits bool
 }
 

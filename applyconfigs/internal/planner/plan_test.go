@@ -35,7 +35,7 @@ type planTest struct {
 	conflicts string // field=manager of each conflict
 	replicas  *int32
 	owners    map[string][]string
-	// lowest is the least number of replicas that may be seen on the way. The API server's default would be 1.
+	// lowest is the lowest replica count allowed after any step. It detects a fall back to the API server's default of 1.
 	lowest int32
 }
 
@@ -272,7 +272,7 @@ func TestPlan(t *testing.T) {
 	}
 }
 
-// expectRest: what a plan leads to needs no further plan, and no plan is needed again after a crash at any step.
+// expectRest checks that a second plan for the same intent has no steps.
 func expectRest(t *testing.T, s *server, c planTest) {
 	t.Helper()
 	again := planned(t, c.wanted, s.live(), c.policy)
@@ -281,7 +281,7 @@ func expectRest(t *testing.T, s *server, c planTest) {
 	}
 }
 
-// TestPlanResumesAfterACrash plays each plan anew after each of its steps, as an operator does that crashed there.
+// The test sends only the first step of each plan and then plans again, like an operator that crashes after every step.
 func TestPlanResumesAfterACrash(t *testing.T) {
 	for _, c := range planTests {
 		t.Run(c.name, func(t *testing.T) {
@@ -308,7 +308,7 @@ func TestPlanResumesAfterACrash(t *testing.T) {
 	}
 }
 
-// TestZeroReplicasWithClearedManagedFields: where nobody owns anything, a count of 0 says nothing of who set it.
+// If managedFields were cleared, every field is unowned, so an unowned 0 is no evidence of a scale to zero.
 func TestZeroReplicasWithClearedManagedFields(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
@@ -321,7 +321,7 @@ func TestZeroReplicasWithClearedManagedFields(t *testing.T) {
 	}
 }
 
-// TestPlanWhenOnlyValuesChange: to change values alone takes a plan where others share them, and where something depends on the value.
+// A change of values alone needs a full plan if another manager shares a value, or if other fields depend on it.
 func TestPlanWhenOnlyValuesChange(t *testing.T) {
 	const rolling, recreating = "strategy: {type: RollingUpdate}, ", "strategy: {type: Recreate}, "
 	const http, metrics = `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: http}]`, `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: metrics}]`
@@ -365,7 +365,7 @@ func TestPlanCreatesAMissingObject(t *testing.T) {
 	}
 }
 
-// TestKeepReplicas: a Deployment that is created again has the replicas that it had, and then they are anybody's.
+// A re-created Deployment gets its previous replica count, which is then handed over.
 func TestKeepReplicas(t *testing.T) {
 	for _, c := range []struct {
 		wanted        string
@@ -400,7 +400,7 @@ func TestKeepReplicas(t *testing.T) {
 	}
 }
 
-// play applies the steps, unforced, and looks at the replicas after each.
+// play applies the steps without force, and checks after each that the replica count is not below lowest.
 func play(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
 	t.Helper()
 	for n, step := range planned.Steps {
@@ -413,7 +413,7 @@ func play(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
 	}
 }
 
-// planned returns the plan for the world of a test.
+// planned returns the plan from live to the wanted spec, and checks that its steps are pinned if the object exists.
 func planned(t *testing.T, wanted string, live ownership.Object, policy v1alpha1.ConflictPolicy) *plan.Plan {
 	t.Helper()
 	planned, err := plan.For(types, intent(t, wanted), live, policy)

@@ -15,9 +15,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Diagnose derives exclusions from the causes with which the API server rejected an apply as invalid. It looks for fields of other
-// managers at or near the rejected ones, and for duplicates of desired items. It works on any kind. If complete is false, the intent itself is invalid.
-// Yielded are the conflicts whose fields the intent omits. It fails if live does not fit the schema.
+// Diagnose derives exclusions from the causes with which the API server rejected an apply as invalid. It looks for fields
+// of other managers at or near the rejected fields, and for duplicates of desired items. It works on any kind.
+//
+// yielded are the conflicts whose fields the intent omits. If complete is false, the intent itself is invalid. Diagnose
+// returns an error if live does not fit the schema.
 func Diagnose(
 	intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause, yielded []ownership.Conflict,
 ) (found []Exclusion, complete bool, err error) {
@@ -91,7 +93,7 @@ func (r *rejection) explain(causes []metav1.StatusCause) (found []Exclusion, com
 	return found, complete
 }
 
-// against returns the exclusion with the excluded field recorded in its conflicts.
+// against returns the exclusion after recording, in each of its conflicts, the desired field that is excluded.
 func (e Exclusion) against() Exclusion {
 	place := e.place()
 	against := place.String()
@@ -109,7 +111,8 @@ type rejection struct {
 	set, released, left *fieldpath.Set
 	// changed are the leaves of set and released.
 	changed []fieldpath.Path
-	// others are the entries of the other managers. theirs has only their leaves that the intent lacks.
+	// others are the managedFields entries of the other managers. theirs are the same entries, reduced to the leaf fields
+	// that the intent lacks.
 	others, theirs managedfields.Entries
 	// unowned are the fields without an owner that the intent lacks.
 	unowned *fieldpath.Set
@@ -119,8 +122,8 @@ type rejection struct {
 	values map[string]map[any][]fieldpath.Path
 }
 
-// defaults returns the fields that have their server default, unless the caller wanted another value. They are no obstacle: the creator of
-// the object owns them without having set them.
+// defaults returns the fields that have their server default, unless a different desired value was yielded. They are not
+// obstacles: the creator of the object owns them without having set them.
 func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for _, d := range neverAbsent {
@@ -131,7 +134,7 @@ func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	return found
 }
 
-// neverAbsent are the fields that limit other fields and always get a default.
+// neverAbsent are the fields that constrain other fields and always get a default, so removing them does not help.
 var neverAbsent = []struct {
 	path  fieldpath.Path
 	value any
@@ -182,7 +185,8 @@ func (r *rejection) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclu
 	return e
 }
 
-// duplicates returns the nearest fields with the same value, sorted: port names are unique in a container, and container names in a pod.
+// duplicates returns, sorted, the given field and the nearest fields of the same shape and value. Only the nearest count,
+// because uniqueness is local: port names are unique in a container, and container names in a pod.
 func (r *rejection) duplicates(at fieldpath.Path) (same []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.valuesOf(shapeOf(at))[keyOf(r.merged.Value(at))] {
@@ -205,7 +209,7 @@ func (r *rejection) duplicates(at fieldpath.Path) (same []fieldpath.Path) {
 	return same
 }
 
-// valuesOf returns the fields of a shape by their value.
+// valuesOf returns the fields that have the given shape (see shapeOf), indexed by their value.
 func (r *rejection) valuesOf(shape string) map[any][]fieldpath.Path {
 	if r.values[shape] == nil {
 		byValue := map[any][]fieldpath.Path{}
@@ -230,13 +234,13 @@ func keyOf(value any) any {
 	}
 }
 
-// clash returns an exclusion for each duplicate that the intent lacks, if the intent has one of the duplicates.
+// clash returns an exclusion for each duplicate that the intent lacks, provided that the intent has one of the duplicates.
 func (r *rejection) clash(same []fieldpath.Path) (found []Exclusion) {
 	var desired []fieldpath.Path
 	for _, path := range same {
 		place := path
 		if ownership.IsKey(path) {
-			place = path[:len(path)-1] // a key stands for its item
+			place = path[:len(path)-1] // a duplicate key means that the whole item is a duplicate
 		}
 		if r.intent.Fields().Has(path) {
 			desired = append(desired, place)
@@ -263,7 +267,7 @@ func (r *rejection) clash(same []fieldpath.Path) (found []Exclusion) {
 	return found
 }
 
-// shapeOf returns a path without its list keys. All containers of a pod have one shape.
+// shapeOf returns a path without its list keys. Containers and init containers have the same shape.
 func shapeOf(path fieldpath.Path) string {
 	var names []string
 	for _, element := range path {
@@ -276,8 +280,8 @@ func shapeOf(path fieldpath.Path) string {
 	return strings.Join(names, "/")
 }
 
-// touched returns the changes of the apply that the message mentions. Without any, it returns the released fields nearest to the rejected
-// one, or else the changed ones.
+// touched returns the changed or released fields that the words of a message mention. If there are none, it returns the
+// released fields nearest to the rejected field, or else the nearest changed fields.
 func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path {
 	if named := r.named(at, words); len(named) > 0 {
 		return named
@@ -290,7 +294,7 @@ func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path 
 				near = managedfields.LeavesWithin(r.set, at[:n])
 			}
 			if len(near) > 0 {
-				near = append(near, managedfields.LeavesWithin(r.left, at[:n])...) // they may depend on it
+				near = append(near, managedfields.LeavesWithin(r.left, at[:n])...) // fields left to other owners may depend on the change
 			}
 			r.near[part] = near
 		}
@@ -301,8 +305,9 @@ func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path 
 	return nil
 }
 
-// named returns the nearest changes that the message mentions, and the shared fields that may depend on them. A nearer change, such as the
-// image, may be unrelated. If the rejected field itself changes, only that counts.
+// named returns the nearest changed fields that the message mentions, and the shared fields that may depend on them. A
+// nearer change that is not mentioned, such as a new image, is ignored. If the rejected field itself changes, only changes
+// within it count.
 func (r *rejection) named(at fieldpath.Path, words []string) (named []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.changed {
@@ -324,13 +329,13 @@ func (r *rejection) named(at fieldpath.Path, words []string) (named []fieldpath.
 	return append(named, managedfields.LeavesWithin(r.left, at[:nearest])...)
 }
 
-// holders returns the parts of the rejected field that other managers own. If the intent has a share in it, only the nearby fields that the
-// message mentions count.
+// holders returns the parts of the rejected field that other managers own. If the intent sets a part of that field, only
+// the nearby fields that the message mentions count.
 func (r *rejection) holders(at fieldpath.Path, words []string) []ownership.Conflict {
 	if len(at) == 0 {
 		return nil
 	}
-	// A part that the intent lacks entirely belongs to the others, such as the rest of a container without an image.
+	// A part that the intent lacks entirely belongs to other managers, such as the remains of a container without an image.
 	for n := len(at); n > 1 && !managedfields.Holds(r.intent.Fields(), at[:n]); n-- {
 		if held := r.held(at[:n], func(fieldpath.Path) bool { return true }); len(held) > 0 {
 			return held
@@ -364,8 +369,8 @@ func (r *rejection) held(part fieldpath.Path, selected func(fieldpath.Path) bool
 	return ownership.SortConflicts(held)
 }
 
-// leftover returns an unowned field that the message mentions, such as one that admission added. A list key does not count, because
-// removing it removes the item, and neither does a field that would only get its default.
+// leftover returns an unowned field that the message mentions, such as one that admission added. It skips list keys,
+// because removing a key removes the item, and fields that would only be reset to their default.
 func (r *rejection) leftover(at fieldpath.Path, words []string) fieldpath.Path {
 	for n := len(at); n > 0 && len(words) > 0; n-- {
 		for _, path := range managedfields.LeavesWithin(r.unowned, at[:n]) {
@@ -377,14 +382,15 @@ func (r *rejection) leftover(at fieldpath.Path, words []string) fieldpath.Path {
 	return nil
 }
 
-// maxDistance is how far below the common ancestor a field may be that a message calls by its name alone. A cause for resources.requests
-// mentions limits.memory, for example.
+// maxDistance is the greatest depth below the common ancestor at which a bare field name in a message is matched. For
+// example, a cause for resources.requests says "memory" to mean resources.limits.memory.
 const maxDistance = 2
 
-// mentioned reports whether a message names a field whose path has shared elements in common with the rejected one.
+// mentioned reports whether the words of a message name the field at path. shared is the length of the prefix that path
+// has in common with the rejected field.
 func mentioned(path fieldpath.Path, shared int, words []string) bool {
 	name := path[len(path)-1].FieldName
-	// Many names are general words as well: value, name, type, path.
+	// Distant fields are ignored, because many field names are also common words: value, name, type, path.
 	return name != nil && len(path)-shared <= min(maxDistance, shared) && slices.Contains(words, *name)
 }
 
@@ -399,12 +405,13 @@ func wordsOnOthers(message string) []string {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_./", r) // as in nvidia.com/gpu
 	})
 	if slices.Contains(words, "externally-accessible") {
-		words = append(words, "type") // the type decides whether a Service is
+		words = append(words, "type") // .spec.type decides whether a Service is externally accessible
 	}
 	if slices.Contains(words, "HostPID") {
-		// Other capitalized words are values, such as ClusterIP. Kubernetes 1.34 reports this cause at a path that does not exist.
+		// This message uses Go field names. Other capitalized words are values, such as ClusterIP. Kubernetes 1.34 reports this
+		// cause at a path that does not exist.
 		words = append(words, "hostPID", "shareProcessNamespace")
 	}
-	// The message means the container's restartPolicy; that of the pod is fixed.
+	// In a message, restartPolicy means the container's field. The pod's restartPolicy can have only one value.
 	return slices.DeleteFunc(words, func(word string) bool { return word == "restartPolicy" })
 }

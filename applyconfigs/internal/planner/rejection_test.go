@@ -18,7 +18,8 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestContainerMovedToInitContainers: a container that others have a part in moves to the init containers, where none may have its name.
+// The intent moves a container that another manager also owns to the init containers. Container names must be unique
+// across both lists, so the remaining container is an obstacle.
 func TestContainerMovedToInitContainers(t *testing.T) {
 	const app, proxy = `{name: server, image: "web:1"}`, `{name: proxy, image: "proxy:1"`
 	pod := func(containers string) string {
@@ -76,7 +77,7 @@ func TestContainerMovedToInitContainers(t *testing.T) {
 	}
 }
 
-// TestDiagnoseRejection: whose fields the API server's words on an apply lead to, and that nobody else is blamed.
+// The diagnosis must find the fields of other managers that caused a rejection, and blame no other field.
 func TestDiagnoseRejection(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	cause := func(kind metav1.CauseType, field, message string) metav1.StatusCause {
@@ -89,12 +90,14 @@ func TestDiagnoseRejection(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name string
-		// ours are fields of the container that the operator applied before, theirs those of others, and wanted what the operator applies now.
+		// ours are the container fields that the operator applied before, theirs the fields of another manager, and wanted
+		// the fields that the operator applies now.
 		ours, theirs, wanted string
 		causes               []metav1.StatusCause
-		// yielded are what the operator leaves to others already.
+		// yielded are the conflicts that the operator has already yielded.
 		yielded []ownership.Conflict
-		// conflicts are fields of others, and what each is against; incomplete: something else is wrong as well.
+		// conflicts are the other manager's fields, each followed by the desired field that it excludes. incomplete is set
+		// if the conflicts do not explain every cause.
 		conflicts  string
 		incomplete bool
 	}{
@@ -253,7 +256,7 @@ func TestDiagnoseRejection(t *testing.T) {
 	}
 }
 
-// TestOwnerOfARejectedDefaultIsNotBlamed: the API server refuses a default itself, which whoever created the Deployment owns.
+// The rejected field can be a server default, which the creator of the Deployment owns without having set it.
 func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 	rest := podSpec("nginx:1", "", "")[1:]
 	wanted := intent(t, "{minReadySeconds: 700, "+rest)
@@ -271,8 +274,8 @@ func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 	}
 }
 
-// TestYieldKeepsAllOfAPartlySharedObstacle: another manager owns a part of what the spec drops. Under Yield, the operator keeps all of it: once the other one
-// lets go, the rest alone would be invalid, and that apply refused.
+// Another manager shares one field of a struct that the intent changes. Under Yield, the operator keeps the whole struct:
+// if it kept only a part, the API server would reject the other manager's release of the shared field as invalid.
 func TestYieldKeepsAllOfAPartlySharedObstacle(t *testing.T) {
 	const localhost, profile = "securityContext: {seccompProfile: {type: Localhost, ", "localhostProfile: a.json}}"
 	s := newServer(t)
@@ -293,7 +296,7 @@ func TestYieldKeepsAllOfAPartlySharedObstacle(t *testing.T) {
 	}
 }
 
-// FuzzRefused: whatever the API server holds against an apply, nobody is blamed who owns nothing that the intent has not.
+// FuzzRefused checks that, for any cause of a rejection, only the manager that owns fields outside the intent is blamed.
 func FuzzRefused(f *testing.F) {
 	corpus.Add(f)
 	const inApp = "spec.template.spec.containers[0]."
@@ -332,7 +335,7 @@ func FuzzRefused(f *testing.F) {
 	})
 }
 
-// TestUnownedObstacleIsReportedButNotRemoved: a limit whose manager is forgotten is in the way of a request. It is named, and not removed.
+// An unowned limit is below the desired request. The limit is reported, and not removed.
 func TestUnownedObstacleIsReportedButNotRemoved(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
@@ -353,7 +356,7 @@ func TestUnownedObstacleIsReportedButNotRemoved(t *testing.T) {
 	}
 }
 
-// TestRejectedListKeyDoesNotRemoveUnownedItems: the API server's words on a key of a list item are no reason to remove the items that nobody owns.
+// A cause about the key of a list item is no reason to remove the unowned items of that list.
 func TestRejectedListKeyDoesNotRemoveUnownedItems(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
@@ -370,7 +373,7 @@ func TestRejectedListKeyDoesNotRemoveUnownedItems(t *testing.T) {
 	}
 }
 
-// TestUnownedGracePeriodIsNotClaimed: to remove a grace period that nobody owns is to have the default, so the operator does not claim it.
+// Removing an unowned grace period would only reset it to the default, so the operator does not claim it.
 func TestUnownedGracePeriodIsNotClaimed(t *testing.T) {
 	wanted := intent(t, podSpec("nginx:1", "lifecycle: {preStop: {sleep: {seconds: 45}}}", ""))
 	for _, period := range []int64{30, 40} {

@@ -68,7 +68,8 @@ func (r onlyWith) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _
 	}
 }
 
-// needsOne requires one of some fields in a struct. The parts that other managers own can outlive that field.
+// needsOne requires at least one of the given fields in a struct. An apply can remove that field while other managers keep
+// the rest of the struct.
 type needsOne struct {
 	of     pattern
 	fields []string
@@ -85,7 +86,7 @@ func (r needsOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _
 	return found
 }
 
-// uniqueName requires distinct names in a list that has other keys.
+// uniqueName requires distinct names in a list that is keyed by other fields, such as a list of ports.
 type uniqueName struct {
 	of pattern
 	// all requires a name in each item if there are several.
@@ -134,7 +135,7 @@ func (r uniqueName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, 
 // oneProgram prevents a renamed container from running beside its predecessor, which the API server would allow.
 type oneProgram struct {
 	containers pattern
-	// required is set if the manager always applies at least one such container.
+	// required is set if the manager always applies at least one container to this list.
 	required bool
 }
 

@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// TestServicePortsNeedDistinctNames: if a Service has several ports, each needs a name of its own.
+// If a Service has several ports, each needs a unique name.
 func TestServicePortsNeedDistinctNames(t *testing.T) {
 	for _, c := range []struct {
 		ours, theirs string

@@ -49,7 +49,7 @@ func (s *realServer) expectOnlyClaims(step plan.Step) {
 	}
 }
 
-// TestOnServer holds what can share one API server.
+// TestOnServer runs the tests that need a real API server, so that they can share one.
 func TestOnServer(t *testing.T) {
 	fresh := startServer(t)
 	t.Run("Strategy", func(t *testing.T) { testStrategyOnServer(t, fresh) })
@@ -57,7 +57,7 @@ func TestOnServer(t *testing.T) {
 	t.Run("Exclusions", func(t *testing.T) { testExclusionsOnServer(t, fresh) })
 }
 
-// testStrategyOnServer is FR-20: a running Deployment moves between strategies, in place, by unforced applies.
+// testStrategyOnServer checks that unforced applies change the strategy of a Deployment without re-creating it.
 func testStrategyOnServer(t *testing.T, fresh freshServer) {
 	for name, crashing := range map[string]bool{"without a crash": false, "with a crash after each step": true} {
 		t.Run("the strategy changes in place "+name, func(t *testing.T) {
@@ -157,7 +157,7 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 				t.Errorf("the strategy type was not yielded (%v)", err)
 			}
 
-			// The holder lets go: of the field, or of its claim alone.
+			// The other manager releases the field. After an Update, only its claim is removed and the value stays.
 			if name == "Apply" {
 				s.must(nil, s.apply("ops", "{}", false))
 			} else {

@@ -26,7 +26,7 @@ type realServer struct {
 	objects dynamic.ResourceInterface
 }
 
-// freshServer returns the server that the tests share, without a Deployment.
+// freshServer deletes the Deployment of the previous test, and returns the shared server.
 type freshServer func(t *testing.T) *realServer
 
 func startServer(t *testing.T) freshServer {
@@ -81,7 +81,7 @@ func (s *realServer) live() *appsv1.Deployment {
 	return live
 }
 
-// apply sends an apply of a manager's own.
+// apply sends a plain apply as the given manager.
 func (s *realServer) apply(manager, config string, force bool) error {
 	s.t.Helper()
 	_, err := s.objects.Apply(s.t.Context(), "web", deployment(s.t, config), metav1.ApplyOptions{FieldManager: manager, Force: force})
@@ -96,7 +96,7 @@ func (s *realServer) edit(manager, spec string) {
 	s.must(s.objects.Patch(s.t.Context(), "web", apitypes.StrategicMergePatchType, patch, metav1.PatchOptions{FieldManager: manager}))
 }
 
-// replace changes the Deployment as kubectl edit does, lists as a whole.
+// replace changes the Deployment with a JSON merge patch, which replaces lists as a whole.
 func (s *realServer) replace(manager, spec string) {
 	s.t.Helper()
 	patch, err := yaml.YAMLToJSON([]byte("{spec: " + spec + "}"))
@@ -104,7 +104,7 @@ func (s *realServer) replace(manager, spec string) {
 	s.must(s.objects.Patch(s.t.Context(), "web", apitypes.MergePatchType, patch, metav1.PatchOptions{FieldManager: manager}))
 }
 
-// plan plans how to get to what is wanted.
+// plan returns the plan from the live Deployment to the wanted spec.
 func (s *realServer) plan(wanted string, policy v1alpha1.ConflictPolicy) *plan.Plan {
 	s.t.Helper()
 	return planned(s.t, wanted, s.live(), policy)
@@ -120,7 +120,7 @@ func (s *realServer) send(steps ...plan.Step) {
 	}
 }
 
-// reach gets to what is wanted, if crashing by a new plan after each step, and asserts that nothing is left to do.
+// reach plans and applies until no step is left. If crashing is set, it plans again after each step.
 func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashing bool) {
 	s.t.Helper()
 	for range 10 {
@@ -140,7 +140,7 @@ func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashi
 	s.t.Fatal("the plans do not converge")
 }
 
-// forget takes a manager out of the record, and changes nothing else.
+// forget removes a manager's entries from managedFields, and changes nothing else.
 func (s *realServer) forget(manager string) {
 	s.t.Helper()
 	live := s.live()

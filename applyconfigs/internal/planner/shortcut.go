@@ -14,7 +14,8 @@ import (
 
 var specField = fieldpath.MakePathOrDie("spec")[0]
 
-// takeShortcut fills the plan without running a merge, if the object needs no apply or a plain one. That covers most reconciles.
+// takeShortcut fills the plan without running a merge, if the object needs no apply or a single one that cannot conflict.
+// That covers most reconciles. It reports whether it has filled the plan.
 func (p *Plan) takeShortcut() bool {
 	changed, fits := p.Target.FitsBut(p.Live)
 	if !fits || IsHandedOver(p.Live, p.Target.Manager()) || !changed.Empty() && !isPlain(p.Target, p.Live, changed) {
@@ -56,8 +57,8 @@ func (p *Plan) blockOnTakenFields() bool {
 	return true
 }
 
-// isPlain reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the spec, and no other
-// manager owns a part of it.
+// isPlain reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the
+// spec, no other field depends on them, and no other manager owns a part of the spec.
 func isPlain(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
 	for _, entry := range live.GetManagedFields() {
 		if managedfields.ManagerOf(&entry) != intent.Manager() && mayHoldSpec(&entry) {
@@ -81,9 +82,9 @@ func isPivotal(kind kind, path fieldpath.Path) bool {
 	switch {
 	case path.Equals(accountPath), path.Equals(oldAccountPath):
 		return true
-	case path.Equals(ipFamiliesPath), path.Equals(clusterIPsPath): // which may have to be completed
+	case path.Equals(ipFamiliesPath), path.Equals(clusterIPsPath): // the API server may have extended these lists
 		return true
-	case ptr.Deref(path[len(path)-1].FieldName, "") == nameField: // it may be that of another item, which nobody owns
+	case ptr.Deref(path[len(path)-1].FieldName, "") == nameField: // an unowned item may already have the new name
 		return true
 	}
 	for _, r := range kind.rules {

@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// TestCommonEditsTakeTheShortcut: the shortcut changes no result, so no other test would notice if it were never taken.
+// The shortcut changes no result, so no other test would notice if it were never taken.
 func TestCommonEditsTakeTheShortcut(t *testing.T) {
 	s := newServer(t)
 	s.apply(v1alpha1.FieldManager, "{"+selector+"}")
