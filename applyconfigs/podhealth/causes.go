@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// The ranks. A later one is more specific, or is the cause of earlier ones.
+// The values of Finding.Rank. A later rank is more specific, or is the cause of earlier ones.
 const (
 	none = iota
 	creating
@@ -74,7 +74,7 @@ func lastExit(status *corev1.ContainerStatus, now time.Time) *corev1.ContainerSt
 	return last
 }
 
-// The kubelet's messages for a reference that leads nowhere.
+// The kubelet's messages for a reference to a missing ConfigMap, Secret or key.
 var (
 	missingObject = regexp.MustCompile(`(configmap|secret) "([a-z0-9.-]{1,253})" not found`)
 	missingKey    = regexp.MustCompile(`couldn't find key ([\w.-]{1,253}) in (ConfigMap|Secret) [a-z0-9-]+/([a-z0-9.-]{1,253})`)

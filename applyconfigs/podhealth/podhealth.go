@@ -1,4 +1,5 @@
-// Package podhealth derives from the status of a pod whether it runs, and why not. The operator and the kubectl plugin share it.
+// Package podhealth derives from the status of a pod whether the pod runs, and if not, why. The operator and the kubectl
+// plugin share it.
 package podhealth
 
 import (
@@ -20,8 +21,9 @@ type Finding struct {
 	// Failing is false for the states of a normal start, run or termination.
 	Failing bool
 
-	// Summary says why the pod is unavailable, and what to check. It is escaped, and stays the same while the cause does. It is empty if
-	// the finding explains nothing, and for a pod that has ended or is being deleted, which its controller replaces.
+	// Summary says why the pod is unavailable, and suggests a check. It is escaped, and changes only if the cause changes. It
+	// is empty if the finding explains no problem, and for a pod that has ended or is being deleted, because the pod's
+	// controller replaces it.
 	Summary string
 	// Rank orders summaries: a higher one is more specific, or is the cause of lower ones. It is zero without a Summary. Only the order
 	// is stable between releases, not the numbers.
@@ -36,7 +38,7 @@ func Inspect(pod *corev1.Pod, now time.Time) []Finding {
 	}
 	findings := ofConditions(pod)
 	for i := range pod.Status.InitContainerStatuses {
-		if f := ofContainer(&pod.Status.InitContainerStatuses[i], now); f.Rank != unready { // it may only take long
+		if f := ofContainer(&pod.Status.InitContainerStatuses[i], now); f.Rank != unready { // a running init container may just be slow
 			findings = append(findings, f)
 		}
 	}
