@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Pods describes the pods of one template, as far as a Service can tell them from others.
+// Pods has the labels and ports of a pod template, which are the only parts that matter to a Service.
 type Pods struct {
 	labels labels.Set
 	ports  []corev1.ContainerPort
@@ -32,8 +32,9 @@ func podsOf(template *corev1.PodTemplateSpec) *Pods {
 	return pods
 }
 
-// Serving returns the newest pods of a Deployment that are known to be available: those of its template, or else the last result, which is
-// nil at first. A Deployment does not record its earlier templates.
+// Serving returns the newest pods of a Deployment that are known to be available: the pods of its current template if one
+// is available, and otherwise last. A Deployment does not record its earlier templates, so the caller passes the previous
+// result as last, or nil on the first call.
 func Serving(deployment *appsv1.Deployment, last *Pods) *Pods {
 	if hasNewPod(deployment) {
 		return podsOf(&deployment.Spec.Template)
@@ -61,13 +62,14 @@ func hasOldPods(d *appsv1.Deployment) bool {
 	return d.Status.ReadyReplicas > 0 && (d.Status.ObservedGeneration < d.Generation || d.Status.Replicas > d.Status.UpdatedReplicas)
 }
 
-// Bridge returns the Service to apply during a rollout, in place of the wanted one, so that its ports keep their endpoints:
+// Bridge returns the Service to apply during a rollout, in place of the desired one, so that its ports keep their endpoints:
 //
-//   - A target or selector that reaches both old and new pods is used until the rollout ends. For a renamed port, that is its number.
-//   - Where there is none, the live one stays until a new pod is available.
+//   - A target or selector that reaches both old and new pods is used until the rollout ends. For a renamed port, that
+//     target is the port's number.
+//   - If no target or selector reaches both, the live one stays until a new pod is available.
 //
-// The result is wanted itself if it needs no change. Deployment is the state after its own apply, and serving the result of Serving. If
-// that is nil, the live Service is assumed to reach the old pods.
+// Bridge returns the given intent if it needs no change. deployment is the Deployment after its own apply, and serving is
+// the result of Serving. If serving is nil, the live Service is assumed to reach the old pods.
 func Bridge(
 	types apimanagedfields.TypeConverter, wanted *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment, serving *Pods,
 ) (*ownership.Intent, error) {
@@ -109,7 +111,7 @@ func Bridge(
 
 var portsPath = fieldpath.MakePathOrDie("spec", "ports")
 
-// setTarget changes a port of an unstructured Service.
+// setTarget sets the targetPort of a port in an unstructured Service.
 func setTarget(port any, target intstr.IntOrString) {
 	item, _ := port.(map[string]any)
 	if item["targetPort"] = int64(target.IntVal); target.Type == intstr.String {
@@ -117,13 +119,13 @@ func setTarget(port any, target intstr.IntOrString) {
 	}
 }
 
-// rollout is the change from old pods, which are nil if unknown, to the next ones.
+// rollout is the change from the old pods to the next ones. old is nil if the old pods are unknown.
 type rollout struct {
 	old, next *Pods
 	hasNewPod bool
 }
 
-// keepsSelector reports whether the live selector stays.
+// keepsSelector reports whether the Service must keep its live selector for now.
 func (r rollout) keepsSelector(live, wanted map[string]string) bool {
 	switch {
 	case len(live) == 0, len(wanted) == 0, maps.Equal(live, wanted):
@@ -135,7 +137,7 @@ func (r rollout) keepsSelector(live, wanted map[string]string) bool {
 	}
 }
 
-// target returns the target for a port. Live is zero for a new port.
+// target returns the targetPort to apply during the rollout. live is zero for a new port.
 func (r rollout) target(live, wanted intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
 	number, isNew := r.next.number(wanted, protocol), live == intstr.IntOrString{}
 	switch {
@@ -162,7 +164,7 @@ func (p *Pods) match(selector map[string]string) bool {
 	return labels.SelectorFromSet(selector).Matches(p.labels)
 }
 
-// number returns the port that a target leads to, or 0 if no port has its name.
+// number returns the container port number that a target resolves to, or 0 if no port has the target's name.
 func (p *Pods) number(target intstr.IntOrString, protocol corev1.Protocol) int32 {
 	for _, port := range p.ports {
 		if target.Type == intstr.String && podPortOf(intstr.FromString(port.Name), port.Protocol) == podPortOf(target, protocol) {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/record"
 )
 
-// foreignPorts returns the quoted names of the other managers of each live port that the spec does not have.
+// foreignPorts returns the live ports that the spec lacks and other managers own, each with the quoted names of its owners.
 func foreignPorts(live, wanted *corev1.Service) map[servicePort][]string {
 	own, foreign, managed := sets.Set[servicePort]{}, map[servicePort][]string{}, managedfields.Recorded(live)
 	for _, port := range wanted.Spec.Ports {
@@ -39,12 +39,13 @@ func withoutPorts(service *corev1.Service, ports map[servicePort][]string) *core
 	return &spec
 }
 
-// cutOffPort returns why the next pods must wait for a working foreign port, or nothing. The operator cannot change the target of such a port.
+// cutOffPort returns a reason to postpone the rollout if a working port of another manager would not reach the next pods,
+// and otherwise "". The operator cannot change the target of such a port.
 func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, next *Pods) string {
 	if !pods.match(live.Spec.Selector) {
 		return ""
 	}
-	// A number that is only no longer declared may still be in use. It has moved if a new number takes its place.
+	// The pods may still listen on a port that they no longer declare. The port counts as moved only if a new number appears.
 	moved := slices.ContainsFunc(next.ports, func(port corev1.ContainerPort) bool { return !pods.declares(port.ContainerPort) })
 	for _, port := range live.Spec.Ports {
 		key, target := keyOf(port), targetOf(port)
@@ -57,7 +58,7 @@ func cutOffPort(live *corev1.Service, foreign map[servicePort][]string, pods, ne
 	return ""
 }
 
-// remedy names a target that reaches both old and new pods, if there is one.
+// remedy returns advice for the port's owner. It names a target that reaches both old and new pods, if there is one.
 func remedy(pods, next *Pods, number int32) string {
 	if next.declares(number) {
 		return fmt.Sprintf("set its targetPort to %d, or remove the port", number)

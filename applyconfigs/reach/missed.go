@@ -9,15 +9,16 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// Selects reports whether a Service selects the pods of a template. The template does not have the hash that its pods get.
+// Selects reports whether a Service selects the pods of a template. It ignores the pod-template-hash label, which the pods
+// have but the template lacks.
 func Selects(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec) bool {
 	selector := maps.Clone(service.Selector)
 	delete(selector, appsv1.DefaultDeploymentUniqueLabelKey)
 	return service.Type != corev1.ServiceTypeExternalName && len(service.Selector) > 0 && labels.SelectorFromSet(selector).Matches(labels.Set(pods.Labels))
 }
 
-// WithoutTarget returns the ports of a Service that target a name which no container port has. A number is always a target, because
-// containers need not declare their ports.
+// WithoutTarget returns the ports of a Service that target a name which no container port has. A numeric target always
+// counts as valid, because containers need not declare their ports.
 func WithoutTarget(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec) (ports []corev1.ServicePort) {
 	declared := declaredPorts(pods)
 	for _, port := range service.Ports {

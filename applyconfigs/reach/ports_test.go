@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// reachedByName reports whether a Service reaches the ports of that name and protocol.
+// reachedByName calls reachedPorts for a Service with the given number of ports, which all target one name and protocol.
 func reachedByName(pods *corev1.PodTemplateSpec, name string, protocol corev1.Protocol, ports int) map[servicePort]bool {
 	service := &corev1.ServiceSpec{}
 	for n := range ports {
@@ -21,7 +21,7 @@ func reachedByName(pods *corev1.PodTemplateSpec, name string, protocol corev1.Pr
 	return reachedPorts(service, pods, func(int32) bool { return false })
 }
 
-// TestReachedPortsByProtocol: a Service finds a port by its name and protocol.
+// A Service resolves a named target by both name and protocol.
 func TestReachedPortsByProtocol(t *testing.T) {
 	pods := &corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Ports: []corev1.ContainerPort{{Name: "app", ContainerPort: 8443}}}}}}
 	for protocol, want := range map[corev1.Protocol]bool{"": true, corev1.ProtocolTCP: true, corev1.ProtocolUDP: false} {
@@ -31,7 +31,7 @@ func TestReachedPortsByProtocol(t *testing.T) {
 	}
 }
 
-// TestReachedPortsIsLinear: however many ports and containers there are, the containers are gone through once.
+// reachedPorts must iterate over the containers only once, however many ports the Service has.
 func TestReachedPortsIsLinear(t *testing.T) {
 	fixture.ExpectLinear(t, 200, func(size int) func() map[servicePort]bool {
 		pods := &corev1.PodTemplateSpec{}
@@ -42,7 +42,7 @@ func TestReachedPortsIsLinear(t *testing.T) {
 	})
 }
 
-// TestReachedPortsByNumber: pods may listen on a port that they do not declare, but a name has to be declared.
+// Pods may listen on a port number that they do not declare, but a port name has to be declared.
 func TestReachedPortsByNumber(t *testing.T) {
 	for target, want := range map[string]int{"80": 1, "81": 0, "http": 0} {
 		service := &corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 1, TargetPort: intstr.Parse(target)}}}

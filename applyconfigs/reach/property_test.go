@@ -26,7 +26,8 @@ import (
 	"mycompany.io/application-operator/test/support/portedits"
 )
 
-// TestEveryPortKeepsEndpoints is invariant I13. The operator reconciles after each step of a modelled rollout, and restarts at random.
+// No write of the operator may leave a working Service port without endpoints. In this test, the operator reconciles after
+// each step of a simulated rollout, and restarts at random.
 func TestEveryPortKeepsEndpoints(t *testing.T) {
 	types, bridged, held := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
 	for seed := range uint64(60) {
@@ -49,7 +50,7 @@ func TestEveryPortKeepsEndpoints(t *testing.T) {
 	}
 }
 
-// model has the children with their field managers, and the pods.
+// model simulates a cluster: the children with their managedFields, and the pods.
 type model struct {
 	t       *testing.T
 	context string

@@ -1,5 +1,5 @@
-// Package reach checks the plans of a Deployment and its Service together: a Service port that reaches pods now must still reach them
-// during a rollout, and if only one of the two can be updated. The package is pure.
+// Package reach checks the plans of a Deployment and its Service together. A Service port that reaches pods now must still
+// reach them during a rollout, and also if only one of the two objects can be updated. The package is pure.
 package reach
 
 import (
@@ -24,20 +24,20 @@ import (
 	"mycompany.io/application-operator/applyconfigs/plan"
 )
 
-// Child is a child with its pending applies.
+// Child is the state of a Deployment or Service, with its pending applies.
 type Child struct {
 	// Live is the object, typed or unstructured. It is nil if there is none that the Application controls or may adopt.
 	Live ownership.Object
 	// ReadFailed is set if Live is unknown.
 	ReadFailed bool
-	// Desired is nil if the child is not wanted, or is known to match the spec.
+	// Desired is nil if the spec does not ask for the child, or if the child is known to match the spec.
 	Desired *ownership.Intent
 	// Steps are the pending applies, and Difference is the difference that they remove.
 	Steps      []*ownership.Intent
 	Difference ownership.Difference
 	// Stuck is set if the child cannot be updated, and Yielded if it is updated without some of the desired fields.
 	Stuck, Yielded bool
-	// Reason explains a verdict of Wait. It continues a sentence that begins with the child.
+	// Reason explains a verdict of Wait. It is a sentence without its subject, the child: "is not updated until ...".
 	Reason string
 }
 
@@ -54,16 +54,16 @@ func Planned(intent *ownership.Intent, live ownership.Object, p *plan.Plan) *Chi
 type Verdict int
 
 const (
-	// Proceed means that the steps cut no port off.
+	// Proceed means that the steps leave no Service port without endpoints.
 	Proceed Verdict = iota
-	// Wait means that the steps would cut a port off until the other child is updated.
+	// Wait means that the steps would leave a Service port without endpoints until the other child is updated.
 	Wait
 	// ProceedWithService means that the steps of the Deployment are safe only if the API server also accepts the Service's step.
 	ProceedWithService
 )
 
 // Check returns the verdict for one child, and marks it as Stuck if it has to wait. Call it in the order of desired.Table, so that the
-// verdict for the Service reflects the one for the Deployment. A missing entry is a child that is not wanted.
+// verdict for the Service reflects the one for the Deployment. Omit the children that the spec does not ask for.
 func Check(id desired.ID, children map[desired.ID]*Child) (verdict Verdict, err error) {
 	deployment, service := children[desired.DeploymentID], children[desired.ServiceID]
 	if deployment == nil || service == nil || children[id] == nil || len(children[id].Steps) == 0 {
@@ -121,7 +121,7 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 	if deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template)); deployment.Reason != "" {
 		return Wait, nil
 	}
-	// Containers need not declare their ports. Nothing suggests that a port which is undeclared now will change.
+	// Containers need not declare their ports. A port that is undeclared now is assumed to work in the new pods too.
 	declared := declaredPorts(&pods.Spec.Template)
 	undeclared := func(number int32) bool { return !declared.Has(podPortOf(intstr.FromInt32(number), "")) }
 	reached := func(by *corev1.Service) int {
@@ -178,10 +178,11 @@ func checkService(deployment, service *Child) (Verdict, error) {
 	return waitIf(losesPort(live, next, &pods.Spec.Template, !deployment.Stuck)), nil
 }
 
-// losesPort reports whether a port of the next Service misses the pods although it, or the port that it replaces, reaches them now. A port
-// that is only removed is no longer wanted.
+// losesPort reports whether a port of the next Service misses the pods although it, or the port that it replaces, reaches
+// them now. A port that is removed without a replacement does not count, because the spec no longer asks for it.
 func losesPort(live, next *corev1.Service, pods *corev1.PodTemplateSpec, podsUpdated bool) bool {
-	// Containers need not declare their ports. Updated pods listen where the spec says, and others where they did before.
+	// Containers need not declare their ports. Updated pods are assumed to listen on every numeric target, and outdated
+	// pods only on the targets of the live Service.
 	targets := sets.Set[intstr.IntOrString]{}
 	for _, port := range live.Spec.Ports {
 		targets.Insert(targetOf(port))

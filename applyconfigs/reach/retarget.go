@@ -13,9 +13,11 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// Retarget is for a Service that is rejected after its Deployment was updated. A dry run cannot rule that out: it does not check the range
-// of a node port, for example. The result has the manager's live fields, except for the wanted targets and selector where the live ones miss
-// the Deployment's pods. It is nil if none does.
+// Retarget returns a fallback intent for a Service whose apply was rejected after its Deployment was updated. A dry run
+// cannot rule that out: it does not check the range of a node port, for example.
+//
+// The result repeats the manager's live fields, but has the desired targets and selector where the live ones miss the
+// Deployment's pods. It is nil if no target or selector needs to change.
 func Retarget(types apimanagedfields.TypeConverter, wanted *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment) (*ownership.Intent, error) {
 	is, liveErr := typed[corev1.Service](live)
 	next, wantedErr := typed[corev1.Service](wanted.Object())
