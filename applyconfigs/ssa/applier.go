@@ -66,7 +66,7 @@ type Options struct {
 // Action is the effect of an apply.
 type Action string
 
-// The actions.
+// The effects of an apply.
 const (
 	Created    Action = "Created"
 	Configured Action = "Configured"
@@ -82,8 +82,9 @@ type Result struct {
 	Object client.Object
 	// Conflicts block the apply if the action is Blocked. Otherwise they were yielded.
 	Conflicts []ownership.Conflict
-	// Remaining is the difference that the apply cannot remove, because admission or defaulting changes the fields. Exact is set if Object
-	// matches the whole configuration and has no further list items in its spec. Both need a memo.
+	// Remaining is the difference that the apply cannot remove, because admission or defaulting changes the fields. Exact
+	// is set if Object matches the whole configuration, and the lists in its spec have no items beyond the desired ones.
+	// Both are computed only if the apply uses a Memo.
 	Remaining ownership.Difference
 	Exact     bool
 }

@@ -19,12 +19,13 @@ import (
 	"mycompany.io/application-operator/applyconfigs/managedfields"
 )
 
-// Digest identifies the content of an object that the response to an apply depends on. It ignores the resourceVersion, the generation,
-// the times and order of managedFields and, unless the Applier writes a subresource, the status. A missing object has the zero digest.
+// Digest returns a hash of the parts of an object that determine the response to an apply. It ignores the resourceVersion,
+// the generation, the times and order of managedFields and, unless the Applier writes a subresource, the status. A missing
+// object has the zero digest.
 func (a *Applier) Digest(live client.Object) [sha256.Size]byte { return a.digest(live, nil) }
 
-// digest is Digest. If metadata is not nil, it also ignores all other labels and annotations, and the entries of other managers: they
-// cannot conflict with an object that already has the desired values.
+// digest implements Digest. If metadata is not nil, only the labels and annotations with those keys count, and the
+// managedFields entries of other managers are ignored: they cannot conflict if the object already has the desired values.
 func (a *Applier) digest(live client.Object, metadata []string) [sha256.Size]byte {
 	if !exists(live) {
 		return [sha256.Size]byte{}

@@ -69,8 +69,8 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// changes lists changes of a live object. The flags say whether a change alters the digest, alters the digest of an Applier for the
-// status, and invalidates the memo of an exact match.
+// changes lists changes of a live object. digest is set if the change alters the digest, statusDigest if it alters the
+// digest of an Applier for the status subresource, and exact if it invalidates the memo of an exact match.
 var changes = []struct {
 	name                        string
 	change                      func(*appsv1.Deployment)

@@ -55,7 +55,8 @@ func (a *Applier) Execute(ctx context.Context, plan *Plan, o Options) (Result, e
 	}
 }
 
-// sendSteps sends each step on the response to the previous one. It returns the latest object, and the step that the API server rejected.
+// sendSteps sends the steps in order, each based on the response to the previous one. It returns the latest object, and the
+// step that the API server rejected, if any.
 func (a *Applier) sendSteps(ctx context.Context, plan *Plan, o Options) (client.Object, *ownership.Intent, error) {
 	var object client.Object = plan.Live
 	for n, step := range plan.Steps {
@@ -105,7 +106,8 @@ func (a *Applier) send(ctx context.Context, intent *ownership.Intent, live clien
 		object.SetUID(live.GetUID())
 		object.SetResourceVersion(live.GetResourceVersion())
 	} else {
-		// The API server ignores the version when it creates the object. An object that exists after all has a later one, and is not changed.
+		// The API server ignores the resourceVersion when it creates the object. If the object does exist, its resourceVersion
+		// is later than 1, so the apply fails instead of changing it.
 		object.SetResourceVersion("1")
 	}
 	response := a.newResponse(intent, live)

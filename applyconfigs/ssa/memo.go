@@ -30,10 +30,11 @@ type Memo struct {
 	remaining *ownership.Difference
 }
 
-// expire keeps the result as the last known one, which is current for no object.
+// expire keeps the result as the last known one, but makes Recall report it as not current.
 func (m *Memo) expire() { clear(m.live[:]) }
 
-// maxConflicts bounds the memory of a memo. More conflicts are computed again, unless that would take a request.
+// maxConflicts bounds the memory of a memo. A result with more conflicts is not stored, unless computing it again would
+// take a request.
 const maxConflicts = 64
 
 // Recall returns the result that a memo has for a key. If it is current for live, the caller need neither build nor plan the desired state.
