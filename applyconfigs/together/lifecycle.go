@@ -11,8 +11,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/desired"
 )
 
-// awaitsRestore reports whether the first Deployment of an Application is missing beside another child that looks restored and has no
-// consent yet. A new Deployment would adopt the restored ReplicaSet, and scale it to its own count.
+// awaitsRestore reports whether creating the Application's first Deployment has to wait for a restore from backup. That is
+// the case if another child looks restored and has no consent yet. A new Deployment would adopt the restored ReplicaSet,
+// and scale it to its own count.
 func (s set) awaitsRestore(c *Child) bool {
 	if c.Row.ID != desired.DeploymentID || c.Foreign != nil || c.Existed || reportsDeployment(s.app) {
 		return false
@@ -29,7 +30,7 @@ func reportsDeployment(app *v1alpha1.Application) bool {
 	return reported != nil && (reported.Replicas > 0 || meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionReady))
 }
 
-// checkDeletion returns why a child that the spec no longer asks for has to stay, or nothing.
+// checkDeletion returns the reason why a child that the spec no longer asks for has to stay, or "" if it may be deleted.
 func (s set) checkDeletion(c *Child) string {
 	if c.Live == nil {
 		return ""
@@ -51,7 +52,8 @@ func (s set) checkDeletion(c *Child) string {
 	return ""
 }
 
-// setsReplicas reads the spec, because a Deployment that could not be planned has no desired state.
+// setsReplicas reports whether the spec sets a replica count, directly or in spec.deployment. It reads the spec, because a
+// Deployment that could not be planned has no desired state.
 func setsReplicas(app *v1alpha1.Application) bool {
 	if app.Spec.Replicas != nil || app.Spec.Deployment == nil {
 		return app.Spec.Replicas != nil

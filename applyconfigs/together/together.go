@@ -1,5 +1,6 @@
-// Package together decides whether one child of an Application has to wait for another. The operator asks before each write, and the
-// webhook and the kubectl plugin ask with predicted results, so all three reach the same verdict. The package is pure.
+// Package together decides whether one child of an Application has to wait for another. The operator calls it before each
+// write, and the webhook and the kubectl plugin call it with predicted results, so all three reach the same verdict. The
+// package is pure.
 package together
 
 import (
@@ -22,7 +23,8 @@ type Child struct {
 	Conflicts []ownership.Conflict
 	// Foreign is the object that has the child's name, if it exists and Live is nil.
 	Foreign ownership.Object
-	// Invalid is set if the child is rejected until the spec changes, or if its request got no definite response.
+	// Invalid is set if the API server will reject the child until the spec changes, or if the request for the child got no
+	// definite response.
 	Invalid bool
 	// Existed is set if the caller has seen the child before, whatever the status of the Application says.
 	Existed bool
@@ -31,10 +33,10 @@ type Child struct {
 // Check returns the verdict for the pending creation, update or deletion of the child with an ID. Children are in the order of
 // desired.Table, followed by those with a former name, and are not modified. An omitted child holds back only those that need it.
 //
-// Wait is the reason why the child must not be written, and continues a sentence that begins with the child. It is empty if the write may
-// be sent, or if none is pending.
+// wait is the reason why the child must not be written. It is a sentence without its subject, the child: "is not updated
+// until ...". It is empty if the write may be sent, or if none is pending.
 //
-// Followers are the later children whose updates have to pass a dry run before that write. If one fails, mark it as Stuck and check again.
+// followers are the later children whose updates have to pass a dry run before that write. If one fails, mark it as Stuck and check again.
 // A child that waits only for a valid spec still has followers, so that all invalid children can be reported at once.
 func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait string, followers []desired.ID, err error) {
 	s := set{app: app, children: children}

@@ -43,13 +43,13 @@ type (
 	changes = map[desired.ID]func(*together.Child)
 )
 
-// scenario is an edit of the spec from before, which is empty for a new Application, to after.
+// scenario is an edit of the spec from before to after. before is empty for a new Application.
 type scenario struct {
 	before, after string
 	status        v1alpha1.ApplicationStatus
 	// taken are the fields that another manager has taken in a child.
 	taken texts
-	// known changes the state of a child before the first check, and failures does at its first request.
+	// known changes the state of a child before the first check. failures changes it at the child's first request.
 	known, failures changes
 	// waits are the expected reasons, and dryRuns the expected followers of the Deployment.
 	waits   texts
@@ -180,7 +180,7 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-// pass takes the children of a scenario through one reconcile, as the contract of Check describes it.
+// pass simulates one reconcile of a scenario's children, following the contract of Check.
 type pass struct {
 	scenario
 
@@ -271,7 +271,7 @@ func (p *pass) setUp() {
 	}
 }
 
-// live returns an object as the operator reads it, or as the plugin does.
+// live returns a child as a typed object, like the operator, or as an unstructured one, like the plugin.
 func (p *pass) live(i int) ownership.Object {
 	content, err := p.servers[i].Live()
 	p.must(err)

@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/reach"
 )
 
-// waitForNeeded holds back a child while the Application does not control the one that it refers to, and an entrance while the Service
-// lacks its port.
+// waitForNeeded holds back a child until the Application controls the object that the child refers to. It also holds back
+// an entrance (a child that routes traffic to the Service, such as an HTTPRoute) until the Service has the desired port.
 func (s set) waitForNeeded(c *Child) (string, error) {
 	n := slices.IndexFunc(desired.Table, func(row *desired.Child) bool { return row.ID == c.Row.Needs })
 	if n < 0 {
@@ -41,7 +41,7 @@ func (s set) waitForNeeded(c *Child) (string, error) {
 	return "", nil
 }
 
-// waitForEntrance holds back a Service that would drop a port which an entrance uses and cannot leave.
+// waitForEntrance holds back a Service that would drop a port while a route still uses the port and cannot be updated.
 func (s set) waitForEntrance(c *Child) (string, error) {
 	if c.Row.ID != desired.ServiceID || c.Live == nil {
 		return "", nil
@@ -64,7 +64,8 @@ func (s set) waitForEntrance(c *Child) (string, error) {
 	return "", nil
 }
 
-// canLeavePort reports whether the plan of an entrance applies at least the fields that the spec generates.
+// canLeavePort reports whether the plan of a route moves it to the new port: the plan has steps, and yields only fields that
+// are copied from the spec, such as the hostnames.
 func (s set) canLeavePort(entrance *Child) bool {
 	sources := desired.SourcesOf(s.app)
 	return len(entrance.Steps) > 0 && !slices.ContainsFunc(entrance.Conflicts, func(c ownership.Conflict) bool {
@@ -79,7 +80,7 @@ func (s set) waitForEndpoints(c *Child) (string, error) {
 	if deployment == nil || service == nil {
 		return "", nil
 	}
-	// reach.Check modifies its input, and takes the steps of the Deployment for granted.
+	// reach.Check modifies its input, and assumes that the Deployment's steps will be sent, so it gets adjusted copies.
 	pods, ports := deployment.Child, service.Child
 	pods.Reason, ports.Reason = "", ""
 	if pods.Stuck {
