@@ -12,11 +12,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// rightsInterval is how often the operator looks whether it has got the rights in a namespace.
+// rightsInterval is how often the operator checks whether it has been granted permissions in a namespace.
 const rightsInterval = time.Minute
 
-// awaited are namespaces that the operator was to watch and had no rights in. Once it has them in some, and in no more an interval
-// later, it exits, and watches these after the restart. The kubelet delays each restart longer than the last, so one should serve all.
+// awaited polls the namespaces that the operator should watch but has no permissions in. When it gains permissions in some
+// of them, and that set is unchanged one interval later, the operator exits and watches them after the restart. Waiting for
+// a stable set saves restarts, each of which the kubelet delays longer than the last.
 type awaited struct {
 	client     metadata.Interface
 	namespaces []string
@@ -31,7 +32,7 @@ func (a *awaited) Start(ctx context.Context) error {
 		return nil
 	}
 	var had []string
-	//nolint:forbidigo // rights cannot be watched
+	//nolint:forbidigo // permissions cannot be watched
 	err := wait.PollUntilContextCancel(ctx, a.interval, false, func(ctx context.Context) (bool, error) {
 		has := slices.DeleteFunc(slices.Clone(a.namespaces), func(namespace string) bool { return tryNamespace(ctx, a.client, namespace) != nil })
 		if len(has) > 0 && slices.Equal(has, had) {
@@ -47,5 +48,5 @@ func (a *awaited) Start(ctx context.Context) error {
 	return err
 }
 
-// NeedLeaderElection implements manager.LeaderElectionRunnable. All replicas watch the same.
+// NeedLeaderElection implements manager.LeaderElectionRunnable. Standby replicas watch the same namespaces as the leader.
 func (*awaited) NeedLeaderElection() bool { return false }

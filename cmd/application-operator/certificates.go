@@ -6,14 +6,14 @@ import (
 	"path/filepath"
 )
 
-// Files of a folder of certificates, named as in a Secret of type kubernetes.io/tls.
+// The files in a certificate directory, named as in a Secret of type kubernetes.io/tls.
 const (
 	certificateFile = "tls.crt"
 	keyFile         = "tls.key"
 )
 
-// checkCertificates makes sure that certificates which a flag names are there. The metrics server would otherwise take a
-// self-signed one without a word, and keep it.
+// checkCertificates returns an error if a certificate directory that a flag names has no valid key pair. The metrics server
+// would otherwise silently fall back to a self-signed certificate, and keep using it.
 func checkCertificates(o *options) error {
 	for _, folder := range []struct{ flag, path string }{
 		{"--metrics-cert-dir", o.metricsCertDir},

@@ -11,7 +11,7 @@ var deprecatedFlags = map[string]string{
 	"trusted-operator-namespaces": "Operators do not detect each other. Give each its own Applications with --watch-namespaces or --application-selector.",
 }
 
-// registerDeprecated registers the deprecated flags and notes in o which of them are set.
+// registerDeprecated registers the deprecated flags. Parsing records the ones that are set in o.deprecated.
 func (o *options) registerDeprecated(flags *flag.FlagSet) {
 	for name, advice := range deprecatedFlags {
 		flags.Func(name, "Deprecated: the `string` is ignored. "+advice, func(string) error {

@@ -15,23 +15,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// errNotLeading is returned for a write that a process may not send any more: another may lead by now.
+// errNotLeading is returned for a write that the fence blocks, because another replica may have become the leader.
 var errNotLeading = errors.New("not sent: the Lease was not renewed in time, so another replica may lead by now")
 
-// fence lets writes through only while the Lease is known to be held. Leader election ends a process that has lost its Lease,
-// but not before that process runs again: one that was frozen, or whose machine slept, would first go on with what it was
-// doing. So each write looks at the time itself.
+// fence allows writes only while this process is known to hold the Lease. Leader election stops a process that has lost its
+// Lease, but only once the process runs again: after a freeze or a suspend of the machine, a reconcile in progress could
+// write first. Each write therefore checks the time since the last renewal.
 type fence struct {
-	// valid is how long after the begin of a renewal its Lease is certainly held. It is shorter than the Lease, which leaves
-	// time for the write to arrive.
+	// valid is how long the Lease is certainly held after the start of a renewal. It is shorter than the lease duration,
+	// which leaves time for a write to reach the API server.
 	valid time.Duration
 	now   func() instant
 
 	mu      sync.Mutex
-	renewed *instant // nil: it is not held
+	renewed *instant // the start of the last renewal, or nil if the Lease is not held
 }
 
-// instant is a point in time on two clocks: the wall clock may be set, and the monotonic one may stop while the machine sleeps.
+// instant is a point in time on two clocks. Neither is reliable alone: the wall clock can be set back, and the monotonic
+// clock may stop while the machine sleeps.
 type instant struct {
 	wall      time.Time
 	monotonic time.Duration
@@ -57,8 +58,8 @@ func (f *fence) open() bool {
 	return f.renewed != nil && f.now().since(*f.renewed) < f.valid
 }
 
-// observeRenewals returns the configuration for leader election alone, by whose requests the fence learns of renewals: it writes no
-// Lease but its own. The Events that it sends as well say nothing about who holds it.
+// observeRenewals returns a client configuration that reports each write of a Lease to the fence. Use it only for leader
+// election, which writes no Lease but its own. The Events that leader election also sends do not count as renewals.
 func (f *fence) observeRenewals(config *rest.Config) *rest.Config {
 	config = wrapped(config, func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(request *http.Request) (*http.Response, error) {
@@ -68,7 +69,7 @@ func (f *fence) observeRenewals(config *rest.Config) *rest.Config {
 			renewed := new(f.now())
 			if givesUp(request) {
 				renewed = nil
-				f.renew(nil) // before it arrives: another replica may lead from then on, whatever the answer
+				f.renew(nil) // close first: another replica may lead once the request arrives, even if it seems to fail
 			}
 			response, err := next.RoundTrip(request)
 			if err == nil && response.StatusCode < http.StatusMultipleChoices {
@@ -77,15 +78,15 @@ func (f *fence) observeRenewals(config *rest.Config) *rest.Config {
 			return response, err
 		})
 	})
-	config.ContentType = runtime.ContentTypeJSON // givesUp reads it
-	config.RateLimiter = nil                     // a renewal does not queue behind the requests of others
+	config.ContentType = runtime.ContentTypeJSON // givesUp searches the JSON body
+	config.RateLimiter = nil                     // a renewal must not queue behind other requests
 	return config
 }
 
-// leases is a part of the path of each request about Leases.
+// leases is part of the path of every request for a Lease.
 const leases = "/apis/coordination.k8s.io/"
 
-// givesUp reports whether a Lease is written that nobody holds.
+// givesUp reports whether a request writes a Lease without a holder, which is how leader election releases it.
 func givesUp(request *http.Request) bool {
 	if request.GetBody == nil {
 		return false
@@ -105,9 +106,9 @@ func (f *fence) renew(begin *instant) {
 	f.renewed = begin
 }
 
-// newClient makes clients whose writes pass the fence. It implements client.NewClientFunc.
+// newClient returns a client whose writes fail while the fence is closed. It implements client.NewClientFunc.
 func (f *fence) newClient(config *rest.Config, options client.Options) (client.Client, error) {
-	options.HTTPClient = nil // which would go before the configuration
+	options.HTTPClient = nil // it would take precedence over the wrapped config
 	return client.New(wrapped(config, func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(request *http.Request) (*http.Response, error) {
 			if isWrite(request) && !f.open() {

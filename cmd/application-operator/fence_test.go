@@ -54,7 +54,7 @@ func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 		response.Body.Close()
 		answer = http.StatusOK
 	}
-	// A mapper of its own would ask the server for what it serves.
+	// The default mapper would send discovery requests to the server.
 	scheme := newScheme()
 	fenced, err := f.newClient(config, client.Options{Scheme: scheme, Mapper: staticMapper(scheme)})
 	if err != nil {
@@ -90,7 +90,7 @@ func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 	}
 }
 
-// TestFenceRecognizesLeaderElectionRequests: what leader election sends is what the fence takes for a renewal.
+// The fence must recognize the requests with which client-go creates, renews and releases a Lease.
 func TestFenceRecognizesLeaderElectionRequests(t *testing.T) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
@@ -119,7 +119,7 @@ func TestFenceRecognizesLeaderElectionRequests(t *testing.T) {
 	}
 }
 
-// TestFenceUsesTheClockThatAdvancedMore: each of the two clocks may stand still or be set back while the other goes on.
+// Either clock may stop or be set back while the other advances.
 func TestFenceUsesTheClockThatAdvancedMore(t *testing.T) {
 	begin := instant{wall: time.Date(2026, 1, 2, 3, 4, 5, 0, time.UTC), monotonic: time.Hour}
 	for _, c := range []struct {

@@ -50,7 +50,7 @@ type options struct {
 	log            zap.Options
 }
 
-// lists are the flags that are read further: lists, selectors and levels.
+// lists holds the raw values of the flags that need further parsing: lists, the selector and the log level.
 type lists struct {
 	namespaces, selector, legacyManagers, oneTimeManagers string
 	verbosity                                             uint
@@ -88,7 +88,7 @@ func (o *options) register(flags *flag.FlagSet) {
 	flags.IntVar(&o.apiBurst, "kube-api-burst", 100, "Requests to the API server allowed in a burst above --kube-api-qps.")
 }
 
-// parseFlags reads the command line. It writes usage to output only when asked to, with flag.ErrHelp.
+// parseFlags parses and validates the command line. For --help, it writes the usage to output and returns flag.ErrHelp.
 func parseFlags(args []string, output io.Writer) (*options, error) {
 	o, l := &options{}, &lists{}
 	flags := flag.NewFlagSet("application-operator", flag.ContinueOnError)
@@ -98,7 +98,7 @@ func parseFlags(args []string, output io.Writer) (*options, error) {
 	o.registerDeprecated(flags)
 	l.register(flags)
 	flags.BoolVar(&o.printVersion, "version", false, "Print the version and exit.")
-	o.log.StacktraceLevel = zapcore.PanicLevel // most errors are answers of the API server
+	o.log.StacktraceLevel = zapcore.PanicLevel // most errors come from the API server, so a stack trace does not help
 	o.log.BindFlags(flags)
 	flags.Lookup("zap-devel").Usage = "Log for developers: text instead of JSON, and debug messages."
 
@@ -157,7 +157,7 @@ func (o *options) validate() error {
 		return errors.New("--write-interval must be positive")
 	case c.ReconciliationTimeout <= 0:
 		return errors.New("--reconciliation-timeout must be positive")
-	case !(o.apiQPS >= 0): // NaN, too
+	case !(o.apiQPS >= 0): // also rejects NaN
 		return errors.New("--kube-api-qps must not be negative")
 	case o.metricsCertDir != "" && !o.metricsSecure:
 		return errors.New("--metrics-cert-dir needs --metrics-secure")
@@ -180,10 +180,10 @@ func (o *options) validate() error {
 	}
 }
 
-// minBurst is what the longest way to a new status takes, with a reserve.
+// minBurst is the most writes that a reconcile needs before it reports a new status, plus a margin.
 const minBurst = 10
 
-// none is the address that serves nothing.
+// none is the bind address that turns a server off.
 const none = "0"
 
 func parseAddress(address string) (host string, port int, err error) {

@@ -122,7 +122,7 @@ func TestBadFlags(t *testing.T) {
 		{"--legacy-field-managers=ancient-changes", "would take over the fields of others"},
 		{"--zap-log-level=loud", "invalid log level"},
 		{"--no-such-flag", "flag provided but not defined: -no-such-flag"},
-		{"--field-manager=other", "flag provided but not defined"}, // its name is no matter of configuration
+		{"--field-manager=other", "flag provided but not defined"}, // the field manager is not configurable
 		{"start", `unexpected argument "start": the operator takes flags only`},
 		{"--leader-elect false", `unexpected argument "false"`},
 	} {
@@ -157,7 +157,7 @@ func TestHelp(t *testing.T) {
 				t.Errorf("%s does not mention --%s", arg, name)
 			}
 		}
-		// Who owns what outlives any process, so its names are not for a command line to change; and nothing forces.
+		// managedFields outlive the process, so no flag may rename a field manager. No flag may enable force either.
 		for _, never := range []string{" -field-manager", " -manager", "-force"} {
 			if strings.Contains(strings.ToLower(usage), never) {
 				t.Errorf("there is a flag for %q:\n%s", never, usage)

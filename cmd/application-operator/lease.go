@@ -17,8 +17,8 @@ const (
 	leaseResolution = time.Second
 )
 
-// leaseNamespace returns the namespace of the Lease, or nothing for the pod's own. Outside a pod, only an operator for the whole cluster may
-// stand in for the installed one.
+// leaseNamespace returns the namespace of the Lease, or "" for the pod's own namespace. Outside a pod, it defaults to the
+// namespace of the standard installation, but only if this operator handles all Applications and so can replace that one.
 func (o *options) leaseNamespace() string {
 	if _, err := os.Stat(podNamespaceFile); err != nil && o.leaderElection == "" && len(o.controller.Namespaces) == 0 && o.selector == nil {
 		return installedNamespace
@@ -26,7 +26,7 @@ func (o *options) leaseNamespace() string {
 	return o.leaderElection
 }
 
-// safeRenewDeadline ends before a standby can take over.
+// safeRenewDeadline returns the renew deadline, shortened if necessary so that it ends before a standby can take over.
 func (o *options) safeRenewDeadline() time.Duration {
 	return min(o.renewDeadline, o.leaseDuration-leaseResolution)
 }

@@ -12,23 +12,23 @@ import (
 )
 
 const (
-	// maxLogged bounds the texts of a log line together, in bytes.
+	// maxLogged bounds the total length of the strings in a log line, in bytes.
 	maxLogged = 4096
-	// leastLogged is what each has room for all the same, so that no long one hides the names after it.
+	// leastLogged is the length that each string may always have, so that a long one cannot hide the fields after it.
 	leastLogged = 256
-	// maxList bounds a list, so that there is room for others: what an apply changed, claimed and released.
+	// maxList bounds one list, so that a line can show several: the fields that an apply changed, claimed and released.
 	maxList = maxLogged / 4
 )
 
-// visibleCore passes on what is logged with its text bounded, and with escapes for what cannot be seen: names, values
-// and errors come from objects that anybody wrote.
+// visibleCore truncates logged strings and escapes their unprintable characters. Names, values and errors come from
+// objects that untrusted users can write.
 type visibleCore struct {
 	zapcore.Core
-	// with are the fields of every line. They are encoded with it, since most loggers never write one.
+	// with are the fields added to every line. They are encoded only when a line is written, since most loggers write none.
 	with []zapcore.Field
 }
 
-// visibleLog is the option that makes a logger do that.
+// visibleLog returns the option that wraps a logger's core in a visibleCore.
 func visibleLog() zap.Option {
 	return zap.WrapCore(func(core zapcore.Core) zapcore.Core { return visibleCore{Core: core} })
 }
@@ -38,8 +38,8 @@ func (c visibleCore) With(fields []zapcore.Field) zapcore.Core {
 	return visibleCore{c.Core, slices.Concat(c.with, fields)}
 }
 
-// eventsLogger is the name under which controller-runtime logs each Event with its note, which may quote values of a spec. The
-// operator logs what it reports itself.
+// eventsLogger is the logger with which controller-runtime logs each Event. Only its errors are kept: the note of an Event
+// may quote values of a spec, and the operator logs its own reports.
 const eventsLogger = "events"
 
 // Check implements zapcore.Core.
@@ -57,7 +57,7 @@ func (c visibleCore) Write(entry zapcore.Entry, fields []zapcore.Field) error {
 	return c.Core.Write(entry, left.fields(slices.Concat(c.with, fields)))
 }
 
-// room is how many bytes of text a line may still have.
+// room is the number of bytes that remain for the strings of a log line.
 type room int
 
 func (r *room) text(text string) string {
@@ -66,7 +66,7 @@ func (r *room) text(text string) string {
 	return text
 }
 
-// list returns the first texts of a list, and shows whether there are more.
+// list returns the leading strings of a list that fit the budget, followed by "…" if some are omitted.
 func (r *room) list(list reflect.Value) []string {
 	texts, left := []string{}, max(min(*r, maxList), leastLogged)
 	*r -= left
@@ -91,7 +91,7 @@ func (r *room) fields(fields []zapcore.Field) []zapcore.Field {
 			if err, ok := field.Interface.(error); ok {
 				field = zap.NamedError(field.Key, errors.New(r.text(err.Error())))
 			}
-		case zapcore.ArrayMarshalerType: // of a list of strings
+		case zapcore.ArrayMarshalerType: // only lists of strings are handled
 			if list := reflect.ValueOf(field.Interface); list.Kind() == reflect.Slice && list.Type().Elem().Kind() == reflect.String {
 				field = zap.Strings(field.Key, r.list(list))
 			}

@@ -15,7 +15,7 @@ import (
 	"mycompany.io/application-operator/applyconfigs/printable"
 )
 
-// TestLogLinesAreEscapedAndBounded: whatever is logged, each line is one line, of a bounded length, and nothing in it moves a cursor.
+// For any input, a log entry is a single line of bounded length, without control characters.
 func TestLogLinesAreEscapedAndBounded(t *testing.T) {
 	const hostile = "a\x1b[2J\u009b\u202e\x7f\nb"
 	long := strings.Repeat("x", 1<<20)
@@ -58,7 +58,7 @@ func logged(t *testing.T, write func(logr.Logger), args ...string) []string {
 	return strings.SplitAfter(strings.TrimSuffix(output.String(), "\n"), "\n")
 }
 
-// TestLogMarksTruncatedLists: the log is the record of which fields the operator released.
+// The log is the only history of the fields that the operator released, so a truncated list must not look complete.
 func TestLogMarksTruncatedLists(t *testing.T) {
 	path := strings.Repeat("x", 70)
 	lines := logged(t, func(logger logr.Logger) {
@@ -98,7 +98,7 @@ func TestLogOfAnErrorHasNoStackTrace(t *testing.T) {
 	}
 }
 
-// TestLogOmitsEvents: their notes may quote values.
+// The note of an Event may quote values of a spec.
 func TestLogOmitsEvents(t *testing.T) {
 	lines := logged(t, func(logger logr.Logger) {
 		events := logger.WithName("events")

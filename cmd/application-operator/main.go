@@ -21,7 +21,7 @@ func main() {
 	os.Exit(run(ctrl.SetupSignalHandler(), os.Args[1:], os.Stdout, os.Stderr))
 }
 
-// run returns the exit code: 0 after a graceful stop, 1 if the operator could not run, 2 if it was called wrongly.
+// run returns the exit code: 0 after a graceful stop, 1 if the operator could not run, and 2 for invalid arguments.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	options, err := parseFlags(args, stderr)
 	switch {
@@ -35,7 +35,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 		return 0
 	}
 
-	// Before the libraries may log: they would tell the same with a stack trace.
+	// Load the configuration before setting the logger, or the libraries would log the same error with a stack trace.
 	config, err := restConfig(options)
 	if err != nil {
 		fmt.Fprintf(stderr, "application-operator: %v\n", err)
@@ -52,12 +52,13 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return 0
 }
 
-// newLogger returns a logger that writes every line: since visibleLog comes last, it passes by the sampler that controller-runtime adds.
+// newLogger returns a logger that drops no lines: visibleLog is the outermost core, so it bypasses the sampler that
+// controller-runtime adds.
 func newLogger(output io.Writer, options ...zap.Opts) logr.Logger {
 	return zapr.NewLogger(zap.NewRaw(append(options, zap.WriteTo(output))...).WithOptions(visibleLog()))
 }
 
-// setLogger makes the libraries log as the operator does.
+// setLogger sends the logs of controller-runtime and klog to the operator's logger.
 func setLogger(logger logr.Logger) {
 	ctrl.SetLogger(logger)
 	klog.SetLogger(logger)

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// asOperator makes the test binary be the operator: some things show only in a process of its own.
+// asOperator is the environment variable that makes the test binary run main, for tests that need a separate process.
 const asOperator = "TEST_RUN_AS_OPERATOR"
 
 func TestMain(m *testing.M) {
@@ -19,7 +19,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// operator runs the operator outside of a cluster, without any configuration but the given environment.
+// operator runs the operator as a process outside a cluster, configured only by the given environment and arguments.
 func operator(t *testing.T, environment []string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, errOut bytes.Buffer

@@ -25,7 +25,7 @@ import (
 	"mycompany.io/application-operator/controllers"
 )
 
-// restConfig finds the cluster, as kubectl does, or the one that the operator runs in.
+// restConfig returns the client configuration from a kubeconfig, or the in-cluster configuration.
 func restConfig(o *options) (*rest.Config, error) {
 	config, err := ctrlconfig.GetConfig()
 	switch {
@@ -36,17 +36,17 @@ func restConfig(o *options) (*rest.Config, error) {
 	}
 	config.QPS, config.Burst = float32(o.apiQPS), o.apiBurst
 	if o.apiQPS == 0 {
-		config.QPS = -1 // to client-go, 0 is five
+		config.QPS = -1 // turns the limit off; client-go treats 0 as its default of 5
 	} else {
-		config.RateLimiter = flowcontrol.NewTokenBucketRateLimiter(config.QPS, config.Burst) // or each client had one of its own
+		config.RateLimiter = flowcontrol.NewTokenBucketRateLimiter(config.QPS, config.Burst) // shared by all clients
 	}
-	config.DisableCompression = true // to unpack what a nearby API server sends takes longer than to receive it
+	config.DisableCompression = true // with a nearby API server, decompression costs more time than it saves
 	config.UserAgent = "application-operator/" + shortVersion()
 	config.Wrap(relistAfterOutage)
 	return config, nil
 }
 
-// runManager runs the operator until ctx ends or something fails.
+// runManager runs the operator until ctx is cancelled or an error occurs.
 func runManager(ctx context.Context, logger logr.Logger, config *rest.Config, o *options) error {
 	if err := checkCertificates(o); err != nil {
 		return err
@@ -131,7 +131,7 @@ func newWebhookServer(o *options) webhook.Server {
 	}))
 }
 
-// cacheByObject limits the caches to what the operator handles.
+// cacheByObject limits the caches to the objects that this operator handles.
 func cacheByObject(o *options) map[client.Object]cache.ByObject {
 	byObject := controllers.CacheByObject()
 	if selector := o.selector; selector != nil {

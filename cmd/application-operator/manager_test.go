@@ -43,8 +43,8 @@ func TestNamespaceCaches(t *testing.T) {
 	}
 }
 
-// TestCacheKeepsManagedFields: every fact about owners is read from the managedFields of a cached object. The usual way
-// to save memory would strip them.
+// The operator reads all ownership from the managedFields of cached objects. The usual cache transform for saving memory
+// would strip them.
 func TestCacheKeepsManagedFields(t *testing.T) {
 	stored := appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{
 		Namespace: "shop", Name: "web", UID: "1", ResourceVersion: "7", Labels: v1alpha1.SelectorLabels("web"),
@@ -100,14 +100,14 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 	if diff := cmp.Diff(stored.ManagedFields, live.ManagedFields, cmp.AllowUnexported(metav1.FieldsV1{})); diff != "" {
 		t.Errorf("managedFields (-stored +cached):\n%s", diff)
 	}
-	// And it asked for the operator's own objects of that namespace alone.
+	// The cache must request only the objects that have the operator's label.
 	for _, request := range server.asked() {
 		if strings.HasPrefix(request, path) && !strings.Contains(request, "labelSelector=owner%3Dapplication-operator") {
 			t.Errorf("the cache sent a request without the label selector: %s", request)
 		}
 	}
 
-	// Nor is anything decided on a cache that does not show the operator's own writes: this server tells of none.
+	// A read must wait until the cache shows the operator's own write. This server sends no watch event, so the read times out.
 	written := wire.NewConfiguration(&unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "apps/v1", "kind": "Deployment", "metadata": map[string]any{"namespace": "shop", "name": "web"},
 	}}, &appsv1.Deployment{})
@@ -121,7 +121,7 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 	}
 }
 
-// TestClientsShareOneRateLimit: the limit holds for the operator, whatever clients it has, but not for its Lease.
+// --kube-api-qps limits all clients of the operator together, except the one that renews the Lease.
 func TestClientsShareOneRateLimit(t *testing.T) {
 	server := newAPIServer(t, nil)
 	options, err := parseFlags([]string{"--kubeconfig", kubeconfig(t, server.URL), "--kube-api-qps=0.001", "--kube-api-burst=1"}, io.Discard)
@@ -134,7 +134,7 @@ func TestClientsShareOneRateLimit(t *testing.T) {
 	}
 	for _, config := range []*rest.Config{config, config, newFence(time.Hour).observeRenewals(config)} {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
-		_, _ = metadata.NewForConfigOrDie(config).Resource(watched[0]).List(ctx, metav1.ListOptions{}) // the server tells whether it was asked
+		_, _ = metadata.NewForConfigOrDie(config).Resource(watched[0]).List(ctx, metav1.ListOptions{}) // only the requests that reach the server matter
 		cancel()
 	}
 	if asked := server.asked(); len(asked) != 2 {

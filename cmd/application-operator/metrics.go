@@ -19,7 +19,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 )
 
-// metricsOptions serve metrics to those that the API server lets in.
+// metricsOptions returns the options of the metrics server. With --metrics-secure, the API server authorizes each client.
 func metricsOptions(o *options) metricsserver.Options {
 	options := metricsserver.Options{BindAddress: o.metricsAddress, SecureServing: o.metricsSecure, CertDir: o.metricsCertDir, TLSOpts: tlsOptions(o)}
 	if o.metricsSecure {
@@ -30,32 +30,32 @@ func metricsOptions(o *options) metricsserver.Options {
 
 const (
 	askTimeout = 10 * time.Second
-	// reviewKept is how long an answer of the API server holds, and maxReviews how many are kept.
+	// reviewKept is how long the result of a review is cached, and maxReviews is the size of each cache.
 	reviewKept = 30 * time.Second
 	maxReviews = 64
-	// readersTogether is how many are asked about together: each made-up token is another question. Who was let in within
-	// allowedKept does not wait for these.
+	// readersTogether bounds the concurrent reviews, because every invalid token costs a request to the API server. A client
+	// that was authorized within allowedKept bypasses this limit.
 	readersTogether = 2
 	allowedKept     = time.Hour
 )
 
-// readers ask the API server who may read the metrics. The filter of controller-runtime does the same, but brings a good part of
-// the API server along, which would be two fifths of the program, and as much of its memory.
+// readers authenticates and authorizes requests for metrics through the API server. controller-runtime has a filter for
+// this, but it imports much of the API server's code, which would make up 40% of the operator's binary and of its memory.
 type readers struct {
 	tokens  authenticationv1client.TokenReviewsGetter
 	access  authorizationv1client.SubjectAccessReviewsGetter
-	known   *cache.LRUExpireCache // status codes by reading
-	allowed *cache.LRUExpireCache // readings that made-up tokens cannot push out
+	known   *cache.LRUExpireCache // the HTTP status code for each recently reviewed request
+	allowed *cache.LRUExpireCache // authorized requests only, so that invalid tokens cannot evict them
 	room    chan struct{}
 }
 
-// reading is a request for metrics.
+// reading identifies a request for metrics in the caches.
 type reading struct {
 	token      [sha256.Size]byte
 	verb, path string
 }
 
-// onlyReaders returns a filter for the metrics server.
+// onlyReaders returns a filter for the metrics server that rejects unauthenticated and unauthorized requests.
 func onlyReaders(config *rest.Config, httpClient *http.Client) (metricsserver.Filter, error) {
 	tokens, err := authenticationv1client.NewForConfigAndClient(config, httpClient)
 	if err != nil {
@@ -84,7 +84,7 @@ func onlyReaders(config *rest.Config, httpClient *http.Client) (metricsserver.Fi
 	}, nil
 }
 
-// review returns the status code for a request: 200 if it is to be answered.
+// review returns 200 if a request is authorized, and otherwise the status code with which to reject it.
 func (r *readers) review(request *http.Request) (int, error) {
 	scheme, token, _ := strings.Cut(request.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") || token == "" {
@@ -118,7 +118,7 @@ func (r *readers) review(request *http.Request) (int, error) {
 }
 
 func (r *readers) ask(ctx context.Context, token string, asked reading) (int, error) {
-	//nolint:forbidigo // a review is a question
+	//nolint:forbidigo // creating a review stores nothing
 	who, err := r.tokens.TokenReviews().Create(ctx, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}, metav1.CreateOptions{})
 	if err != nil {
 		return 0, fmt.Errorf("reviewing a token: %w", err)
@@ -130,7 +130,7 @@ func (r *readers) ask(ctx context.Context, token string, asked reading) (int, er
 	for name, values := range user.Extra {
 		extra[name] = authorizationv1.ExtraValue(values)
 	}
-	//nolint:forbidigo // a review is a question
+	//nolint:forbidigo // creating a review stores nothing
 	may, err := r.access.SubjectAccessReviews().Create(ctx, &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 		User: user.Username, UID: user.UID, Groups: user.Groups, Extra: extra,
 		NonResourceAttributes: &authorizationv1.NonResourceAttributes{Verb: asked.verb, Path: asked.path},

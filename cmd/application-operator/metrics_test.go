@@ -18,7 +18,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// TestMetricsRequireAuthorization: metrics are for those of whom the API server says so, and it is not asked each time.
+// Only clients that the API server authorizes may read the metrics, and its decisions are cached.
 func TestMetricsRequireAuthorization(t *testing.T) {
 	asked := 0
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
@@ -76,7 +76,7 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 		{"Bearer prometheus", http.MethodGet, "/debug", http.StatusForbidden, 2},
 		{"Bearer nobody", http.MethodGet, "/metrics", http.StatusForbidden, 0},
 		{"Bearer broken", http.MethodGet, "/metrics", http.StatusInternalServerError, 1},
-		{"Bearer broken", http.MethodGet, "/metrics", http.StatusInternalServerError, 1}, // which may be over by now
+		{"Bearer broken", http.MethodGet, "/metrics", http.StatusInternalServerError, 1}, // errors are not cached
 	} {
 		asked = 0
 		request, recorder := httptest.NewRequest(c.method, c.path, nil), httptest.NewRecorder()
@@ -88,7 +88,7 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 	}
 }
 
-// TestConcurrentTokenReviewsAreBounded: whoever reaches the port can make up any number of tokens.
+// Any client that reaches the port can send any number of invalid tokens.
 func TestConcurrentTokenReviewsAreBounded(t *testing.T) {
 	asked, answer := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -117,7 +117,7 @@ func TestConcurrentTokenReviewsAreBounded(t *testing.T) {
 	reading.Wait()
 }
 
-// TestRecentlyAuthorizedClientsDoNotWait: made-up tokens push the answer for a reader out, and take all places.
+// Invalid tokens evict the cached result of an authorized client and fill all review slots. The client is still served.
 func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
 	busy, answer := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
@@ -154,7 +154,7 @@ func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
 	reading.Wait()
 }
 
-// reader returns a func that reads the metrics with a token, and returns the status code.
+// reader returns a function that requests the metrics with a token, and returns the status code.
 func reader(t *testing.T, api *httptest.Server) func(ctx context.Context, token string) int {
 	t.Helper()
 	filter, err := onlyReaders(&rest.Config{Host: api.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())

@@ -7,13 +7,14 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// briefOutage is how long a watch that was refused waits before it is tried again. Where one of several API servers stops, the next try
-// reaches another. What took longer than that to fail is an outage at once.
+// briefOutage is the delay before a failed watch is retried once. If one of several API servers has stopped, the retry
+// reaches another. A watch that took longer than this to fail is not retried, and counts as an outage.
 const briefOutage = 500 * time.Millisecond
 
-// relistAfterOutage has caches list all objects again once no API server could be reached for more than a moment. Etcd may have
-// been put back to an older copy meanwhile: a watch that went on from a version which is yet to come would be accepted, but tell of
-// nothing before that version.
+// relistAfterOutage makes the caches list all objects again after no API server was reachable for longer than briefOutage.
+// etcd may have been restored from a backup in the meantime. The API server would then accept a watch that resumes from a
+// resourceVersion in its future, and send none of the events before that version.
+// See https://github.com/kubernetes/kubernetes/issues/107457.
 func relistAfterOutage(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(request *http.Request) (*http.Response, error) {
 		begun, ctx := time.Now(), request.Context()
@@ -33,18 +34,18 @@ func relistAfterOutage(next http.RoundTripper) http.RoundTripper {
 			return response, err
 		}
 		discard(response)
-		// Not with the text of err: for that of some errors, client-go itself would try the same watch again.
+		// Omit the text of err: client-go recognizes some errors by their text, and would retry the same watch.
 		return nil, apierrors.NewResourceExpired("the API server could not be reached for a while")
 	})
 }
 
-// goesOn reports whether a request is a watch that goes on from what its cache has seen.
+// goesOn reports whether a request is a watch that resumes from the last resourceVersion of a cache.
 func goesOn(request *http.Request) bool {
 	query := request.URL.Query()
 	return query.Get("watch") == "true" && query.Get("resourceVersion") != "" && !query.Has("sendInitialEvents")
 }
 
-// isAnswer reports whether a response is an API server's, and not that of a load balancer which has none.
+// isAnswer reports whether a response comes from an API server, and not from a load balancer without backends.
 func isAnswer(response *http.Response, err error) bool {
 	return err == nil && response.StatusCode < http.StatusInternalServerError
 }

@@ -20,7 +20,7 @@ func TestRelistAfterOutage(t *testing.T) {
 	reset := errors.New("read: connection reset by peer")
 	for name, c := range map[string]struct {
 		query string
-		// answers are what the server does in turn: a status, or 0 for none. Each takes as long as given.
+		// answers are the status codes of successive requests, or 0 for a connection error. takes is the duration of each.
 		answers []int
 		takes   time.Duration
 		expired bool
@@ -64,7 +64,7 @@ func TestRelistAfterOutage(t *testing.T) {
 	}
 }
 
-// TestRelistAfterOutageStopsWhenCancelled: an operator that is to end does not wait.
+// An operator that is shutting down does not wait for the retry.
 func TestRelistAfterOutageStopsWhenCancelled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, end := context.WithCancel(t.Context())
@@ -81,7 +81,7 @@ func TestRelistAfterOutageStopsWhenCancelled(t *testing.T) {
 	})
 }
 
-// closing is an empty body that tells when it is closed.
+// closing is an empty response body that calls the function when it is closed.
 type closing func()
 
 func (c closing) Read([]byte) (int, error) { return 0, io.EOF }

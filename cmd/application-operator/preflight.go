@@ -18,24 +18,24 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// preflightTimeout bounds each question of the preflight.
+// preflightTimeout bounds the check of one resource in one namespace.
 const preflightTimeout = 15 * time.Second
 
-// retryInterval is how long the preflight waits before it asks an API server again that did not answer.
+// retryInterval is the delay between preflight attempts while the API server is unavailable.
 const retryInterval = 2 * time.Second
 
-// watched is what the operator watches.
+// watched lists the resources that the operator always watches.
 var watched = []schema.GroupVersionResource{
 	v1alpha1.SchemeGroupVersion.WithResource(v1alpha1.Resource),
 	appsv1.SchemeGroupVersion.WithResource("deployments"),
 	corev1.SchemeGroupVersion.WithResource("services"),
 }
 
-// preflight asks the API server for one object of each kind that the operator is going to watch, and to watch it. What would
-// otherwise come up minutes later as a cache that does not sync is told at once, in a sentence that says what to do.
+// preflight checks that the operator can list and watch each resource that it needs. It reports a problem immediately and
+// with a remedy, instead of minutes later as a cache that does not sync.
 //
-// It returns the namespaces to watch. Of several, those that the operator has no rights in are awaited: one that was deleted must not
-// keep the operator from the others.
+// usable are the namespaces to watch. The namespaces in which the operator lacks permissions are returned as missing, so
+// that one deleted namespace does not stop it from handling the others. It is an error if no namespace is usable.
 func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, namespaces []string) (usable []string, missing *awaited, err error) {
 	client, err := metadata.NewForConfig(config)
 	if err != nil {
@@ -63,8 +63,8 @@ func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, nam
 	return usable, missing, nil
 }
 
-// awaitAnswer tries to watch a namespace until the API server says whether that can be. An operator that exited for each outage would be
-// away for up to five minutes after it, since the kubelet delays each restart longer than the last.
+// awaitAnswer retries tryNamespace until the API server gives a definite response. If the operator exited instead, the
+// kubelet's restart back-off could keep it down for up to five minutes after the outage.
 func awaitAnswer(ctx context.Context, logger logr.Logger, server string, client metadata.Interface, namespace string) error {
 	for told := false; ; told = true {
 		err := tryNamespace(ctx, client, namespace)
@@ -82,7 +82,7 @@ func awaitAnswer(ctx context.Context, logger logr.Logger, server string, client 
 	}
 }
 
-// tryNamespace tries to watch all that is watched in a namespace.
+// tryNamespace checks that the operator can list and watch every watched resource in a namespace.
 func tryNamespace(ctx context.Context, client metadata.Interface, namespace string) error {
 	for _, resource := range watched {
 		if err := tryWatch(ctx, client.Resource(resource).Namespace(namespace)); err != nil {
@@ -92,7 +92,7 @@ func tryNamespace(ctx context.Context, client metadata.Interface, namespace stri
 	return nil
 }
 
-// tryWatch lists one object and begins a watch.
+// tryWatch lists one object, and then starts and stops a watch.
 func tryWatch(ctx context.Context, resource metadata.ResourceInterface) error {
 	ctx, cancel := context.WithTimeout(ctx, preflightTimeout)
 	defer cancel()

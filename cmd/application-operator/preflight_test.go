@@ -27,7 +27,7 @@ var (
 	listAll      = "/apis/application.mycompany.io/v1alpha1/applications"
 )
 
-// preflightCases has what can be wrong with a cluster, and what people are told about it.
+// preflightCases lists errors of the API server, and the phrases that the operator's message must contain for each.
 var preflightCases = []struct {
 	name string
 	err  error
@@ -53,7 +53,7 @@ func TestExplainPreflight(t *testing.T) {
 	checkSentence(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"does not answer", "deadline"})
 }
 
-// checkSentence: one line, with all of the parts.
+// checkSentence checks that got is a single line that contains all the parts.
 func checkSentence(t *testing.T, name, got string, parts []string) {
 	t.Helper()
 	if strings.Contains(strings.TrimSpace(got), "\n") {
@@ -66,7 +66,7 @@ func checkSentence(t *testing.T, name, got string, parts []string) {
 	}
 }
 
-// TestRunFailsWithAOneLineError, soon and with exit code 1, whatever is wrong with the cluster.
+// For each permanent problem with the cluster, run returns exit code 1 without retrying.
 func TestRunFailsWithAOneLineError(t *testing.T) {
 	t.Setenv("KUBECONFIG", "")
 	check := func(name, kubeconfig string, says []string) {
@@ -87,7 +87,7 @@ func TestRunFailsWithAOneLineError(t *testing.T) {
 	check("missing kubeconfig", filepath.Join(t.TempDir(), "missing"), []string{"no configuration of a cluster", "missing", "--kubeconfig"})
 }
 
-// TestRunWaitsForTheAPIServer: an operator that exited would be away longer than the API server.
+// If the operator exited, the kubelet's restart back-off would keep it down for longer than the API server.
 func TestRunWaitsForTheAPIServer(t *testing.T) {
 	ill := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
 	gone := newAPIServer(t, nil)
@@ -103,7 +103,7 @@ func TestRunWaitsForTheAPIServer(t *testing.T) {
 	}
 }
 
-// untilSaid collects what is written, and calls end once that has the words.
+// untilSaid is a buffer that calls end once its content contains words.
 type untilSaid struct {
 	bytes.Buffer
 	words string
@@ -129,7 +129,7 @@ func TestPreflightRetriesAfterAnOutage(t *testing.T) {
 
 func TestPreflightChecksEveryWatchedResource(t *testing.T) {
 	list := &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "meta.k8s.io/v1", Kind: "PartialObjectMetadataList"}}
-	// paths of what is watched, in a namespace or all.
+	// paths returns the URL paths of the watched resources, in one namespace or in all.
 	paths := func(in string) []string {
 		return []string{
 			"/apis/application.mycompany.io/v1alpha1" + in + "/applications", "/apis/apps/v1" + in + "/deployments", "/api/v1" + in + "/services",
@@ -188,7 +188,7 @@ func TestPreflightChecksEveryWatchedResource(t *testing.T) {
 	}
 }
 
-// TestOneRestartCoversPermissionsGrantedInSuccession: one restart is to do for all namespaces that get their rights about the same time.
+// One restart must cover all namespaces whose permissions are granted at about the same time.
 func TestOneRestartCoversPermissionsGrantedInSuccession(t *testing.T) {
 	client, denied := fake.NewSimpleMetadataClient(fake.NewTestScheme()), 0
 	client.PrependReactor("list", "*", func(action clienttesting.Action) (bool, runtime.Object, error) {

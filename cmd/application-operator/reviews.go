@@ -10,14 +10,14 @@ import (
 )
 
 const (
-	// reviewsTogether is how many reviews are looked at together. controller-runtime reads up to 7 MiB of each.
+	// reviewsTogether bounds the concurrent admission reviews. controller-runtime reads up to 7 MiB for each.
 	reviewsTogether = 2
-	// reviewTimeout ends the wait for room, and for the body. The API server waits no longer by the manifest, and goes on
-	// without a warning then.
+	// reviewTimeout bounds the wait for a free slot, and the wait for the body. It equals timeoutSeconds in the webhook's
+	// manifest, after which the API server continues without warnings.
 	reviewTimeout = 2 * time.Second
 )
 
-// boundedReviews is a webhook server that holds few reviews in memory at a time, whoever sends them.
+// boundedReviews is a webhook server that bounds its memory by limiting the number of concurrent admission reviews.
 type boundedReviews struct {
 	webhook.Server
 
@@ -45,7 +45,7 @@ func (b *boundedReviews) bounded(hook http.Handler) http.Handler {
 			http.Error(w, "too many reviews at once", http.StatusServiceUnavailable)
 			return
 		}
-		// Else who sends a body byte by byte keeps the room.
+		// Without a deadline, a client that sends its body slowly would keep the slot.
 		if err := http.NewResponseController(w).SetReadDeadline(time.Now().Add(reviewTimeout)); err != nil {
 			http.Error(w, fmt.Sprintf("setting a deadline for the body: %v", err), http.StatusInternalServerError)
 			return

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
 )
 
-// reviewServer serves hook as the operator serves its webhook.
+// reviewServer serves hook behind the same concurrency limit as the operator's webhook.
 func reviewServer(t *testing.T, hook http.HandlerFunc) *httptest.Server {
 	t.Helper()
 	mux := http.NewServeMux()
@@ -50,7 +50,7 @@ func TestConcurrentAdmissionReviewsAreBounded(t *testing.T) {
 		defer together.Add(-1)
 		for before := most.Load(); now > before && !most.CompareAndSwap(before, now); before = most.Load() {
 		}
-		if _, err := io.Copy(io.Discard, r.Body); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // as on a slow machine
+		if _, err := io.Copy(io.Discard, r.Body); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // a slow machine may miss the deadline
 			t.Error(err)
 		}
 	})
@@ -62,14 +62,14 @@ func TestConcurrentAdmissionReviewsAreBounded(t *testing.T) {
 			switch code {
 			case http.StatusOK:
 				looked.Add(1)
-			case http.StatusServiceUnavailable: // there was no room for too long, as on a slow machine
+			case http.StatusServiceUnavailable: // on a slow machine, the wait for a slot may time out
 			default:
 				t.Errorf("got %d: %s", code, text)
 			}
 			return nil
 		})
 	}
-	_ = sending.Wait() // they report by t
+	_ = sending.Wait() // the goroutines report failures through t
 	if looked.Load() <= reviewsTogether {
 		t.Error("finished reviews did not free their slots")
 	}
@@ -97,7 +97,7 @@ func TestAdmissionReviewIsRejectedWhenAllSlotsAreInUse(t *testing.T) {
 		t.Errorf("got %d: %s", code, text)
 	}
 	close(done)
-	_ = first.Wait() // it reports by t
+	_ = first.Wait() // the goroutines report failures through t
 }
 
 func TestAdmissionReviewWithASlowBodyTimesOut(t *testing.T) {
@@ -118,7 +118,7 @@ func TestAdmissionReviewWithASlowBodyTimesOut(t *testing.T) {
 		if err == nil {
 			response.Body.Close()
 		}
-		return nil // how the client learns of it does not matter
+		return nil // only the server's behaviour matters
 	})
 	select {
 	case err := <-read:
@@ -129,5 +129,5 @@ func TestAdmissionReviewWithASlowBodyTimesOut(t *testing.T) {
 		t.Error("still waiting for the body")
 	}
 	slow.Close()
-	_ = sending.Wait() // it returns none
+	_ = sending.Wait() // the goroutine returns no error
 }

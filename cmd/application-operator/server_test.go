@@ -15,8 +15,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// apiServer answers as an API server does, as far as a path has an answer; everything else is not found. An answer is
-// an object, or an error of apimachinery.
+// apiServer is a stub API server with a fixed response for each path: an object or an *apierrors.StatusError. Other paths
+// return 404.
 type apiServer struct {
 	*httptest.Server
 	t *testing.T
@@ -31,7 +31,7 @@ func newAPIServer(t *testing.T, answers map[string]any) *apiServer {
 	s := &apiServer{t: t, answers: answers}
 	s.Server = httptest.NewServer(http.HandlerFunc(s.serve))
 	t.Cleanup(func() {
-		s.CloseClientConnections() // of watches
+		s.CloseClientConnections() // ends the open watches
 		s.Close()
 	})
 	return s
@@ -49,7 +49,7 @@ func (s *apiServer) serve(w http.ResponseWriter, req *http.Request) {
 			Code: http.StatusNotFound, Reason: metav1.StatusReasonNotFound, Message: "the server could not find the requested resource",
 		}}
 	case req.URL.Query().Get("sendInitialEvents") != "":
-		answer = apierrors.NewInvalid(metav1.SchemeGroupVersion.WithKind("ListOptions").GroupKind(), "", nil) // as an old server
+		answer = apierrors.NewInvalid(metav1.SchemeGroupVersion.WithKind("ListOptions").GroupKind(), "", nil) // like a server without streaming lists
 	case req.URL.Query().Get("watch") != "":
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(http.StatusOK)
@@ -71,21 +71,21 @@ func (s *apiServer) serve(w http.ResponseWriter, req *http.Request) {
 	}
 }
 
-// answer changes what the server answers at a path.
+// answer sets the response for a path.
 func (s *apiServer) answer(path string, with any) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.answers[path] = with
 }
 
-// asked returns the requests so far.
+// asked returns the path and query of each request so far.
 func (s *apiServer) asked() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]string(nil), s.requests...)
 }
 
-// kubeconfig returns a file that leads to a server.
+// kubeconfig writes a kubeconfig for the server at url, and returns its path.
 func kubeconfig(t *testing.T, url string) string {
 	t.Helper()
 	content, err := yaml.Marshal(clientcmdapi.Config{

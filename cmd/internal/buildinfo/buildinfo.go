@@ -14,7 +14,8 @@ const (
 	NoCommit  = "unknown"
 )
 
-// Resolve returns the values from the linker or, without those, as after "go install", the ones that the Go command has recorded.
+// Resolve returns the version and commit that the linker has set. If it has set none, as with "go install", Resolve falls
+// back to the build information that the go command embeds.
 func Resolve(version, commit string) (fullVersion, fullCommit string) {
 	if info, isRecorded := debug.ReadBuildInfo(); isRecorded {
 		return complete(version, commit, info)
@@ -40,7 +41,7 @@ func complete(version, commit string, info *debug.BuildInfo) (fullVersion, fullC
 			return version, setting.Value
 		}
 	}
-	// A module from a proxy has no record of its repository. Its pseudo-version ends with the commit; a tag identifies it.
+	// A module from a proxy has no VCS information. A pseudo-version ends with the commit; otherwise the tag identifies it.
 	const hashLength = 12
 	if n := strings.LastIndex(info.Main.Version, "-"); n >= 0 && len(info.Main.Version)-n-1 == hashLength {
 		return version, info.Main.Version[n+1:]
