@@ -27,7 +27,8 @@ func (f *fixture) createWithRival(first string) {
 	f.rivalApplies(first)
 }
 
-// probe is the number of requests that it takes to find a conflict.
+// probe returns the number of requests that it takes to find a conflict: one if the other manager wrote at another API
+// version, and otherwise none.
 func (f *fixture) probe() int64 { return oneIf(f.rivalVersion != "") }
 
 func TestCreate(t *testing.T) {

@@ -26,7 +26,7 @@ type emptiable struct {
 	// manifest has %s in place of the field's value.
 	manifest      string
 	filled, empty string
-	// unprovable lists the values whose no-op takes a request, because the stored value does not show that they were applied.
+	// unprovable lists the values for which only a request can prove a no-op, because the server replaces them with a default.
 	unprovable []string
 }
 

@@ -22,7 +22,7 @@ type values struct{ first, second string }
 // kind adapts the scenarios to one kind.
 type kind struct {
 	gvk schema.GroupVersionKind
-	// desired returns the operator's configuration, and read the values of a live object.
+	// desired returns the operator's configuration. read returns the values of a live object.
 	desired func(name string, v values) runtime.ApplyConfiguration
 	read    func(live client.Object) values
 	// rival returns the other manager's configuration, with only the first field.
