@@ -52,16 +52,16 @@ func readCRD(t *testing.T) *crd {
 // validate returns the API server's errors for the creation of an Application with this name and spec.
 func (c *crd) validate(t *testing.T, name, spec string) []string {
 	t.Helper()
-	return c.refusals(t, parse(t, name, spec))
+	return c.validationErrors(t, parse(t, name, spec))
 }
 
-func (c *crd) refusals(t *testing.T, object map[string]any) []string {
+func (c *crd) validationErrors(t *testing.T, object map[string]any) []string {
 	t.Helper()
-	refused := validation.ValidateCustomResource(nil, object, c.schema)
-	broken, _ := c.rules.Validate(t.Context(), nil, c.structural, object, nil, celconfig.RuntimeCELCostBudget)
+	schemaErrors := validation.ValidateCustomResource(nil, object, c.schema)
+	ruleErrors, _ := c.rules.Validate(t.Context(), nil, c.structural, object, nil, celconfig.RuntimeCELCostBudget)
 	var messages []string
-	for _, fault := range append(refused, broken...) {
-		messages = append(messages, fault.Error())
+	for _, fieldError := range append(schemaErrors, ruleErrors...) {
+		messages = append(messages, fieldError.Error())
 	}
 	return messages
 }
@@ -85,17 +85,17 @@ func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 	const absent, one, other = "{image: a}", "{image: a, selector: {matchLabels: {app: a}}}", "{image: a, selector: {matchLabels: {app: b}}}"
 	c := readCRD(t)
 	for _, change := range []struct {
-		was, is string
-		fine    bool
+		before, after string
+		allowed       bool
 	}{{absent, one, false}, {one, one, true}, {one, other, false}, {one, absent, false}, {absent, absent, true}} {
 		for _, exists := range []bool{true, false} {
-			was := parse(t, "web", change.was)
+			before := parse(t, "web", change.before)
 			if exists {
-				was["status"] = map[string]any{"deploymentStatus": map[string]any{"replicas": int64(1)}}
+				before["status"] = map[string]any{"deploymentStatus": map[string]any{"replicas": int64(1)}}
 			}
-			broken, _ := c.rules.Validate(t.Context(), nil, c.structural, parse(t, "web", change.is), was, celconfig.RuntimeCELCostBudget)
-			if fine := len(broken) == 0; fine != (change.fine || !exists) || !fine && !strings.Contains(broken[0].Error(), "spec.selector cannot be set, changed or removed") {
-				t.Errorf("%s -> %s, with a Deployment: %t: %v", change.was, change.is, exists, broken)
+			ruleErrors, _ := c.rules.Validate(t.Context(), nil, c.structural, parse(t, "web", change.after), before, celconfig.RuntimeCELCostBudget)
+			if allowed := len(ruleErrors) == 0; allowed != (change.allowed || !exists) || !allowed && !strings.Contains(ruleErrors[0].Error(), "spec.selector cannot be set, changed or removed") {
+				t.Errorf("%s -> %s, with a Deployment: %t: %v", change.before, change.after, exists, ruleErrors)
 			}
 		}
 	}
