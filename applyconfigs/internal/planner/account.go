@@ -15,28 +15,28 @@ var (
 	oldAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
 )
 
-// heldAccount returns an exclusion if the intent sets serviceAccount, and another manager owns a different serviceAccountName.
-func (s *state) heldAccount(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
-	wanted, isWanted := intent.Value(oldAccountPath)
-	if live := s.value(accountPath); !s.hasPods || !isWanted || intent.Fields().Has(accountPath) || live == nil || live == wanted {
+// accountExclusions returns an exclusion if the intent sets serviceAccount, and another manager owns a different serviceAccountName.
+func (s *state) accountExclusions(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
+	desired, isDesired := intent.Value(oldAccountPath)
+	if live := s.value(accountPath); !s.hasPods || !isDesired || intent.Fields().Has(accountPath) || live == nil || live == desired {
 		return nil
 	}
 	e := Exclusion{desired: []fieldpath.Path{oldAccountPath}, obstacle: accountPath}
-	if e.conflicts = s.holders(owners, &e); len(e.conflicts) == 0 {
+	if e.conflicts = s.obstacleConflicts(owners, &e); len(e.conflicts) == 0 {
 		return nil
 	}
 	return []Exclusion{e}
 }
 
-// copiedAccount returns the service account fields to claim, so that the unowned copy cannot undo the apply. It returns
+// accountFieldsToClaim returns the service account fields to claim, so that the unowned copy cannot undo the apply. It returns
 // both fields if the manager alone owns one of them, and the intent releases that field or changes serviceAccount.
-func (s *state) copiedAccount(intent *ownership.Intent) *fieldpath.Set {
-	_, isWanted := intent.Value(accountPath)
-	wanted, isWantedByOld := intent.Value(oldAccountPath)
+func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
+	_, isDesired := intent.Value(accountPath)
+	desired, isDesiredByOldName := intent.Value(oldAccountPath)
 	live, owned := s.value(oldAccountPath), s.owns(s.self, oldAccountPath)
 	switch {
 	case !s.hasPods, s.value(accountPath) == nil, live == nil, s.shared(accountPath), s.shared(oldAccountPath),
-		owned == s.owns(s.self, accountPath), isWanted, isWantedByOld && (!owned || wanted == live):
+		owned == s.owns(s.self, accountPath), isDesired, isDesiredByOldName && (!owned || desired == live):
 		return fieldpath.NewSet()
 	}
 	return fieldpath.NewSet(accountPath, oldAccountPath)

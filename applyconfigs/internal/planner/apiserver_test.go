@@ -71,18 +71,18 @@ func (s *server) update(manager, change string) {
 }
 
 // scaleToZero simulates a scale to zero, which leaves a replica count of 0 without an owner.
-func (s *server) scaleToZero() { s.count(0) }
+func (s *server) scaleToZero() { s.setUnownedReplicas(0) }
 
-// count sets a replica count that has no owner.
-func (s *server) count(replicas int) {
+// setUnownedReplicas sets a replica count that has no owner.
+func (s *server) setUnownedReplicas(replicas int) {
 	s.t.Helper()
 	const scaler = "scale"
 	s.update(scaler, fmt.Sprintf("{replicas: %d}", replicas))
-	s.forget(scaler)
+	s.removeManager(scaler)
 }
 
-// forget removes a manager's entries from managedFields, and changes nothing else.
-func (s *server) forget(manager string) {
+// removeManager removes a manager's entries from managedFields, and changes nothing else.
+func (s *server) removeManager(manager string) {
 	s.t.Helper()
 	live := s.live()
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == manager })

@@ -38,9 +38,9 @@ func TestPlanTakesLinearMemory(t *testing.T) {
 					s := newServer(t)
 					s.update("kubectl-create", containers(size, c.before))
 					s.apply(v1alpha1.FieldManager, containers(size, c.before))
-					wanted, live := intent(t, containers(size, c.after)), s.live()
+					desired, live := intent(t, containers(size, c.after)), s.live()
 					return func() *plan.Plan {
-						planned, err := plan.For(types, wanted, live, policy)
+						planned, err := plan.For(types, desired, live, policy)
 						if err != nil {
 							t.Error(err)
 						}
@@ -56,8 +56,8 @@ func TestPlanTakesLinearMemory(t *testing.T) {
 func TestDiagnosisTakesLinearMemory(t *testing.T) {
 	const inApp = "spec.template.spec.containers[0]."
 	for _, c := range []struct {
-		name, theirs, wanted, field string
-		cause                       metav1.CauseType
+		name, theirs, desired, field string
+		cause                        metav1.CauseType
 	}{
 		{"ports with duplicate names", `ports: @{containerPort: 1#, name: p}`, `ports: @{containerPort: 2#, name: p}`, "ports[#].name", metav1.CauseTypeFieldValueDuplicate},
 		{"mounts without a volume", `volumeMounts: @{mountPath: "/#", name: "v#"}`, `env: @{name: "V#", value: v}`, "volumeMounts[#].name", metav1.CauseTypeFieldValueNotFound},
@@ -74,9 +74,9 @@ func TestDiagnosisTakesLinearMemory(t *testing.T) {
 				for n := range min(size, 100) {
 					causes = append(causes, metav1.StatusCause{Type: c.cause, Field: inApp + strings.ReplaceAll(c.field, "#", fmt.Sprint(n)), Message: "no"})
 				}
-				wanted, live := intent(t, container(c.wanted)), s.live()
+				desired, live := intent(t, container(c.desired)), s.live()
 				return func() plan.Met {
-					met, _, err := plan.ExplainRefusal(wanted, live, causes, nil)
+					met, _, err := plan.ExplainRefusal(desired, live, causes, nil)
 					if err != nil || len(met) == 0 {
 						t.Errorf("%d found, %v", len(met), err)
 					}
@@ -91,10 +91,10 @@ func TestDiagnosisTakesLinearMemory(t *testing.T) {
 func TestDiagnosisIsLinearInThePathLength(t *testing.T) {
 	s := newServer(t)
 	s.apply("application-operator", podSpec("nginx:1", "", ""))
-	wanted, live := intent(t, podSpec("nginx:2", "", "")), s.live()
+	desired, live := intent(t, podSpec("nginx:2", "", "")), s.live()
 	fixture.ExpectLinear(t, 1000, func(size int) func() plan.Met {
 		return func() plan.Met {
-			found, _, err := plan.ExplainRefusal(wanted, live, []metav1.StatusCause{{Field: strings.Repeat(".", size)}}, nil)
+			found, _, err := plan.ExplainRefusal(desired, live, []metav1.StatusCause{{Field: strings.Repeat(".", size)}}, nil)
 			if err != nil {
 				t.Error(err)
 			}

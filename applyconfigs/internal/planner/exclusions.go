@@ -17,9 +17,9 @@ type Exclusion struct {
 	desired []fieldpath.Path
 	// obstacle is the field or item that has to be removed first.
 	obstacle fieldpath.Path
-	// contested is the path to report if another manager owns that path. Otherwise all owned fields of the obstacle are
+	// conflictPath is the path to report if another manager owns that path. Otherwise all owned fields of the obstacle are
 	// reported.
-	contested fieldpath.Path
+	conflictPath fieldpath.Path
 
 	// conflicts are the fields of the obstacle that other managers own.
 	conflicts []ownership.Conflict
@@ -33,8 +33,8 @@ func Conflicts(exclusions []Exclusion) (conflicts []ownership.Conflict) {
 	return conflicts
 }
 
-// place returns the desired field that is excluded, or else the obstacle.
-func (e *Exclusion) place() fieldpath.Path {
+// primaryPath returns the desired field that is excluded, or else the obstacle.
+func (e *Exclusion) primaryPath() fieldpath.Path {
 	if len(e.desired) > 0 {
 		return e.desired[0]
 	}
@@ -56,31 +56,31 @@ func (s *state) exclusions(intent *ownership.Intent, merged *ownership.Merged) [
 	// An incomplete struct that also excludes a desired field counts once.
 	found = slices.DeleteFunc(found, func(e Exclusion) bool { return len(e.desired) == 0 && against.Has(e.obstacle) })
 	for i := range found {
-		found[i].conflicts = s.holders(merged.Owners(), &found[i])
+		found[i].conflicts = s.obstacleConflicts(merged.Owners(), &found[i])
 	}
 	found = append(found, s.known...)
-	return append(found, s.heldAccount(merged.Owners(), intent)...)
+	return append(found, s.accountExclusions(merged.Owners(), intent)...)
 }
 
-// holders returns the fields of an exclusion that other managers own.
-func (s *state) holders(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
+// obstacleConflicts returns the fields of an exclusion that other managers own.
+func (s *state) obstacleConflicts(owners managedfields.Entries, e *Exclusion) []ownership.Conflict {
 	var exact, within []ownership.Conflict
-	place := e.place()
+	place := e.primaryPath()
 	against := place.String()
 	for _, entry := range owners {
 		if entry.Manager == s.self || entry.Manager == s.handover {
 			continue
 		}
-		hold := func(path fieldpath.Path) ownership.Conflict {
+		newConflict := func(path fieldpath.Path) ownership.Conflict {
 			conflict := ownership.NewConflict(path, entry)
 			conflict.Against, conflict.AgainstPath = against, place
 			return conflict
 		}
-		if entry.Fields.Has(e.contested) {
-			exact = append(exact, hold(e.contested))
+		if entry.Fields.Has(e.conflictPath) {
+			exact = append(exact, newConflict(e.conflictPath))
 		}
 		for _, path := range managedfields.LeavesWithin(entry.Fields, e.obstacle) {
-			within = append(within, hold(path))
+			within = append(within, newConflict(path))
 		}
 	}
 	if len(exact) > 0 {
@@ -93,7 +93,7 @@ func (s *state) holders(owners managedfields.Entries, e *Exclusion) []ownership.
 // that this manager owns keep their live values, so that the obstacle stays valid.
 func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion) (*ownership.Intent, error) {
 	exclusions = slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool { return len(e.conflicts) == 0 })
-	obstacle, drop := placesOf(exclusions)
+	obstacle, drop := pathsOf(exclusions)
 	kept, own := fieldpath.NewSet(), s.managed.Fields(s.self)
 	obstacle.Union(drop).Iterate(func(place fieldpath.Path) {
 		for _, path := range managedfields.LeavesWithin(own, place) {
@@ -109,15 +109,15 @@ func (s *state) withoutExcluded(intent *ownership.Intent, exclusions []Exclusion
 
 // unownedExclusions returns the obstacles without an owner, and the fields that they exclude.
 func unownedExclusions(intent *ownership.Intent, exclusions []Exclusion) *fieldpath.Set {
-	obstacle, desired := placesOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
-		isWanted := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
-		return len(e.conflicts) > 0 || len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isWanted)
+	obstacle, desired := pathsOf(slices.DeleteFunc(slices.Clone(exclusions), func(e Exclusion) bool {
+		isDesired := func(path fieldpath.Path) bool { return managedfields.Holds(intent.Fields(), path) }
+		return len(e.conflicts) > 0 || len(e.desired) > 0 && !slices.ContainsFunc(e.desired, isDesired)
 	}))
 	return obstacle.Union(desired)
 }
 
-// placesOf returns the obstacles and the desired fields that they exclude.
-func placesOf(exclusions []Exclusion) (obstacle, desired *fieldpath.Set) {
+// pathsOf returns the obstacles and the desired fields that they exclude.
+func pathsOf(exclusions []Exclusion) (obstacle, desired *fieldpath.Set) {
 	obstacle, desired = fieldpath.NewSet(), fieldpath.NewSet()
 	known := map[*fieldpath.Path]bool{} // slices that exclusions share
 	for _, e := range exclusions {

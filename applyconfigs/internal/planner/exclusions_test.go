@@ -16,11 +16,11 @@ import (
 )
 
 // exclusionTest is a case in which the operator applies ours, another manager changes that to theirs, and the operator
-// then plans wanted, or ours again if wanted is empty. All three are container fields. volumes has the pod's volume before
+// then plans desired, or ours again if desired is empty. All three are container fields. volumes has the pod's volume before
 // and after the other manager's change.
 type exclusionTest struct {
-	name, ours, theirs, wanted string
-	volumes                    [2]string
+	name, ours, theirs, desired string
+	volumes                     [2]string
 	// conflicts are the expected conflicting fields of the pod spec, each followed by the desired field that it excludes.
 	conflicts string
 }
@@ -75,17 +75,17 @@ var exclusionTests = []exclusionTest{
 	},
 	{
 		name: "the intent changes a probe handler, and another manager owns a field of the old handler", ours: "livenessProbe: " + someProbe,
-		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", wanted: "livenessProbe: {tcpSocket: {port: 80}}",
+		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", desired: "livenessProbe: {tcpSocket: {port: 80}}",
 		conflicts: "livenessProbe.httpGet.path against livenessProbe.tcpSocket",
 	},
 	{
 		name: "the intent removes a probe, and another manager owns a field of the probe", ours: "livenessProbe: " + someProbe,
-		theirs: "livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 33}", wanted: "workingDir: /",
+		theirs: "livenessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 33}", desired: "workingDir: /",
 		conflicts: "livenessProbe.periodSeconds against livenessProbe",
 	},
 	{
 		name: "the intent removes a probe, and another manager owns a field of its handler", ours: "livenessProbe: " + someProbe,
-		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", wanted: "workingDir: /",
+		theirs: "livenessProbe: {httpGet: {path: /theirs, port: 80}}", desired: "workingDir: /",
 		conflicts: "livenessProbe.httpGet.path against livenessProbe.httpGet",
 	},
 	{
@@ -97,11 +97,11 @@ var exclusionTests = []exclusionTest{
 func (c *exclusionTest) before() string { return podSpec("nginx:1", c.ours, c.volumes[0]) }
 func (c *exclusionTest) change() string { return podSpec("nginx:1", c.theirs, c.volumes[1]) }
 
-func (c *exclusionTest) wants(image string) string {
-	if c.wanted == "" {
+func (c *exclusionTest) desiredSpec(image string) string {
+	if c.desired == "" {
 		return podSpec(image, c.ours, c.volumes[0])
 	}
-	return podSpec(image, c.wanted, c.volumes[0])
+	return podSpec(image, c.desired, c.volumes[0])
 }
 
 func podSpec(image, container, volume string) string {
@@ -109,8 +109,8 @@ func podSpec(image, container, volume string) string {
 		containers: [{name: app, image: %q, %s}], volumes: [%s]}}}`, image, container, volume)
 }
 
-// against formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the pod spec.
-func against(planned *plan.Plan) string {
+// formatExclusions formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the pod spec.
+func formatExclusions(planned *plan.Plan) string {
 	var list []string
 	for _, c := range planned.Conflicts {
 		list = append(list, fmt.Sprintf("%s against %s", c.Field, c.Against))
@@ -128,29 +128,29 @@ func TestExclusionsAreConflicts(t *testing.T) {
 			s.update("ops", c.change())
 			planned := func(image string, policy v1alpha1.ConflictPolicy) *plan.Plan {
 				t.Helper()
-				planned, err := plan.For(types, intent(t, c.wants(image)), s.live(), policy)
+				planned, err := plan.For(types, intent(t, c.desiredSpec(image)), s.live(), policy)
 				if err != nil {
 					t.Fatal(err)
 				}
 				return planned
 			}
 			blocked := planned("nginx:2", v1alpha1.ConflictAbort)
-			if diff := cmp.Diff(c.conflicts, against(blocked)); diff != "" || !blocked.Blocked || len(blocked.Steps) > 0 {
+			if diff := cmp.Diff(c.conflicts, formatExclusions(blocked)); diff != "" || !blocked.Blocked || len(blocked.Steps) > 0 {
 				t.Errorf("under Abort: blocked %t, steps %q, conflicts (-want +got):\n%s", blocked.Blocked, steps(blocked), diff)
 			}
 			yielding := planned("nginx:2", v1alpha1.ConflictYield)
-			if got := steps(yielding); got != "operator" || against(yielding) != c.conflicts {
-				t.Errorf("under Yield: steps %q, conflicts %q", got, against(yielding))
+			if got := steps(yielding); got != "operator" || formatExclusions(yielding) != c.conflicts {
+				t.Errorf("under Yield: steps %q, conflicts %q", got, formatExclusions(yielding))
 			}
-			play(t, s, yielding, 0)
+			applySteps(t, s, yielding, 0)
 			rest := planned("nginx:2", v1alpha1.ConflictYield)
-			if got := steps(rest); got != "" || against(rest) != c.conflicts {
-				t.Errorf("second plan under Yield: steps %q, conflicts %q", got, against(rest))
+			if got := steps(rest); got != "" || formatExclusions(rest) != c.conflicts {
+				t.Errorf("second plan under Yield: steps %q, conflicts %q", got, formatExclusions(rest))
 			}
 			s.update("ops", c.before())
-			play(t, s, planned("nginx:2", v1alpha1.ConflictYield), 0)
-			if over := planned("nginx:2", v1alpha1.ConflictAbort); len(over.Steps) > 0 && c.wanted == "" {
-				t.Errorf("second plan after the change was reverted: steps %q (%+v), conflicts %q", steps(over), over.Difference, against(over))
+			applySteps(t, s, planned("nginx:2", v1alpha1.ConflictYield), 0)
+			if over := planned("nginx:2", v1alpha1.ConflictAbort); len(over.Steps) > 0 && c.desired == "" {
+				t.Errorf("second plan after the change was reverted: steps %q (%+v), conflicts %q", steps(over), over.Difference, formatExclusions(over))
 			}
 		})
 	}
@@ -161,20 +161,20 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 	for _, c := range exclusionTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := fresh(t)
-			s.must(nil, s.apply(v1alpha1.FieldManager, c.wants("nginx:2"), false))
-			wanted := podOf(s)
+			s.must(nil, s.apply(v1alpha1.FieldManager, c.desiredSpec("nginx:2"), false))
+			desired := podOf(s)
 			s.must(nil, s.objects.Delete(t.Context(), "web", metav1.DeleteOptions{}))
 
 			s.must(nil, s.apply(v1alpha1.FieldManager, c.before(), false))
 			s.replace("ops", c.change())
 			theirs := podOf(s)
-			if err := s.apply(v1alpha1.FieldManager, c.wants("nginx:2"), false); !apierrors.IsInvalid(err) {
+			if err := s.apply(v1alpha1.FieldManager, c.desiredSpec("nginx:2"), false); !apierrors.IsInvalid(err) {
 				t.Fatalf("a plain apply returned %v, want an Invalid error", err)
 			}
-			if got := s.plan(c.wants("nginx:2"), v1alpha1.ConflictAbort); against(got) != c.conflicts {
-				t.Errorf("conflicts are %q", against(got))
+			if got := s.plan(c.desiredSpec("nginx:2"), v1alpha1.ConflictAbort); formatExclusions(got) != c.conflicts {
+				t.Errorf("conflicts are %q", formatExclusions(got))
 			}
-			s.reach(c.wants("nginx:2"), v1alpha1.ConflictYield, false)
+			s.converge(c.desiredSpec("nginx:2"), v1alpha1.ConflictYield, false)
 			yielded := podOf(s)
 			if got := yielded.Containers[0].Image; got != "nginx:2" {
 				t.Errorf("the other fields were not applied: image is %s", got)
@@ -186,9 +186,9 @@ func testExclusionsOnServer(t *testing.T, fresh freshServer) {
 			}
 
 			// The other manager's claims are removed while its values stay, and the operator crashes after each step.
-			s.forget("ops")
-			s.reach(c.wants("nginx:2"), v1alpha1.ConflictYield, true)
-			if diff := cmp.Diff(wanted, podOf(s)); diff != "" {
+			s.removeManager("ops")
+			s.converge(c.desiredSpec("nginx:2"), v1alpha1.ConflictYield, true)
+			if diff := cmp.Diff(desired, podOf(s)); diff != "" {
 				t.Errorf("the yielded fields were not taken back (-want +got):\n%s", diff)
 			}
 		})
@@ -204,12 +204,12 @@ func TestUnownedObstaclesAreClaimed(t *testing.T) {
 			s.update("ops", c.change())
 			live := s.live()
 			live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "ops" })
-			planned, err := plan.For(types, intent(t, c.wants("nginx:2")), live, v1alpha1.ConflictAbort)
+			planned, err := plan.For(types, intent(t, c.desiredSpec("nginx:2")), live, v1alpha1.ConflictAbort)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if len(planned.Conflicts) > 0 || c.wanted == "" && len(planned.Steps) != 2 {
-				t.Errorf("conflicts %q, steps %q", against(planned), steps(planned))
+			if len(planned.Conflicts) > 0 || c.desired == "" && len(planned.Steps) != 2 {
+				t.Errorf("conflicts %q, steps %q", formatExclusions(planned), steps(planned))
 			}
 		})
 	}
@@ -248,8 +248,8 @@ func TestRollingUpdateExcludesOtherStrategyTypes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if against(planned) != c.conflicts || c.conflicts == "" && steps(planned) != "operator" {
-			t.Errorf("%+v: conflicts %q, steps %q", c, against(planned), steps(planned))
+		if formatExclusions(planned) != c.conflicts || c.conflicts == "" && steps(planned) != "operator" {
+			t.Errorf("%+v: conflicts %q, steps %q", c, formatExclusions(planned), steps(planned))
 		}
 	}
 }
@@ -262,7 +262,7 @@ func TestConflictAndExclusionAreReportedTogether(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := against(planned), ".spec.replicas against  livenessProbe.tcpSocket.port against livenessProbe.httpGet"; got != want {
+	if got, want := formatExclusions(planned), ".spec.replicas against  livenessProbe.tcpSocket.port against livenessProbe.httpGet"; got != want {
 		t.Errorf("conflicts are %q, want %q", got, want)
 	}
 }
@@ -277,19 +277,19 @@ func TestContainerRenamedByTheIntent(t *testing.T) {
 		log     = `{name: log, image: "r/log:1"}`
 	)
 	spec := func(containers ...string) string { return fmt.Sprintf(created, strings.Join(containers, ", ")) }
-	const contested = `containers[name="worker"].image against containers[name="app"]`
+	const imageConflict = `containers[name="worker"].image against containers[name="app"]`
 	for _, c := range []struct {
 		name, others  string
 		before, after string
 		conflicts     string
 	}{
-		{"another manager owns the old container", spec(worker), spec(worker), spec(app), contested},
+		{"another manager owns the old container", spec(worker), spec(worker), spec(app), imageConflict},
 		{"no other manager owns the old container", "", spec(worker), spec(app), ""},
 		{"a second container is added", spec(worker), spec(worker), spec(worker, app), ""},
 		{"one of two containers is removed, and another manager owns it", spec(worker), spec(worker, app), spec(app), ""},
 		{"a different program replaces a container that another manager owns", spec(worker), spec(worker, log), spec(`{name: app, image: "r/otel:1"}`, log), ""},
-		{"the new container has a different tag", spec(worker), spec(worker), spec(`{name: app, image: "r/worker@sha256:0"}`), contested},
-		{"the new image comes from a different registry", spec(worker), spec(worker), spec(`{name: app, image: "new:5000/mirror/worker:2"}`), contested},
+		{"the new container has a different tag", spec(worker), spec(worker), spec(`{name: app, image: "r/worker@sha256:0"}`), imageConflict},
+		{"the new image comes from a different registry", spec(worker), spec(worker), spec(`{name: app, image: "new:5000/mirror/worker:2"}`), imageConflict},
 		{"another manager has its own container", spec(worker), spec(`{name: old, image: a}`), spec(app), ""},
 		{"another manager owns one field of the old container", spec(`{name: worker, tty: true}`), spec(worker), spec(app),
 			`containers[name="worker"].name against containers[name="app"] containers[name="worker"].tty against containers[name="app"]`},
@@ -302,11 +302,11 @@ func TestContainerRenamedByTheIntent(t *testing.T) {
 			s.apply(v1alpha1.FieldManager, c.before)
 			for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 				plan := planned(t, c.after, s.live(), policy)
-				if got := against(plan); got != c.conflicts || plan.Blocked != (got != "") {
+				if got := formatExclusions(plan); got != c.conflicts || plan.Blocked != (got != "") {
 					t.Errorf("under %s: blocked %t, conflicts %q", policy, plan.Blocked, got)
 				}
 			}
-			play(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictYield), 0)
+			applySteps(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictYield), 0)
 			if rest := planned(t, c.after, s.live(), v1alpha1.ConflictYield); len(rest.Steps) > 0 {
 				t.Errorf("second plan under Yield: steps %q", steps(rest))
 			}
@@ -328,16 +328,16 @@ func TestContainerRenamedByAnotherManager(t *testing.T) {
 	)
 	spec := func(containers ...string) string { return fmt.Sprintf(created, strings.Join(containers, ", "), "") }
 	initialized := func(name string) string { return fmt.Sprintf(created, app, fmt.Sprintf(first, name)) }
-	const contested = `containers[name="worker"].image against containers[name="app"]`
+	const imageConflict = `containers[name="worker"].image against containers[name="app"]`
 	for _, c := range []struct {
 		name                  string
 		before, theirs, after string
 		conflicts             string
 		left                  int // containers after the other manager has released its claims
 	}{
-		{"the container is renamed", spec(app), spec(worker), spec(app), contested, 1},
-		{"the container is renamed, and the intent has a new image", spec(app), spec(worker), spec(`{name: app, image: "new/worker:3"}`), contested, 1},
-		{"the container is renamed, and a sidecar is added", spec(app), spec(log, worker), spec(app), contested, 2},
+		{"the container is renamed", spec(app), spec(worker), spec(app), imageConflict, 1},
+		{"the container is renamed, and the intent has a new image", spec(app), spec(worker), spec(`{name: app, image: "new/worker:3"}`), imageConflict, 1},
+		{"the container is renamed, and a sidecar is added", spec(app), spec(log, worker), spec(app), imageConflict, 2},
 		{"the other manager adds a container", spec(app), spec(app, worker), spec(app), "", 2},
 		{"both managers add a container", spec(app), spec(app, worker), spec(app, `{name: more, image: "r/worker:1"}`), "", 3},
 		{"a different program replaces the container", spec(app), spec(log), spec(app), "", 2},
@@ -353,14 +353,14 @@ func TestContainerRenamedByAnotherManager(t *testing.T) {
 			s.update("kubectl", c.theirs)
 			for _, policy := range []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield} {
 				plan := planned(t, c.after, s.live(), policy)
-				if got := against(plan); got != c.conflicts || plan.Blocked != (got != "") {
+				if got := formatExclusions(plan); got != c.conflicts || plan.Blocked != (got != "") {
 					t.Errorf("under %s: blocked %t, conflicts %q", policy, plan.Blocked, got)
 				}
 			}
 			if c.conflicts != "" {
-				s.forget("kubectl")
+				s.removeManager("kubectl")
 			}
-			play(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictAbort), 0)
+			applySteps(t, s, planned(t, c.after, s.live(), v1alpha1.ConflictAbort), 0)
 			if rest := planned(t, c.after, s.live(), v1alpha1.ConflictAbort); len(rest.Steps) > 0 {
 				t.Errorf("second plan: steps %q", steps(rest))
 			}

@@ -16,8 +16,8 @@ func Explainer(intent *ownership.Intent, live ownership.Object) (func(...metav1.
 	}, err
 }
 
-// IsPlain reports whether an edit takes the shortcut.
-var IsPlain = isPlain
+// IsSimpleChange reports whether an edit takes the shortcut.
+var IsSimpleChange = isSimpleChange
 
 // BlockOnTakenFields returns the blocked plan that the conflict shortcut computes, or nil if the shortcut does not apply.
 func BlockOnTakenFields(intent *ownership.Intent, live ownership.Object) *Plan {

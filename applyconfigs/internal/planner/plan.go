@@ -59,7 +59,7 @@ func (p *Plan) compute(o Options) (err error) {
 	}
 	narrowed, err := p.Target.YieldDefaults(p.Live)
 	if err == nil {
-		narrowed, err = completed(narrowed, p.Live)
+		narrowed, err = withLiveIPFamilies(narrowed, p.Live)
 	}
 	if err != nil || narrowed != p.Target {
 		return p.restart(narrowed, o, err)
@@ -167,7 +167,7 @@ func (s *state) yield(plan *Plan, exclusions []Exclusion) (err error) {
 // addSteps fills the plan's steps for a Target without conflicts.
 func (s *state) addSteps(plan *Plan, exclusions []Exclusion) error {
 	target := plan.Target
-	claim, err := s.claimSteps(unownedExclusions(target, exclusions).Union(s.copiedAccount(target)).Union(s.reclaimedReplicas(target)))
+	claim, err := s.claimSteps(unownedExclusions(target, exclusions).Union(s.accountFieldsToClaim(target)).Union(s.reclaimedReplicas(target)))
 	if err != nil {
 		return fmt.Errorf("planning the claim of unowned fields: %w", err)
 	}

@@ -25,10 +25,10 @@ const (
 )
 
 type planTest struct {
-	name   string
-	world  func(s *server)
-	wanted string
-	policy v1alpha1.ConflictPolicy
+	name    string
+	setUp   func(s *server)
+	desired string
+	policy  v1alpha1.ConflictPolicy
 
 	steps     string // manager of each step
 	blocked   bool
@@ -41,205 +41,205 @@ type planTest struct {
 
 var planTests = []planTest{
 	{
-		name:   "a matching object needs no apply",
-		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
-		wanted: "{replicas: 3, " + selector + "}",
-		steps:  "", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		name:    "a matching object needs no apply",
+		setUp:   func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
+		desired: "{replicas: 3, " + selector + "}",
+		steps:   "", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "a changed spec needs one apply",
-		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
-		wanted: "{replicas: 5, " + image2 + "}",
-		steps:  "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		name:    "a changed spec needs one apply",
+		setUp:   func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
+		desired: "{replicas: 5, " + image2 + "}",
+		steps:   "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "unrelated fields of another manager do not block a new count",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("gitops", "{paused: true}")
 		},
-		wanted: "{replicas: 5, " + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		desired: "{replicas: 5, " + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](5), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "removed replicas are handed over at their live value",
-		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
-		wanted: "{" + selector + "}",
-		steps:  "handover operator", replicas: ptr.To[int32](3), lowest: 3,
+		name:    "removed replicas are handed over at their live value",
+		setUp:   func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}") },
+		desired: "{" + selector + "}",
+		steps:   "handover operator", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManagerHandover}},
 	},
 	{
 		name: "replicas that another manager shares are released without a hand-over",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("scaler", "{replicas: 3}")
 		},
-		wanted: "{" + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](3), lowest: 3,
+		desired: "{" + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {"scaler"}},
 	},
 	{
 		name: "a hand-over resumes after a crash in its first step",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
 		},
-		wanted: "{" + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](3), lowest: 3,
+		desired: "{" + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManagerHandover}},
 	},
 	{
 		name: "handed-over replicas are reclaimed with a new count",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
 		},
-		wanted: "{replicas: 5, " + selector + "}",
-		steps:  "operator handover operator", replicas: ptr.To[int32](5), lowest: 3,
+		desired: "{replicas: 5, " + selector + "}",
+		steps:   "operator handover operator", replicas: ptr.To[int32](5), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "handed-over replicas are reclaimed at their live count",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
 		},
-		wanted: "{replicas: 3, " + selector + "}",
-		steps:  "operator handover operator", replicas: ptr.To[int32](3), lowest: 3,
+		desired: "{replicas: 3, " + selector + "}",
+		steps:   "operator handover operator", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "reclaiming the replicas resumes after a crash before the last step",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 5, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 5}")
 		},
-		wanted: "{replicas: 5, " + selector + "}",
-		steps:  "handover", replicas: ptr.To[int32](5), lowest: 5,
+		desired: "{replicas: 5, " + selector + "}",
+		steps:   "handover", replicas: ptr.To[int32](5), lowest: 5,
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "a new count is applied after a crash during the hand-over",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
 		},
-		wanted: "{replicas: 6, " + selector + "}",
-		steps:  "handover operator", replicas: ptr.To[int32](6), lowest: 3,
+		desired: "{replicas: 6, " + selector + "}",
+		steps:   "handover operator", replicas: ptr.To[int32](6), lowest: 3,
 		owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "replicas that another manager took after the hand-over conflict",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 3}")
 			s.update("kubectl", "{replicas: 4}")
 		},
-		wanted: "{replicas: 5, " + selector + "}",
-		steps:  "", blocked: true, conflicts: path + "=kubectl", replicas: ptr.To[int32](4), lowest: 4,
+		desired: "{replicas: 5, " + selector + "}",
+		steps:   "", blocked: true, conflicts: path + "=kubectl", replicas: ptr.To[int32](4), lowest: 4,
 		owners: map[string][]string{path: {"kubectl"}},
 	},
 	{
 		name: "Abort applies nothing while a field conflicts",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.update("kubectl", "{replicas: 4}")
 		},
-		wanted: "{replicas: 3, " + image2 + "}",
-		steps:  "", blocked: true, conflicts: path + "=kubectl", replicas: ptr.To[int32](4),
+		desired: "{replicas: 3, " + image2 + "}",
+		steps:   "", blocked: true, conflicts: path + "=kubectl", replicas: ptr.To[int32](4),
 		owners: map[string][]string{path: {"kubectl"}, image: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "Yield applies the fields that do not conflict",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.update("kubectl", "{replicas: 4}")
 		},
-		wanted: "{replicas: 3, " + image2 + "}", policy: v1alpha1.ConflictYield,
+		desired: "{replicas: 3, " + image2 + "}", policy: v1alpha1.ConflictYield,
 		steps: "operator", conflicts: path + "=kubectl", replicas: ptr.To[int32](4), lowest: 3,
 		owners: map[string][]string{path: {"kubectl"}, image: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "Yield releases a shared field whose new value conflicts",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.apply("scaler", "{replicas: 3}")
 		},
-		wanted: "{replicas: 5, " + selector + "}", policy: v1alpha1.ConflictYield,
+		desired: "{replicas: 5, " + selector + "}", policy: v1alpha1.ConflictYield,
 		steps: "operator", conflicts: path + "=scaler", replicas: ptr.To[int32](3), lowest: 3,
 		owners: map[string][]string{path: {"scaler"}},
 	},
 	{
 		name: "Yield sends nothing if only yielded fields differ",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.force("gitops", "{replicas: 4}")
 		},
-		wanted: "{replicas: 3, " + selector + "}", policy: v1alpha1.ConflictYield,
+		desired: "{replicas: 3, " + selector + "}", policy: v1alpha1.ConflictYield,
 		steps: "", conflicts: path + "=gitops", replicas: ptr.To[int32](4),
 		owners: map[string][]string{path: {"gitops"}},
 	},
 	{
 		name: "a scale to zero conflicts with the desired count",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
 		},
-		wanted: "{replicas: 3, " + image2 + "}",
-		steps:  "", blocked: true, conflicts: path + "=", replicas: ptr.To[int32](0),
+		desired: "{replicas: 3, " + image2 + "}",
+		steps:   "", blocked: true, conflicts: path + "=", replicas: ptr.To[int32](0),
 		owners: map[string][]string{path: nil, image: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "Yield keeps a scale to zero and applies the other fields",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
 		},
-		wanted: "{replicas: 3, " + image2 + "}", policy: v1alpha1.ConflictYield,
+		desired: "{replicas: 3, " + image2 + "}", policy: v1alpha1.ConflictYield,
 		steps: "operator", conflicts: path + "=", replicas: ptr.To[int32](0),
 		owners: map[string][]string{path: nil, image: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "a desired count of zero does not conflict with a scale to zero",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
 		},
-		wanted: "{replicas: 0, " + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		desired: "{replicas: 0, " + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "a spec without a count keeps a scale to zero",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
 			s.scaleToZero()
 		},
-		wanted: "{" + image2 + "}",
-		steps:  "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: nil},
+		desired: "{" + image2 + "}",
+		steps:   "operator", replicas: ptr.To[int32](0), owners: map[string][]string{path: nil},
 	},
 	{
 		name: "an unowned count other than zero is overwritten",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{replicas: 3, "+selector+"}")
-			s.count(4)
+			s.setUnownedReplicas(4)
 		},
-		wanted: "{replicas: 3, " + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		desired: "{replicas: 3, " + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
-		name:   "a zero that the operator applied is not a scale to zero",
-		world:  func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 0, "+selector+"}") },
-		wanted: "{replicas: 3, " + selector + "}",
-		steps:  "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		name:    "a zero that the operator applied is not a scale to zero",
+		setUp:   func(s *server) { s.apply(v1alpha1.FieldManager, "{replicas: 0, "+selector+"}") },
+		desired: "{replicas: 3, " + selector + "}",
+		steps:   "operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 	{
 		name: "a zero that was handed over is not a scale to zero",
-		world: func(s *server) {
+		setUp: func(s *server) {
 			s.apply(v1alpha1.FieldManager, "{"+selector+"}")
 			s.apply(v1alpha1.FieldManagerHandover, "{replicas: 0}")
 		},
-		wanted: "{replicas: 3, " + selector + "}",
-		steps:  "operator handover operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
+		desired: "{replicas: 3, " + selector + "}",
+		steps:   "operator handover operator", replicas: ptr.To[int32](3), owners: map[string][]string{path: {v1alpha1.FieldManager}},
 	},
 }
 
@@ -247,8 +247,8 @@ func TestPlan(t *testing.T) {
 	for _, c := range planTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
-			c.world(s)
-			planned := planned(t, c.wanted, s.live(), c.policy)
+			c.setUp(s)
+			planned := planned(t, c.desired, s.live(), c.policy)
 			if got := steps(planned); got != c.steps {
 				t.Errorf("steps are %q, want %q (difference: %+v)", got, c.steps, planned.Difference)
 			}
@@ -258,7 +258,7 @@ func TestPlan(t *testing.T) {
 			if got := conflicts(planned); got != c.conflicts {
 				t.Errorf("conflicts are %q, want %q", got, c.conflicts)
 			}
-			play(t, s, planned, c.lowest)
+			applySteps(t, s, planned, c.lowest)
 			if diff := cmp.Diff(c.replicas, s.live().Spec.Replicas); diff != "" {
 				t.Errorf("replicas (-want +got):\n%s", diff)
 			}
@@ -267,15 +267,15 @@ func TestPlan(t *testing.T) {
 					t.Errorf("owners of %s (-want +got):\n%s", field, diff)
 				}
 			}
-			expectRest(t, s, c)
+			expectConverged(t, s, c)
 		})
 	}
 }
 
-// expectRest checks that a second plan for the same intent has no steps.
-func expectRest(t *testing.T, s *server, c planTest) {
+// expectConverged checks that a second plan for the same intent has no steps.
+func expectConverged(t *testing.T, s *server, c planTest) {
 	t.Helper()
-	again := planned(t, c.wanted, s.live(), c.policy)
+	again := planned(t, c.desired, s.live(), c.policy)
 	if len(again.Steps) > 0 {
 		t.Errorf("the second plan has the steps %q (difference: %+v)", steps(again), again.Difference)
 	}
@@ -286,14 +286,14 @@ func TestPlanResumesAfterACrash(t *testing.T) {
 	for _, c := range planTests {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
-			c.world(s)
+			c.setUp(s)
 			for range 10 {
-				planned := planned(t, c.wanted, s.live(), c.policy)
+				planned := planned(t, c.desired, s.live(), c.policy)
 				if len(planned.Steps) == 0 {
 					break
 				}
 				planned.Steps = planned.Steps[:1]
-				play(t, s, planned, c.lowest)
+				applySteps(t, s, planned, c.lowest)
 			}
 			if diff := cmp.Diff(c.replicas, s.live().Spec.Replicas); diff != "" {
 				t.Errorf("replicas (-want +got):\n%s", diff)
@@ -303,7 +303,7 @@ func TestPlanResumesAfterACrash(t *testing.T) {
 					t.Errorf("owners of %s (-want +got):\n%s", field, diff)
 				}
 			}
-			expectRest(t, s, c)
+			expectConverged(t, s, c)
 		})
 	}
 }
@@ -327,7 +327,7 @@ func TestPlanWhenOnlyValuesChange(t *testing.T) {
 	const http, metrics = `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: http}]`, `image: "nginx:1", ports: [{containerPort: 80, protocol: TCP, name: metrics}]`
 	for _, c := range []struct {
 		name                     string
-		owned, shared, wanted    string
+		owned, shared, desired   string
 		wantSteps, wantConflicts string
 	}{
 		{"a changed image", rolling + selector, "", rolling + image2, "operator", ""},
@@ -348,7 +348,7 @@ func TestPlanWhenOnlyValuesChange(t *testing.T) {
 		if app := &live.Spec.Template.Spec.Containers[0]; len(app.Ports) > 0 {
 			app.Ports = append(app.Ports, corev1.ContainerPort{ContainerPort: 90, Protocol: corev1.ProtocolTCP, Name: "metrics"})
 		}
-		planned := planned(t, "{"+c.wanted+"}", live, v1alpha1.ConflictAbort)
+		planned := planned(t, "{"+c.desired+"}", live, v1alpha1.ConflictAbort)
 		if got := steps(planned); got != c.wantSteps || conflicts(planned) != c.wantConflicts {
 			t.Errorf("%s: steps %q, conflicts %q", c.name, got, conflicts(planned))
 		}
@@ -368,7 +368,7 @@ func TestPlanCreatesAMissingObject(t *testing.T) {
 // A re-created Deployment gets its previous replica count, which is then handed over.
 func TestKeepReplicas(t *testing.T) {
 	for _, c := range []struct {
-		wanted        string
+		desired       string
 		before, after int32
 		steps         string
 		owners        []string
@@ -379,7 +379,7 @@ func TestKeepReplicas(t *testing.T) {
 		{"{replicas: 3, " + selector + "}", 20, 3, "operator", []string{v1alpha1.FieldManager}},
 	} {
 		s := newServer(t)
-		planned, err := plan.For(types, intent(t, c.wanted), nil, "")
+		planned, err := plan.For(types, intent(t, c.desired), nil, "")
 		if err == nil {
 			err = planned.KeepReplicas(types, c.before)
 		}
@@ -387,21 +387,21 @@ func TestKeepReplicas(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := steps(planned); got != c.steps {
-			t.Errorf("%s after %d: steps are %q", c.wanted, c.before, got)
+			t.Errorf("%s after %d: steps are %q", c.desired, c.before, got)
 		}
-		play(t, s, planned, c.after)
+		applySteps(t, s, planned, c.after)
 		if got := ptr.Deref(s.live().Spec.Replicas, 1); got != c.after {
-			t.Errorf("%s after %d: %d replicas", c.wanted, c.before, got)
+			t.Errorf("%s after %d: %d replicas", c.desired, c.before, got)
 		}
 		if diff := cmp.Diff(c.owners, s.owners(path)); diff != "" {
-			t.Errorf("%s after %d: owners (-want +got):\n%s", c.wanted, c.before, diff)
+			t.Errorf("%s after %d: owners (-want +got):\n%s", c.desired, c.before, diff)
 		}
-		expectRest(t, s, planTest{wanted: c.wanted})
+		expectConverged(t, s, planTest{desired: c.desired})
 	}
 }
 
-// play applies the steps without force, and checks after each that the replica count is not below lowest.
-func play(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
+// applySteps applies the steps without force, and checks after each that the replica count is not below lowest.
+func applySteps(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
 	t.Helper()
 	for n, step := range planned.Steps {
 		if err := s.manager.Apply(step.Object(), step.Manager().Name, false); err != nil {
@@ -413,10 +413,10 @@ func play(t *testing.T, s *server, planned *plan.Plan, lowest int32) {
 	}
 }
 
-// planned returns the plan from live to the wanted spec, and checks that its steps are pinned if the object exists.
-func planned(t *testing.T, wanted string, live ownership.Object, policy v1alpha1.ConflictPolicy) *plan.Plan {
+// planned returns the plan from live to the desired spec, and checks that its steps are pinned if the object exists.
+func planned(t *testing.T, desired string, live ownership.Object, policy v1alpha1.ConflictPolicy) *plan.Plan {
 	t.Helper()
-	planned, err := plan.For(types, intent(t, wanted), live, policy)
+	planned, err := plan.For(types, intent(t, desired), live, policy)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []
 	}
 	r, _ := newRejection(intent, live, nil) // the rejection is reported in any case
 	for i := 0; r != nil && i < len(causes); i++ {
-		if path := r.leftover(r.merged.Locate(causes[i].Field), wordsOnOthers(causes[i].Message)); path != nil && !slices.ContainsFunc(found, path.Equals) {
+		if path := r.unownedObstacle(r.merged.Locate(causes[i].Field), candidateFieldNames(causes[i].Message)); path != nil && !slices.ContainsFunc(found, path.Equals) {
 			found = append(found, path)
 		}
 	}
@@ -77,7 +77,7 @@ func (r *rejection) explain(causes []metav1.StatusCause) (found []Exclusion, com
 			same := r.duplicates(at)
 			if key := fmt.Sprint(len(same), same[0]); !seen[key] { // each duplicate may have its own cause
 				seen[key] = true
-				exclusions := r.clash(same)
+				exclusions := r.duplicateExclusions(same)
 				complete = complete && len(exclusions) > 0
 				found = append(found, exclusions...)
 			}
@@ -88,14 +88,14 @@ func (r *rejection) explain(causes []metav1.StatusCause) (found []Exclusion, com
 			complete = false
 			continue
 		}
-		found = append(found, e.against())
+		found = append(found, e.withExcludedField())
 	}
 	return found, complete
 }
 
-// against returns the exclusion after recording, in each of its conflicts, the desired field that is excluded.
-func (e Exclusion) against() Exclusion {
-	place := e.place()
+// withExcludedField returns the exclusion after recording, in each of its conflicts, the desired field that is excluded.
+func (e Exclusion) withExcludedField() Exclusion {
+	place := e.primaryPath()
 	against := place.String()
 	for i := range e.conflicts {
 		e.conflicts[i].Against, e.conflicts[i].AgainstPath, e.conflicts[i].Refused = against, place, true
@@ -116,7 +116,7 @@ type rejection struct {
 	others, theirs managedfields.Entries
 	// unowned are the fields without an owner that the intent lacks.
 	unowned *fieldpath.Set
-	// near caches the results of touched by path.
+	// near caches the results of relatedChanges by path.
 	near map[string][]fieldpath.Path
 	// values caches the results of valuesOf.
 	values map[string]map[any][]fieldpath.Path
@@ -126,7 +126,7 @@ type rejection struct {
 // obstacles: the creator of the object owns them without having set them.
 func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	found := fieldpath.NewSet()
-	for _, d := range neverAbsent {
+	for _, d := range alwaysDefaulted {
 		if r.merged.Value(d.path) == d.value && !slices.ContainsFunc(yielded, func(c ownership.Conflict) bool { return c.Path.Equals(d.path) }) {
 			found.Insert(d.path)
 		}
@@ -134,8 +134,8 @@ func (r *rejection) defaults(yielded []ownership.Conflict) *fieldpath.Set {
 	return found
 }
 
-// neverAbsent are the fields that constrain other fields and always get a default, so removing them does not help.
-var neverAbsent = []struct {
+// alwaysDefaulted are the fields that constrain other fields and always get a default, so removing them does not help.
+var alwaysDefaulted = []struct {
 	path  fieldpath.Path
 	value any
 }{
@@ -143,8 +143,8 @@ var neverAbsent = []struct {
 	{fieldpath.MakePathOrDie("spec", "template", "spec", "terminationGracePeriodSeconds"), int64(corev1.DefaultTerminationGracePeriodSeconds)},
 }
 
-func isNeverAbsent(path fieldpath.Path) bool {
-	for _, d := range neverAbsent {
+func isAlwaysDefaulted(path fieldpath.Path) bool {
+	for _, d := range alwaysDefaulted {
 		if d.path.Equals(path) {
 			return true
 		}
@@ -174,11 +174,11 @@ func (r *rejection) findOthers(defaults *fieldpath.Set) {
 
 // exclusion returns the obstacle behind one cause, and the desired fields that it excludes. Either may be missing.
 func (r *rejection) exclusion(at fieldpath.Path, cause metav1.StatusCause) Exclusion {
-	words, near := wordsOnOthers(cause.Message), at
+	words, near := candidateFieldNames(cause.Message), at
 	if cause.Type == metav1.CauseTypeFieldValueNotFound {
 		near = nil // the missing item is elsewhere
 	}
-	e := Exclusion{desired: r.touched(near, words), conflicts: r.holders(at, words)}
+	e := Exclusion{desired: r.relatedChanges(near, words), conflicts: r.conflictsAt(at, words)}
 	if len(e.desired) > 0 && len(e.conflicts) > 0 {
 		e.obstacle = e.desired[0]
 	}
@@ -234,8 +234,8 @@ func keyOf(value any) any {
 	}
 }
 
-// clash returns an exclusion for each duplicate that the intent lacks, provided that the intent has one of the duplicates.
-func (r *rejection) clash(same []fieldpath.Path) (found []Exclusion) {
+// duplicateExclusions returns an exclusion for each duplicate that the intent lacks, provided that the intent has one of the duplicates.
+func (r *rejection) duplicateExclusions(same []fieldpath.Path) (found []Exclusion) {
 	var desired []fieldpath.Path
 	for _, path := range same {
 		place := path
@@ -262,7 +262,7 @@ func (r *rejection) clash(same []fieldpath.Path) (found []Exclusion) {
 	}
 	for i := range found {
 		found[i].desired = desired
-		found[i] = found[i].against()
+		found[i] = found[i].withExcludedField()
 	}
 	return found
 }
@@ -280,10 +280,10 @@ func shapeOf(path fieldpath.Path) string {
 	return strings.Join(names, "/")
 }
 
-// touched returns the changed or released fields that the words of a message mention. If there are none, it returns the
+// relatedChanges returns the changed or released fields that the words of a message mention. If there are none, it returns the
 // released fields nearest to the rejected field, or else the nearest changed fields.
-func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path {
-	if named := r.named(at, words); len(named) > 0 {
+func (r *rejection) relatedChanges(at fieldpath.Path, words []string) []fieldpath.Path {
+	if named := r.mentionedChanges(at, words); len(named) > 0 {
 		return named
 	}
 	for n := len(at); n >= 0; n-- {
@@ -305,10 +305,10 @@ func (r *rejection) touched(at fieldpath.Path, words []string) []fieldpath.Path 
 	return nil
 }
 
-// named returns the nearest changed fields that the message mentions, and the shared fields that may depend on them. A
+// mentionedChanges returns the nearest changed fields that the message mentions, and the shared fields that may depend on them. A
 // nearer change that is not mentioned, such as a new image, is ignored. If the rejected field itself changes, only changes
 // within it count.
-func (r *rejection) named(at fieldpath.Path, words []string) (named []fieldpath.Path) {
+func (r *rejection) mentionedChanges(at fieldpath.Path, words []string) (named []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.changed {
 		shared := 0
@@ -329,32 +329,32 @@ func (r *rejection) named(at fieldpath.Path, words []string) (named []fieldpath.
 	return append(named, managedfields.LeavesWithin(r.left, at[:nearest])...)
 }
 
-// holders returns the parts of the rejected field that other managers own. If the intent sets a part of that field, only
+// conflictsAt returns the parts of the rejected field that other managers own. If the intent sets a part of that field, only
 // the nearby fields that the message mentions count.
-func (r *rejection) holders(at fieldpath.Path, words []string) []ownership.Conflict {
+func (r *rejection) conflictsAt(at fieldpath.Path, words []string) []ownership.Conflict {
 	if len(at) == 0 {
 		return nil
 	}
 	// A part that the intent lacks entirely belongs to other managers, such as the remains of a container without an image.
 	for n := len(at); n > 1 && !managedfields.Holds(r.intent.Fields(), at[:n]); n-- {
-		if held := r.held(at[:n], func(fieldpath.Path) bool { return true }); len(held) > 0 {
-			return held
+		if conflicts := r.ownedByOthers(at[:n], func(fieldpath.Path) bool { return true }); len(conflicts) > 0 {
+			return conflicts
 		}
 	}
 	for n := len(at); n > 0 && len(words) > 0; n-- {
-		if held := r.held(at[:n], func(path fieldpath.Path) bool { return mentioned(path, n, words) }); len(held) > 0 {
-			return held
+		if conflicts := r.ownedByOthers(at[:n], func(path fieldpath.Path) bool { return mentioned(path, n, words) }); len(conflicts) > 0 {
+			return conflicts
 		}
 	}
 	return nil
 }
 
-// held returns the fields in a part of the object that other managers own and the intent lacks.
-func (r *rejection) held(part fieldpath.Path, selected func(fieldpath.Path) bool) (held []ownership.Conflict) {
+// ownedByOthers returns the fields in a part of the object that other managers own and the intent lacks.
+func (r *rejection) ownedByOthers(part fieldpath.Path, selected func(fieldpath.Path) bool) (conflicts []ownership.Conflict) {
 	for _, entry := range r.theirs {
 		take := func(path fieldpath.Path) {
 			if selected(path) {
-				held = append(held, ownership.NewConflict(path, entry))
+				conflicts = append(conflicts, ownership.NewConflict(path, entry))
 			}
 		}
 		if entry.Fields.Has(part) {
@@ -366,15 +366,15 @@ func (r *rejection) held(part fieldpath.Path, selected func(fieldpath.Path) bool
 			take(path)
 		})
 	}
-	return ownership.SortConflicts(held)
+	return ownership.SortConflicts(conflicts)
 }
 
-// leftover returns an unowned field that the message mentions, such as one that admission added. It skips list keys,
+// unownedObstacle returns an unowned field that the message mentions, such as one that admission added. It skips list keys,
 // because removing a key removes the item, and fields that would only be reset to their default.
-func (r *rejection) leftover(at fieldpath.Path, words []string) fieldpath.Path {
+func (r *rejection) unownedObstacle(at fieldpath.Path, words []string) fieldpath.Path {
 	for n := len(at); n > 0 && len(words) > 0; n-- {
 		for _, path := range managedfields.LeavesWithin(r.unowned, at[:n]) {
-			if !ownership.IsKey(path) && mentioned(path, n, words) && !isNeverAbsent(path) {
+			if !ownership.IsKey(path) && mentioned(path, n, words) && !isAlwaysDefaulted(path) {
 				return path
 			}
 		}
@@ -394,8 +394,8 @@ func mentioned(path fieldpath.Path, shared int, words []string) bool {
 	return name != nil && len(path)-shared <= min(maxDistance, shared) && slices.Contains(words, *name)
 }
 
-// wordsOnOthers returns the words of a message that may name other fields.
-func wordsOnOthers(message string) []string {
+// candidateFieldNames returns the words of a message that may name other fields.
+func candidateFieldNames(message string) []string {
 	// The text before the last colon has the error type and the value. A regular expression concerns only the value.
 	end := strings.LastIndex(message, ": ")
 	if end < 0 || strings.Contains(message[end:], "regex used for validation") {

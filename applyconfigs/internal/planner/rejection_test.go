@@ -29,7 +29,7 @@ func TestContainerMovedToInitContainers(t *testing.T) {
 	duplicate := []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueDuplicate, Field: "spec.template.spec.initContainers[0].name", Message: `Duplicate value: "proxy"`,
 	}}
-	refused := func(s *server) (plan.Met, bool) {
+	diagnose := func(s *server) (plan.Met, bool) {
 		found, complete, err := plan.ExplainRefusal(moved, s.live(), duplicate, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -40,7 +40,7 @@ func TestContainerMovedToInitContainers(t *testing.T) {
 	s := newServer(t)
 	s.update("kubectl-client-side-apply", pod("volumes: [{name: proxy, emptyDir: {}}], containers: ["+app+", "+proxy+"}]"))
 	s.apply("application-operator", pod("containers: ["+app+", "+proxy+"}]"))
-	found, complete := refused(s)
+	found, complete := diagnose(s)
 	if got := found.Conflicts(); !complete || len(got) != 1 || got[0].Manager != "kubectl-client-side-apply" ||
 		got[0].Field != `.spec.template.spec.containers[name="proxy"]` || got[0].Against != `.spec.template.spec.initContainers[name="proxy"]` {
 		t.Fatalf("complete: %t, %+v", complete, got)
@@ -72,7 +72,7 @@ func TestContainerMovedToInitContainers(t *testing.T) {
 	s = newServer(t)
 	s.update("other", pod("volumes: [{name: proxy, emptyDir: {}}]"))
 	moved = intent(t, pod("containers: ["+app+", "+proxy+"}], initContainers: ["+proxy+"}]"))
-	if found, complete := refused(s); complete || len(found) > 0 {
+	if found, complete := diagnose(s); complete || len(found) > 0 {
 		t.Errorf("an error in the intent itself is blamed on %+v", found)
 	}
 }
@@ -90,10 +90,10 @@ func TestDiagnoseRejection(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name string
-		// ours are the container fields that the operator applied before, theirs the fields of another manager, and wanted
+		// ours are the container fields that the operator applied before, theirs the fields of another manager, and desired
 		// the fields that the operator applies now.
-		ours, theirs, wanted string
-		causes               []metav1.StatusCause
+		ours, theirs, desired string
+		causes                []metav1.StatusCause
 		// yielded are the conflicts that the operator has already yielded.
 		yielded []ownership.Conflict
 		// conflicts are the other manager's fields, each followed by the desired field that it excludes. incomplete is set
@@ -102,31 +102,31 @@ func TestDiagnoseRejection(t *testing.T) {
 		incomplete bool
 	}{
 		{
-			name: "another manager's limit is below the desired request", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}",
+			name: "another manager's limit is below the desired request", theirs: "resources: {limits: {memory: 64Mi}}", desired: "resources: {requests: {memory: 128Mi}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests",
 				`Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`)},
 			conflicts: "resources.limits.memory against resources.requests.memory",
 		},
 		{
-			name: "an unsupported value equals a value of another manager", theirs: "env: [{name: THEIRS, value: Sometimes}]", wanted: "terminationMessagePolicy: Sometimes",
+			name: "an unsupported value equals a value of another manager", theirs: "env: [{name: THEIRS, value: Sometimes}]", desired: "terminationMessagePolicy: Sometimes",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueNotSupported, inApp+"terminationMessagePolicy",
 				`Unsupported value: "Sometimes": supported values: "FallbackToLogsOnError", "File"`)},
 			incomplete: true,
 		},
 		{
-			name: "an unsupported value equals the name of another manager's field", theirs: "workingDir: /a", wanted: "imagePullPolicy: workingDir",
+			name: "an unsupported value equals the name of another manager's field", theirs: "workingDir: /a", desired: "imagePullPolicy: workingDir",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueNotSupported, inApp+"imagePullPolicy",
 				`Unsupported value: "workingDir": supported values: "Always", "IfNotPresent", "Never"`)},
 			incomplete: true,
 		},
 		{
-			name: "the rejected field is unrelated to the fields of another manager", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "ports: [{containerPort: 99999}]",
+			name: "the rejected field is unrelated to the fields of another manager", theirs: "resources: {limits: {memory: 64Mi}}", desired: "ports: [{containerPort: 99999}]",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"ports[0].containerPort",
 				"Invalid value: 99999: must be between 1 and 65535, inclusive")},
 			incomplete: true,
 		},
 		{
-			name: "one cause is a conflict and the other an invalid value", theirs: "resources: {limits: {memory: 64Mi}}", wanted: "resources: {requests: {memory: 128Mi}}, terminationMessagePolicy: Sometimes",
+			name: "one cause is a conflict and the other an invalid value", theirs: "resources: {limits: {memory: 64Mi}}", desired: "resources: {requests: {memory: 128Mi}}, terminationMessagePolicy: Sometimes",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests", `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`),
 				cause(metav1.CauseTypeFieldValueNotSupported, inApp+"terminationMessagePolicy", `Unsupported value: "Sometimes": supported values: "FallbackToLogsOnError", "File"`),
@@ -134,24 +134,24 @@ func TestDiagnoseRejection(t *testing.T) {
 			conflicts: "resources.limits.memory against resources.requests.memory", incomplete: true,
 		},
 		{
-			name: "another manager's port has the desired port name", theirs: "ports: [{containerPort: 80, name: http}]", wanted: "ports: [{containerPort: 81, name: http}]",
+			name: "another manager's port has the desired port name", theirs: "ports: [{containerPort: 80, name: http}]", desired: "ports: [{containerPort: 81, name: http}]",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeFieldValueDuplicate, inApp+"ports[1].name", `Duplicate value: "http"`)},
 			conflicts: `ports[containerPort=80,protocol="TCP"].name against ports[containerPort=81,protocol="TCP"].name`,
 		},
 		{
-			name: "another container has the desired host port", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
+			name: "another container has the desired host port", desired: "ports: [{containerPort: 80, hostPort: 80}]",
 			theirs: "}, {name: sidecar, ports: [{containerPort: 81, hostPort: 80}]",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueDuplicate, "spec.template.spec.containers[1].ports[0].hostPort", `Duplicate value: "TCP/0.0.0.0/80"`)},
 			conflicts: `.spec.template.spec.containers[name="sidecar"].ports[containerPort=81,protocol="TCP"].hostPort against ` +
 				`ports[containerPort=80,protocol="TCP"].hostPort`,
 		},
 		{
-			name: "another manager owns an incomplete volume mount", theirs: "volumeMounts: [{mountPath: /a, readOnly: true}]", wanted: "imagePullPolicy: Never",
+			name: "another manager owns an incomplete volume mount", theirs: "volumeMounts: [{mountPath: /a, readOnly: true}]", desired: "imagePullPolicy: Never",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeFieldValueRequired, inApp+"volumeMounts[0].name", "Required value")},
 			conflicts: `volumeMounts[mountPath="/a"].readOnly against imagePullPolicy`,
 		},
 		{
-			name: "the message describes a value format with words that are also field names", wanted: "ports: [{containerPort: 80, hostPort: 80}]",
+			name: "the message describes a value format with words that are also field names", desired: "ports: [{containerPort: 80, hostPort: 80}]",
 			theirs: `env: [{name: DEBUG, value: "1"}], ports: [{containerPort: 80, name: http}]`,
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, "spec.template.labels", `Invalid value: "a b": a valid label must be an empty string or consist of `+
@@ -164,12 +164,12 @@ func TestDiagnoseRejection(t *testing.T) {
 			incomplete: true,
 		},
 		{
-			name: "the intent lacks a required field", theirs: `env: [{name: DEBUG, value: "1"}]`, wanted: "lifecycle: {preStop: {httpGet: {path: /}}}",
+			name: "the intent lacks a required field", theirs: `env: [{name: DEBUG, value: "1"}]`, desired: "lifecycle: {preStop: {httpGet: {path: /}}}",
 			causes:     []metav1.StatusCause{cause(metav1.CauseTypeFieldValueRequired, inApp+"lifecycle.preStop.httpGet.port", "Required value")},
 			incomplete: true,
 		},
 		{
-			name: "a common word in the message is also the name of a distant field", wanted: "volumeMounts: [{name: data, mountPath: /a, subPath: ..}]",
+			name: "a common word in the message is also the name of a distant field", desired: "volumeMounts: [{name: data, mountPath: /a, subPath: ..}]",
 			theirs: "securityContext: {seccompProfile: {type: RuntimeDefault}}, livenessProbe: {httpGet: {path: /, port: 80}}",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, inApp+"volumeMounts[0].subPath", `Invalid value: "..": must be a relative path`),
@@ -178,21 +178,21 @@ func TestDiagnoseRejection(t *testing.T) {
 			incomplete: true,
 		},
 		{
-			name: "the resource name of a conflicting limit contains a hyphen", theirs: "resources: {limits: {ephemeral-storage: 1Gi}}", wanted: "resources: {requests: {ephemeral-storage: 2Gi}}",
+			name: "the resource name of a conflicting limit contains a hyphen", theirs: "resources: {limits: {ephemeral-storage: 1Gi}}", desired: "resources: {requests: {ephemeral-storage: 2Gi}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, inApp+"resources.requests",
 				`Invalid value: "2Gi": must be less than or equal to ephemeral-storage limit of 1Gi`)},
 			conflicts: "resources.limits.ephemeral-storage against resources.requests.ephemeral-storage",
 		},
 		{
 			name: "the message means the restartPolicy of a container, not of the pod", theirs: "}], restartPolicy: Always, volumes: [{name: a",
-			wanted: "}], initContainers: [{name: proxy, image: a, startupProbe: {tcpSocket: {port: 80}}",
+			desired: "}], initContainers: [{name: proxy, image: a, startupProbe: {tcpSocket: {port: 80}}",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeForbidden, "spec.template.spec.initContainers[0].startupProbe",
 				"Forbidden: may not be set for init containers without restartPolicy=Always")},
 			incomplete: true,
 		},
 		{
 			name: "the message uses the Go names of the fields", theirs: "}], hostPID: true, hostIPC: true, volumes: [{name: a",
-			wanted: "}], enableServiceLinks: false, shareProcessNamespace: true, hostUsers: false, volumes: [{name: b",
+			desired: "}], enableServiceLinks: false, shareProcessNamespace: true, hostUsers: false, volumes: [{name: b",
 			causes: []metav1.StatusCause{
 				cause(metav1.CauseTypeFieldValueInvalid, "spec.template.spec.shareProcessNamespace",
 					"Invalid value: true: ShareProcessNamespace and HostPID cannot both be enabled"),
@@ -203,39 +203,39 @@ func TestDiagnoseRejection(t *testing.T) {
 		},
 		{
 			name: "another manager's field excludes one change, and an unrelated variable is removed", ours: "env: [{name: FOO, value: a}]",
-			theirs: "}], hostIPC: true, volumes: [{name: a", wanted: "}], hostUsers: false, volumes: [{name: b",
+			theirs: "}], hostIPC: true, volumes: [{name: a", desired: "}], hostUsers: false, volumes: [{name: b",
 			causes:    []metav1.StatusCause{cause(metav1.CauseTypeForbidden, "spec.template.spec.HostIPC", "Forbidden: when `hostUsers` is false")},
 			conflicts: ".spec.template.spec.hostIPC against .spec.template.spec.hostUsers",
 		},
 		{
 			name: "another manager's field excludes a distant change, not the nearer one", theirs: "}, {name: sidecar, ports: [{containerPort: 8080, hostPort: 80}]",
-			wanted: "imagePullPolicy: Never}], hostNetwork: true, volumes: [{name: b",
+			desired: "imagePullPolicy: Never}], hostNetwork: true, volumes: [{name: b",
 			causes: []metav1.StatusCause{cause(metav1.CauseTypeFieldValueInvalid, "spec.template.spec.containers[1].ports[0].hostPort",
 				"Invalid value: 80: must match `containerPort` when `hostNetwork` is true")},
 			conflicts: `.spec.template.spec.containers[name="sidecar"].ports[containerPort=8080,protocol="TCP"].hostPort against .spec.template.spec.hostNetwork`,
 		},
 		{
-			name: "another manager owns the default grace period", theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", wanted: withSleep,
+			name: "another manager owns the default grace period", theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", desired: withSleep,
 			causes: longSleep("30"), incomplete: true,
 		},
 		{
-			name: "the desired grace period is yielded to the owner of the default", wanted: withSleep,
+			name: "the desired grace period is yielded to the owner of the default", desired: withSleep,
 			theirs: "}], terminationGracePeriodSeconds: 30, volumes: [{name: a", causes: longSleep("30"),
 			yielded:   []ownership.Conflict{{Path: fixture.Path(".spec.template.spec.terminationGracePeriodSeconds")}},
 			conflicts: ".spec.template.spec.terminationGracePeriodSeconds against lifecycle.preStop.sleep.seconds",
 		},
 		{
-			name: "another manager owns a grace period other than the default", theirs: "}], terminationGracePeriodSeconds: 40, volumes: [{name: a", wanted: withSleep,
+			name: "another manager owns a grace period other than the default", theirs: "}], terminationGracePeriodSeconds: 40, volumes: [{name: a", desired: withSleep,
 			causes:    longSleep("40"),
 			conflicts: ".spec.template.spec.terminationGracePeriodSeconds against lifecycle.preStop.sleep.seconds",
 		},
-		{name: "the rejection has no causes", theirs: "workingDir: /a", wanted: "imagePullPolicy: Never", incomplete: true},
+		{name: "the rejection has no causes", theirs: "workingDir: /a", desired: "imagePullPolicy: Never", incomplete: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := newServer(t)
 			s.apply("application-operator", podSpec("nginx:1", c.ours, ""))
 			s.apply("other", "{template: {spec: {containers: [{name: app, "+c.theirs+"}]}}}")
-			found, complete, err := plan.ExplainRefusal(intent(t, podSpec("nginx:1", c.wanted, "")), s.live(), c.causes, c.yielded)
+			found, complete, err := plan.ExplainRefusal(intent(t, podSpec("nginx:1", c.desired, "")), s.live(), c.causes, c.yielded)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -259,12 +259,12 @@ func TestDiagnoseRejection(t *testing.T) {
 // The rejected field can be a server default, which the creator of the Deployment owns without having set it.
 func TestOwnerOfARejectedDefaultIsNotBlamed(t *testing.T) {
 	rest := podSpec("nginx:1", "", "")[1:]
-	wanted := intent(t, "{minReadySeconds: 700, "+rest)
+	desired := intent(t, "{minReadySeconds: 700, "+rest)
 	for deadline, blamed := range map[int]bool{600: false, 500: true} {
 		s := newServer(t)
 		s.apply("application-operator", "{"+rest)
 		s.update("helm", fmt.Sprintf("{progressDeadlineSeconds: %d, %s", deadline, rest))
-		found, complete, err := plan.ExplainRefusal(wanted, s.live(), []metav1.StatusCause{{
+		found, complete, err := plan.ExplainRefusal(desired, s.live(), []metav1.StatusCause{{
 			Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.progressDeadlineSeconds",
 			Message: fmt.Sprintf("Invalid value: %d: must be greater than minReadySeconds", deadline),
 		}}, nil)
@@ -282,15 +282,15 @@ func TestYieldKeepsAllOfAPartlySharedObstacle(t *testing.T) {
 	s.apply("application-operator", podSpec("nginx:1", localhost+profile, ""))
 	s.apply("other", "{template: {spec: {containers: [{name: app, securityContext: {seccompProfile: {"+profile+"}]}}}")
 
-	wanted := intent(t, podSpec("nginx:1", "securityContext: {seccompProfile: {type: RuntimeDefault}}", ""))
-	found, complete, err := plan.ExplainRefusal(wanted, s.live(), []metav1.StatusCause{{
+	desired := intent(t, podSpec("nginx:1", "securityContext: {seccompProfile: {type: RuntimeDefault}}", ""))
+	found, complete, err := plan.ExplainRefusal(desired, s.live(), []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].securityContext.seccompProfile.localhostProfile",
 		Message: `Invalid value: {"type":"RuntimeDefault","localhostProfile":"a.json"}: can only be set when seccomp type is Localhost`,
 	}}, nil)
 	if err != nil || !complete {
 		t.Fatalf("complete: %t, %v", complete, err)
 	}
-	planned, err := plan.After(types, wanted, s.live(), v1alpha1.ConflictYield, found)
+	planned, err := plan.After(types, desired, s.live(), v1alpha1.ConflictYield, found)
 	if err != nil || steps(planned) != "" {
 		t.Errorf("steps are %q, %v", steps(planned), err)
 	}
@@ -317,9 +317,9 @@ func FuzzRefused(f *testing.F) {
 			s.apply("application-operator", podSpec("nginx:1", "workingDir: /a", ""))
 			s.apply("other", `{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi}}, ports: [{containerPort: 80, name: http}],
 				volumeMounts: [{mountPath: /a, readOnly: true}]}]}}}`)
-			wanted := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}, ports: [{containerPort: 81, name: http}]", ""))
+			desired := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}, ports: [{containerPort: 81, name: http}]", ""))
 			var err error
-			if explain, err = planner.Explainer(wanted, s.live()); err != nil {
+			if explain, err = planner.Explainer(desired, s.live()); err != nil {
 				t.Fatal(err)
 			}
 		})
@@ -343,15 +343,15 @@ func TestUnownedObstacleIsReportedButNotRemoved(t *testing.T) {
 	live := s.live()
 	live.ManagedFields = slices.DeleteFunc(live.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "other" })
 
-	wanted := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}", ""))
+	desired := intent(t, podSpec("nginx:2", "resources: {requests: {memory: 128Mi}}", ""))
 	causes := []metav1.StatusCause{{
 		Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].resources.requests",
 		Message: `Invalid value: "128Mi": must be less than or equal to memory limit of 64Mi`,
 	}}
-	if found, complete, err := plan.ExplainRefusal(wanted, live, causes, nil); err != nil || complete || len(found) > 0 {
+	if found, complete, err := plan.ExplainRefusal(desired, live, causes, nil); err != nil || complete || len(found) > 0 {
 		t.Errorf("complete: %t, %v, %v", complete, found, err)
 	}
-	if got := plan.UnownedObstacles(wanted, live, causes); len(got) != 1 || got[0].String() != `.spec.template.spec.containers[name="app"].resources.limits.memory` {
+	if got := plan.UnownedObstacles(desired, live, causes); len(got) != 1 || got[0].String() != `.spec.template.spec.containers[name="app"].resources.limits.memory` {
 		t.Errorf("obstacles: %v", got)
 	}
 }
@@ -375,13 +375,13 @@ func TestRejectedListKeyDoesNotRemoveUnownedItems(t *testing.T) {
 
 // Removing an unowned grace period would only reset it to the default, so the operator does not claim it.
 func TestUnownedGracePeriodIsNotClaimed(t *testing.T) {
-	wanted := intent(t, podSpec("nginx:1", "lifecycle: {preStop: {sleep: {seconds: 45}}}", ""))
+	desired := intent(t, podSpec("nginx:1", "lifecycle: {preStop: {sleep: {seconds: 45}}}", ""))
 	for _, period := range []int64{30, 40} {
 		s := newServer(t)
 		s.apply("application-operator", podSpec("nginx:1", "", ""))
 		live := s.live()
 		live.Spec.Template.Spec.TerminationGracePeriodSeconds = &period
-		found, complete, err := plan.ExplainRefusal(wanted, live, []metav1.StatusCause{{
+		found, complete, err := plan.ExplainRefusal(desired, live, []metav1.StatusCause{{
 			Type: metav1.CauseTypeFieldValueInvalid, Field: "spec.template.spec.containers[0].lifecycle.preStop.sleep",
 			Message: fmt.Sprintf("Invalid value: 45: must be non-negative and less than terminationGracePeriodSeconds (%d)", period),
 		}}, nil)

@@ -29,18 +29,18 @@ type atMostOne struct {
 func (r atMostOne) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _ managedfields.Manager) []Exclusion {
 	var found []Exclusion
 	for _, parent := range r.of.in(merged.Fields()) {
-		var wanted, obstacle []fieldpath.Path
+		var desiredPaths, obstacle []fieldpath.Path
 		for _, member := range r.members {
 			switch path := child(parent, member); {
 			case managedfields.Holds(desired, path):
-				wanted = append(wanted, path)
+				desiredPaths = append(desiredPaths, path)
 			case managedfields.Holds(merged.Fields(), path):
 				obstacle = append(obstacle, path)
 			}
 		}
 		for _, path := range obstacle {
-			if len(wanted) > 0 {
-				found = append(found, Exclusion{desired: wanted, obstacle: path})
+			if len(desiredPaths) > 0 {
+				found = append(found, Exclusion{desired: desiredPaths, obstacle: path})
 			}
 		}
 	}
@@ -58,10 +58,10 @@ func (r onlyWith) exclusions(merged *ownership.Merged, desired *fieldpath.Set, _
 	if !merged.Fields().Has(r.discriminator) || merged.Value(r.discriminator) == r.value || !managedfields.Holds(merged.Fields(), r.member) {
 		return nil
 	}
-	switch wanted := managedfields.Holds(desired, r.member); {
-	case desired.Has(r.discriminator) && !wanted:
+	switch isDesired := managedfields.Holds(desired, r.member); {
+	case desired.Has(r.discriminator) && !isDesired:
 		return []Exclusion{{desired: []fieldpath.Path{r.discriminator}, obstacle: r.member}}
-	case !desired.Has(r.discriminator) && wanted:
+	case !desired.Has(r.discriminator) && isDesired:
 		return []Exclusion{{desired: []fieldpath.Path{r.member}, obstacle: r.discriminator}}
 	default:
 		return nil // the intent sets both fields or neither
@@ -107,26 +107,26 @@ func (r uniqueName) exclusionsIn(list fieldpath.Path, merged *ownership.Merged, 
 		path fieldpath.Path
 		name any
 	}
-	var wanted []fieldpath.Path
+	var desiredPaths []fieldpath.Path
 	var others []named
 	owners := map[any][]fieldpath.Path{} // the desired items, by name
 	for _, item := range (pattern{anyItem}).under(list, managedfields.Inside(merged.Fields(), list)) {
 		name := merged.Value(child(item, nameField))
 		if managedfields.Holds(desired, item) {
-			wanted, owners[name] = append(wanted, item), append(owners[name], item)
+			desiredPaths, owners[name] = append(desiredPaths, item), append(owners[name], item)
 		} else {
 			others = append(others, named{item, name})
 		}
 	}
-	nameless := len(wanted) == 1 && len(owners[nil]) == 1 // with several, the intent itself is invalid
+	nameless := len(desiredPaths) == 1 && len(owners[nil]) == 1 // with several, the intent itself is invalid
 	for _, other := range others {
 		switch sameName := owners[other.name]; {
 		case other.name == nil || nameless:
-			if r.all && len(wanted) > 0 {
-				found = append(found, Exclusion{desired: wanted, obstacle: other.path, contested: other.path})
+			if r.all && len(desiredPaths) > 0 {
+				found = append(found, Exclusion{desired: desiredPaths, obstacle: other.path, conflictPath: other.path})
 			}
 		case len(sameName) > 0:
-			found = append(found, Exclusion{desired: sameName, obstacle: other.path, contested: child(other.path, nameField)})
+			found = append(found, Exclusion{desired: sameName, obstacle: other.path, conflictPath: child(other.path, nameField)})
 		}
 	}
 	return found
@@ -147,10 +147,10 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set,
 	isRenamed := r.required && before.Has(selectorPath) && len(r.containers.in(before)) == 0
 	var added, left []fieldpath.Path
 	for _, container := range r.containers.in(merged.Fields()) {
-		switch wanted := managedfields.Holds(desired, container); {
-		case wanted && !managedfields.Holds(live, container):
+		switch isDesired := managedfields.Holds(desired, container); {
+		case isDesired && !managedfields.Holds(live, container):
 			added = append(added, container)
-		case !wanted && (isRenamed || managedfields.Holds(before, container)):
+		case !isDesired && (isRenamed || managedfields.Holds(before, container)):
 			left = append(left, container)
 		}
 	}
@@ -173,7 +173,7 @@ func (r oneProgram) exclusions(merged *ownership.Merged, desired *fieldpath.Set,
 			others = ofProgram[program]
 		}
 		if len(others) > 0 {
-			found = append(found, Exclusion{desired: others, obstacle: container, contested: child(container, imageField)})
+			found = append(found, Exclusion{desired: others, obstacle: container, conflictPath: child(container, imageField)})
 		}
 	}
 	return found

@@ -36,7 +36,7 @@ func TestServicePortsNeedDistinctNames(t *testing.T) {
 			t.Fatal(err)
 		}
 		if planned.Blocked != c.blocked {
-			t.Errorf("%+v: conflicts %q", c, against(planned))
+			t.Errorf("%+v: conflicts %q", c, formatExclusions(planned))
 		}
 	}
 }

@@ -53,7 +53,7 @@ func (s *realServer) expectOnlyClaims(step plan.Step) {
 func TestOnServer(t *testing.T) {
 	fresh := startServer(t)
 	t.Run("Strategy", func(t *testing.T) { testStrategyOnServer(t, fresh) })
-	t.Run("ServiceAccount", func(t *testing.T) { testAliasesOnServer(t, fresh) })
+	t.Run("ServiceAccount", func(t *testing.T) { testServiceAccountOnServer(t, fresh) })
 	t.Run("Exclusions", func(t *testing.T) { testExclusionsOnServer(t, fresh) })
 }
 
@@ -68,11 +68,11 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			if err := s.apply(v1alpha1.FieldManager, recreate, false); !apierrors.IsInvalid(err) {
 				t.Fatalf("a plain apply returned %v, want an Invalid error", err)
 			}
-			for _, c := range []struct{ wanted, strategy string }{
+			for _, c := range []struct{ desired, strategy string }{
 				{recreate, "Recreate"}, {rolling, "RollingUpdate 1 0"}, {recreate, "Recreate"}, {noStrategy, defaulted},
 				{recreate, "Recreate"}, {recreate, "Recreate"}, {"{strategy: {type: RollingUpdate}, " + image2 + "}", defaulted},
 			} {
-				s.reach(c.wanted, v1alpha1.ConflictAbort, crashing)
+				s.converge(c.desired, v1alpha1.ConflictAbort, crashing)
 				s.expectStrategy(c.strategy)
 			}
 			if got := s.live().UID; got != uid {
@@ -100,16 +100,16 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 		s := fresh(t)
 		s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
 		s.edit("ops", "{strategy: {type: Recreate, rollingUpdate: null}}")
-		s.reach("{"+image2+"}", v1alpha1.ConflictAbort, false)
+		s.converge("{"+image2+"}", v1alpha1.ConflictAbort, false)
 		s.expectStrategy("Recreate")
 	})
 
-	for name, wanted := range map[string]string{"yielded": "RollingUpdate", "absent from the intent": ""} {
+	for name, desired := range map[string]string{"yielded": "RollingUpdate", "absent from the intent": ""} {
 		t.Run("rollingUpdate waits for another manager's Recreate if the type is "+name, func(t *testing.T) {
 			s := fresh(t)
 			intent := "{strategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, " + image2 + "}"
-			if wanted != "" {
-				intent = "{strategy: {type: " + wanted + ", rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, " + image2 + "}"
+			if desired != "" {
+				intent = "{strategy: {type: " + desired + ", rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}, " + image2 + "}"
 			}
 			s.must(nil, s.apply(v1alpha1.FieldManager, rolling, false))
 			s.edit("ops", "{strategy: {type: Recreate, rollingUpdate: null}}")
@@ -122,13 +122,13 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			if got := s.live().Spec.Template.Spec.Containers[0].Image; got != "nginx:2" {
 				t.Errorf("image is %s", got)
 			}
-			s.forget("ops")
-			s.reach(intent, v1alpha1.ConflictYield, false)
+			s.removeManager("ops")
+			s.converge(intent, v1alpha1.ConflictYield, false)
 			s.expectStrategy("RollingUpdate 1 0")
 		})
 	}
 
-	for name, hold := range map[string]func(s *realServer){
+	for name, claim := range map[string]func(s *realServer){
 		"an Update": func(s *realServer) { s.edit("ops", "{strategy: {rollingUpdate: {maxSurge: 3}}}") },
 		"Apply": func(s *realServer) {
 			s.must(nil, s.apply("ops", "{strategy: {rollingUpdate: {maxSurge: 3}}}", true))
@@ -137,18 +137,18 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 		t.Run("Recreate conflicts with a rollingUpdate that another manager owns by "+name, func(t *testing.T) {
 			s := fresh(t)
 			s.must(nil, s.apply(v1alpha1.FieldManager, noStrategy, false))
-			hold(s)
-			wanted := "{strategy: {type: Recreate}, " + image2 + "}"
+			claim(s)
+			desired := "{strategy: {type: Recreate}, " + image2 + "}"
 
-			planned := s.plan(wanted, v1alpha1.ConflictAbort)
+			planned := s.plan(desired, v1alpha1.ConflictAbort)
 			if got := conflicts(planned); !planned.Blocked || len(planned.Steps) > 0 || got != surge+"=ops" {
 				t.Errorf("under Abort: blocked %t, steps %q, conflicts %q", planned.Blocked, steps(planned), got)
 			}
-			planned = s.plan(wanted, v1alpha1.ConflictYield)
+			planned = s.plan(desired, v1alpha1.ConflictYield)
 			if got := conflicts(planned); planned.Blocked || got != surge+"=ops" {
 				t.Errorf("under Yield: blocked %t, conflicts %q", planned.Blocked, got)
 			}
-			s.reach(wanted, v1alpha1.ConflictYield, false)
+			s.converge(desired, v1alpha1.ConflictYield, false)
 			s.expectStrategy("RollingUpdate 3 25%")
 			if got := s.live().Spec.Template.Spec.Containers[0].Image; got != "nginx:2" {
 				t.Errorf("the other fields were not applied: image is %s", got)
@@ -161,9 +161,9 @@ func testStrategyOnServer(t *testing.T, fresh freshServer) {
 			if name == "Apply" {
 				s.must(nil, s.apply("ops", "{}", false))
 			} else {
-				s.forget("ops")
+				s.removeManager("ops")
 			}
-			s.reach(wanted, v1alpha1.ConflictYield, false)
+			s.converge(desired, v1alpha1.ConflictYield, false)
 			s.expectStrategy("Recreate")
 		})
 	}

@@ -18,7 +18,7 @@ var specField = fieldpath.MakePathOrDie("spec")[0]
 // That covers most reconciles. It reports whether it has filled the plan.
 func (p *Plan) takeShortcut() bool {
 	changed, fits := p.Target.FitsBut(p.Live)
-	if !fits || IsHandedOver(p.Live, p.Target.Manager()) || !changed.Empty() && !isPlain(p.Target, p.Live, changed) {
+	if !fits || IsHandedOver(p.Live, p.Target.Manager()) || !changed.Empty() && !isSimpleChange(p.Target, p.Live, changed) {
 		return false
 	}
 	p.Difference, p.Fits = ownership.UpToDate(), changed.Empty()
@@ -39,7 +39,7 @@ func (p *Plan) blockOnTakenFields() bool {
 	var conflicts []ownership.Conflict
 	taken, managed := fieldpath.NewSet(), managedfields.Recorded(p.Live)
 	changed.Iterate(func(path fieldpath.Path) {
-		fits = fits && path[0].Equals(specField) && !isPivotal(kind, path)
+		fits = fits && path[0].Equals(specField) && !hasDependentFields(kind, path)
 		for _, owner := range managed.Owners(path) {
 			if owner.Manager != self {
 				taken.Insert(path)
@@ -57,28 +57,28 @@ func (p *Plan) blockOnTakenFields() bool {
 	return true
 }
 
-// isPlain reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the
+// isSimpleChange reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the
 // spec, no other field depends on them, and no other manager owns a part of the spec.
-func isPlain(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
+func isSimpleChange(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
 	for _, entry := range live.GetManagedFields() {
-		if managedfields.ManagerOf(&entry) != intent.Manager() && mayHoldSpec(&entry) {
+		if managedfields.ManagerOf(&entry) != intent.Manager() && mayOwnSpec(&entry) {
 			return false
 		}
 	}
 	kind, plain := kindOf(intent), true
 	changed.Iterate(func(path fieldpath.Path) {
-		plain = plain && path[0].Equals(specField) && !isPivotal(kind, path)
+		plain = plain && path[0].Equals(specField) && !hasDependentFields(kind, path)
 	})
 	return plain
 }
 
-// mayHoldSpec reports whether an entry has fields of the spec.
-func mayHoldSpec(entry *metav1.ManagedFieldsEntry) bool {
+// mayOwnSpec reports whether an entry has fields of the spec.
+func mayOwnSpec(entry *metav1.ManagedFieldsEntry) bool {
 	return entry.FieldsV1 == nil || bytes.Contains(entry.FieldsV1.GetRawBytes(), []byte(`"f:spec"`))
 }
 
-// isPivotal reports whether other fields depend on the value of a field.
-func isPivotal(kind kind, path fieldpath.Path) bool {
+// hasDependentFields reports whether other fields depend on the value of a field.
+func hasDependentFields(kind kind, path fieldpath.Path) bool {
 	switch {
 	case path.Equals(accountPath), path.Equals(oldAccountPath):
 		return true

@@ -21,7 +21,7 @@ func TestCommonEditsTakeTheShortcut(t *testing.T) {
 	if !planned(t, "{"+selector+"}", live, v1alpha1.ConflictAbort).Fits {
 		t.Error("a matching Deployment does not fit")
 	}
-	if !planner.IsPlain(intent(t, "{"+image2+"}"), live, fieldpath.NewSet(fixture.Path(image))) {
+	if !planner.IsSimpleChange(intent(t, "{"+image2+"}"), live, fieldpath.NewSet(fixture.Path(image))) {
 		t.Error("a new image does not take the shortcut")
 	}
 }

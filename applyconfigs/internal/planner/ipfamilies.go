@@ -12,23 +12,23 @@ import (
 
 // Remaining returns the difference between the Target and the API server's response to the last step.
 func (p *Plan) Remaining(response ownership.Object) (ownership.Difference, error) {
-	target, err := completed(p.Target, response)
+	target, err := withLiveIPFamilies(p.Target, response)
 	if err != nil {
 		return ownership.Difference{}, err
 	}
 	return target.Compare(response)
 }
 
-// completed returns the intent with the live values of the lists that the API server has extended. A spec may name only the first IP family
+// withLiveIPFamilies returns the intent with the live values of the lists that the API server has extended. A spec may name only the first IP family
 // of a dual-stack Service, and applying that list again would remove the second.
-func completed(intent *ownership.Intent, live ownership.Object) (*ownership.Intent, error) {
+func withLiveIPFamilies(intent *ownership.Intent, live ownership.Object) (*ownership.Intent, error) {
 	if policy, _ := intent.Value(ipFamilyPolicyPath); !kindOf(intent).dualStack || policy == string(corev1.IPFamilyPolicySingleStack) {
 		return intent, nil
 	}
 	lists := fieldpath.NewSet()
 	for _, path := range []fieldpath.Path{ipFamiliesPath, clusterIPsPath} {
-		wanted, _ := intent.Value(path)
-		items, _ := wanted.([]any)
+		desired, _ := intent.Value(path)
+		items, _ := desired.([]any)
 		if len(items) == 0 {
 			continue
 		}

@@ -104,10 +104,10 @@ func (s *realServer) replace(manager, spec string) {
 	s.must(s.objects.Patch(s.t.Context(), "web", apitypes.MergePatchType, patch, metav1.PatchOptions{FieldManager: manager}))
 }
 
-// plan returns the plan from the live Deployment to the wanted spec.
-func (s *realServer) plan(wanted string, policy v1alpha1.ConflictPolicy) *plan.Plan {
+// plan returns the plan from the live Deployment to the desired spec.
+func (s *realServer) plan(desired string, policy v1alpha1.ConflictPolicy) *plan.Plan {
 	s.t.Helper()
-	return planned(s.t, wanted, s.live(), policy)
+	return planned(s.t, desired, s.live(), policy)
 }
 
 // send applies steps, unforced.
@@ -120,11 +120,11 @@ func (s *realServer) send(steps ...plan.Step) {
 	}
 }
 
-// reach plans and applies until no step is left. If crashing is set, it plans again after each step.
-func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashing bool) {
+// converge plans and applies until no step is left. If crashing is set, it plans again after each step.
+func (s *realServer) converge(desired string, policy v1alpha1.ConflictPolicy, crashing bool) {
 	s.t.Helper()
 	for range 10 {
-		planned := s.plan(wanted, policy)
+		planned := s.plan(desired, policy)
 		switch {
 		case len(planned.Steps) == 0:
 			return
@@ -132,7 +132,7 @@ func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashi
 			s.send(planned.Steps[0])
 		default:
 			s.send(planned.Steps...)
-			if rest := s.plan(wanted, policy); len(rest.Steps) > 0 {
+			if rest := s.plan(desired, policy); len(rest.Steps) > 0 {
 				s.t.Fatalf("the second plan has the steps %q (%+v)", steps(rest), rest.Difference)
 			}
 		}
@@ -140,8 +140,8 @@ func (s *realServer) reach(wanted string, policy v1alpha1.ConflictPolicy, crashi
 	s.t.Fatal("the plans do not converge")
 }
 
-// forget removes a manager's entries from managedFields, and changes nothing else.
-func (s *realServer) forget(manager string) {
+// removeManager removes a manager's entries from managedFields, and changes nothing else.
+func (s *realServer) removeManager(manager string) {
 	s.t.Helper()
 	live := s.live()
 	var others []metav1.ManagedFieldsEntry

@@ -29,12 +29,12 @@ func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 		t.Fatal(err)
 	}
 	for form, live := range map[string]ownership.Object{"typed": typed, "unstructured": &unstructured.Unstructured{Object: content}} {
-		for wanted, conflicts := range map[string]int{
+		for desired, conflicts := range map[string]int{
 			"{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv4]}": 0,
 			"{ipFamilyPolicy: PreferDualStack, ipFamilies: [IPv6]}": 1,
 			"{ipFamilyPolicy: SingleStack, ipFamilies: [IPv4]}":     2,
 		} {
-			intent, err := ownership.NewIntent(types, operator, serviceOf(t, wanted))
+			intent, err := ownership.NewIntent(types, operator, serviceOf(t, desired))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -43,7 +43,7 @@ func TestSecondIPFamilyIsNoConflict(t *testing.T) {
 				t.Fatal(err)
 			}
 			if len(planned.Conflicts) != conflicts {
-				t.Errorf("%s, %s: %v", form, wanted, planned.Conflicts)
+				t.Errorf("%s, %s: %v", form, desired, planned.Conflicts)
 			}
 		}
 	}
