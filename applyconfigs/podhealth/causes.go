@@ -31,7 +31,7 @@ const maxName = 256
 
 // explain returns the rank and the summary for a container that is not ready.
 func explain(status *corev1.ContainerStatus, now time.Time) (rank int, summary string) {
-	is := func(rank int, format string, args ...any) (int, string) {
+	finding := func(rank int, format string, args ...any) (int, string) {
 		return rank, "container " + printable.Line(status.Name, maxName) + " " + fmt.Sprintf(format, args...)
 	}
 	waiting, exit := "", lastExit(status, now)
@@ -42,21 +42,21 @@ func explain(status *corev1.ContainerStatus, now time.Time) (rank int, summary s
 	case status.Ready:
 		return none, ""
 	case waiting == "ErrImagePull", waiting == "ImagePullBackOff":
-		return is(cannotPull, "cannot pull its image (ImagePullBackOff). Check the name and tag of the image, and the pull secrets")
+		return finding(cannotPull, "cannot pull its image (ImagePullBackOff). Check the name and tag of the image, and the pull secrets")
 	case waiting == "InvalidImageName", waiting == "ErrImageNeverPull":
-		return is(cannotPull, "cannot pull its image (%s). Check the name of the image, and imagePullPolicy", waiting)
+		return finding(cannotPull, "cannot pull its image (%s). Check the name of the image, and imagePullPolicy", waiting)
 	case waiting == "CreateContainerConfigError":
-		return is(missingConfig, "%s", configMessage(status.State.Waiting.Message))
+		return finding(missingConfig, "%s", configMessage(status.State.Waiting.Message))
 	case exit != nil && exit.Reason == "OOMKilled":
-		return is(outOfMemory, "runs out of memory (OOMKilled). Raise its memory limit")
+		return finding(outOfMemory, "runs out of memory (OOMKilled). Raise its memory limit")
 	case exit != nil:
-		return is(crashes, "keeps exiting with exit code %d (CrashLoopBackOff). Read its log with kubectl logs --previous", exit.ExitCode)
+		return finding(crashes, "keeps exiting with exit code %d (CrashLoopBackOff). Read its log with kubectl logs --previous", exit.ExitCode)
 	case waiting == "ContainerCreating":
-		return is(creating, "is still being created (ContainerCreating). kubectl application status shows the Event with the cause")
+		return finding(creating, "is still being created (ContainerCreating). kubectl application status shows the Event with the cause")
 	case waiting != "" && waiting != "PodInitializing":
-		return is(cannotStart, "cannot start (%s). kubectl application status shows the details", printable.Line(waiting, maxName))
+		return finding(cannotStart, "cannot start (%s). kubectl application status shows the details", printable.Line(waiting, maxName))
 	case status.State.Running != nil:
-		return is(unready, "runs, but fails its readiness or startup probe. Check the probe and the container's log")
+		return finding(unready, "runs, but fails its readiness or startup probe. Check the probe and the container's log")
 	}
 	return none, ""
 }

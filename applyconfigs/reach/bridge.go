@@ -71,21 +71,21 @@ func hasOldPods(d *appsv1.Deployment) bool {
 // Bridge returns the given intent if it needs no change. deployment is the Deployment after its own apply, and serving is
 // the result of Serving. If serving is nil, the live Service is assumed to reach the old pods.
 func Bridge(
-	types apimanagedfields.TypeConverter, wanted *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment, serving *Pods,
+	types apimanagedfields.TypeConverter, desired *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment, serving *Pods,
 ) (*ownership.Intent, error) {
 	if live == nil || deployment == nil || !hasOldPods(deployment) {
-		return wanted, nil
+		return desired, nil
 	}
-	object := wanted.Object()
-	is, liveErr := typed[corev1.Service](live)
-	next, wantedErr := typed[corev1.Service](object)
-	if err := errors.Join(liveErr, wantedErr); err != nil {
+	object := desired.Object()
+	liveService, liveErr := typed[corev1.Service](live)
+	next, desiredErr := typed[corev1.Service](object)
+	if err := errors.Join(liveErr, desiredErr); err != nil {
 		return nil, err
 	}
 	r := rollout{old: serving, next: podsOf(&deployment.Spec.Template), hasNewPod: hasNewPod(deployment)}
-	bridged := r.keepsSelector(is.Spec.Selector, next.Spec.Selector)
+	bridged := r.keepsSelector(liveService.Spec.Selector, next.Spec.Selector)
 	if bridged {
-		if err := unstructured.SetNestedStringMap(object.Object, is.Spec.Selector, "spec", "selector"); err != nil {
+		if err := unstructured.SetNestedStringMap(object.Object, liveService.Spec.Selector, "spec", "selector"); err != nil {
 			return nil, err
 		}
 	}
@@ -95,8 +95,8 @@ func Bridge(
 			continue
 		}
 		var current intstr.IntOrString
-		if n := slices.IndexFunc(is.Spec.Ports, func(p corev1.ServicePort) bool { return keyOf(p) == keyOf(port) }); n >= 0 {
-			current = targetOf(is.Spec.Ports[n])
+		if n := slices.IndexFunc(liveService.Spec.Ports, func(p corev1.ServicePort) bool { return keyOf(p) == keyOf(port) }); n >= 0 {
+			current = targetOf(liveService.Spec.Ports[n])
 		}
 		if target := r.target(current, port.TargetPort, keyOf(port).protocol); target != port.TargetPort {
 			setTarget(items[i], target)
@@ -104,9 +104,9 @@ func Bridge(
 		}
 	}
 	if !bridged {
-		return wanted, nil
+		return desired, nil
 	}
-	return ownership.NewIntent(types, wanted.Manager(), object)
+	return ownership.NewIntent(types, desired.Manager(), object)
 }
 
 var portsPath = fieldpath.MakePathOrDie("spec", "ports")
@@ -126,35 +126,35 @@ type rollout struct {
 }
 
 // keepsSelector reports whether the Service must keep its live selector for now.
-func (r rollout) keepsSelector(live, wanted map[string]string) bool {
+func (r rollout) keepsSelector(live, desired map[string]string) bool {
 	switch {
-	case len(live) == 0, len(wanted) == 0, maps.Equal(live, wanted):
+	case len(live) == 0, len(desired) == 0, maps.Equal(live, desired):
 		return false
 	case r.hasNewPod:
-		return r.next.match(live) && r.next.match(wanted)
+		return r.next.match(live) && r.next.match(desired)
 	default:
-		return r.old == nil || r.old.match(live) && !r.old.match(wanted)
+		return r.old == nil || r.old.match(live) && !r.old.match(desired)
 	}
 }
 
 // target returns the targetPort to apply during the rollout. live is zero for a new port.
-func (r rollout) target(live, wanted intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
-	number, isNew := r.next.number(wanted, protocol), live == intstr.IntOrString{}
+func (r rollout) target(live, desired intstr.IntOrString, protocol corev1.Protocol) intstr.IntOrString {
+	number, isNew := r.next.number(desired, protocol), live == intstr.IntOrString{}
 	switch {
-	case live == wanted, !isNew && live == intstr.FromInt32(number):
+	case live == desired, !isNew && live == intstr.FromInt32(number):
 		return live
 	case r.hasNewPod, r.old == nil && isNew:
-		return wanted
+		return desired
 	case r.old == nil:
 		return live
 	}
 	// Containers need not declare their ports, so the number that the Service targets now is assumed to work.
-	served, reached := r.old.number(live, protocol), r.old.number(wanted, protocol)
+	served, reached := r.old.number(live, protocol), r.old.number(desired, protocol)
 	switch {
 	case number != 0 && number != reached && (number == served || isNew && r.old.declares(number)):
 		return intstr.FromInt32(number)
 	case served == 0, reached == served, r.old.declares(reached):
-		return wanted
+		return desired
 	default:
 		return live
 	}

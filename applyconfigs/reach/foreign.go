@@ -15,9 +15,9 @@ import (
 )
 
 // foreignPorts returns the live ports that the spec lacks and other managers own, each with the quoted names of its owners.
-func foreignPorts(live, wanted *corev1.Service) map[servicePort][]string {
+func foreignPorts(live, desired *corev1.Service) map[servicePort][]string {
 	own, foreign, managed := sets.Set[servicePort]{}, map[servicePort][]string{}, managedfields.Recorded(live)
-	for _, port := range wanted.Spec.Ports {
+	for _, port := range desired.Spec.Ports {
 		own.Insert(keyOf(port))
 	}
 	for _, port := range live.Spec.Ports {

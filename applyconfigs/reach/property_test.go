@@ -29,7 +29,7 @@ import (
 // No write of the operator may leave a working Service port without endpoints. In this test, the operator reconciles after
 // each step of a simulated rollout, and restarts at random.
 func TestEveryPortKeepsEndpoints(t *testing.T) {
-	types, bridged, held := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
+	types, bridged, postponed := schemas.NewTypeConverter(clientgoscheme.Scheme), 0, 0
 	for seed := range uint64(60) {
 		m := &model{t: t, types: types, servers: map[desired.ID]*fieldserver.Server{}, random: rand.New(rand.NewPCG(seed, 1))}
 		history := portedits.History(seed, 5, 1)
@@ -43,10 +43,10 @@ func TestEveryPortKeepsEndpoints(t *testing.T) {
 		if writes := m.reconcile(); writes > 0 || m.isBridged || len(m.pods) != m.state.Replicas {
 			t.Fatalf("%s: the last release did not finish: %d writes, bridged %t, %d pods", m.context, writes, m.isBridged, len(m.pods))
 		}
-		bridged, held = bridged+m.bridged, held+m.held
+		bridged, postponed = bridged+m.bridged, postponed+m.postponed
 	}
-	if bridged == 0 || held == 0 {
-		t.Errorf("the random histories cover too little: %d bridged applies, %d postponed applies", bridged, held)
+	if bridged == 0 || postponed == 0 {
+		t.Errorf("the random histories cover too little: %d bridged applies, %d postponed applies", bridged, postponed)
 	}
 }
 
@@ -63,9 +63,9 @@ type model struct {
 	pods     []pod
 	observed corev1.PodTemplateSpec
 
-	serving       *reach.Pods
-	isBridged     bool
-	bridged, held int
+	serving            *reach.Pods
+	isBridged          bool
+	bridged, postponed int
 }
 
 type pod struct {
@@ -172,7 +172,7 @@ func (m *model) reconcile() (writes int) {
 	for _, id := range []desired.ID{desired.DeploymentID, desired.ServiceID} {
 		verdict, err := reach.Check(id, children)
 		if m.must(err); verdict == reach.Wait {
-			m.held++
+			m.postponed++
 		}
 		for _, step := range children[id].Steps {
 			if id == desired.ServiceID {

@@ -113,11 +113,11 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 	}
 	nextPods, predictErr := predict[appsv1.Deployment](deployment)
 	live, liveErr := typed[corev1.Service](service.Live)
-	wanted, wantedErr := typed[corev1.Service](service.Desired.Object())
-	if err := errors.Join(predictErr, liveErr, wantedErr); err != nil || nextPods == nil {
+	desiredService, desiredErr := typed[corev1.Service](service.Desired.Object())
+	if err := errors.Join(predictErr, liveErr, desiredErr); err != nil || nextPods == nil {
 		return Proceed, err
 	}
-	foreign := foreignPorts(live, wanted)
+	foreign := foreignPorts(live, desiredService)
 	if deployment.Reason = cutOffPort(live, foreign, podsOf(&pods.Spec.Template), podsOf(&nextPods.Spec.Template)); deployment.Reason != "" {
 		return Wait, nil
 	}
@@ -127,7 +127,7 @@ func checkDeployment(deployment, service *Child) (Verdict, error) {
 	reached := func(by *corev1.Service) int {
 		return count(reachedPorts(withoutPorts(by, foreign), &nextPods.Spec.Template, undeclared))
 	}
-	required := min(count(reachedPorts(withoutPorts(live, foreign), &pods.Spec.Template, anyPort)), reached(wanted))
+	required := min(count(reachedPorts(withoutPorts(live, foreign), &pods.Spec.Template, anyPort)), reached(desiredService))
 	if reached(live) >= required {
 		return Proceed, nil
 	}
@@ -164,12 +164,12 @@ func checkService(deployment, service *Child) (Verdict, error) {
 		return Proceed, err
 	}
 	if service.Live == nil {
-		wanted, err := typed[appsv1.Deployment](deployment.Desired.Object())
+		desiredDeployment, err := typed[appsv1.Deployment](deployment.Desired.Object())
 		if err != nil {
 			return Proceed, err
 		}
 		reached := func(d *appsv1.Deployment) int { return count(reachedPorts(&next.Spec, &d.Spec.Template, anyPort)) }
-		return waitIf(reached(pods) == 0 && reached(wanted) > 0), nil
+		return waitIf(reached(pods) == 0 && reached(desiredDeployment) > 0), nil
 	}
 	live, err := typed[corev1.Service](service.Live)
 	if err != nil {
@@ -234,15 +234,15 @@ func typed[T appsv1.Deployment | corev1.Service](object ownership.Object) (*T, e
 }
 
 // hasOutdatedPods reports whether the pods would be replaced if the Deployment could be fully updated.
-func hasOutdatedPods(wanted *ownership.Intent, deployment *appsv1.Deployment) (bool, error) {
-	if wanted == nil {
+func hasOutdatedPods(intent *ownership.Intent, deployment *appsv1.Deployment) (bool, error) {
+	if intent == nil {
 		return true, nil
 	}
-	difference, err := wanted.Compare(deployment)
+	difference, err := intent.Compare(deployment)
 	if err != nil {
 		return false, fmt.Errorf("comparing Deployment %s: %w", deployment.Name, err)
 	}
-	difference.Changed = wanted.WithoutDefaults(difference.Changed) // existing pods never get the default labels
+	difference.Changed = intent.WithoutDefaults(difference.Changed) // existing pods never get the default labels
 	return difference.Untracked || ChangesPods(difference), nil
 }
 

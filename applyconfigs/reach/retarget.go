@@ -18,15 +18,15 @@ import (
 //
 // The result repeats the manager's live fields, but has the desired targets and selector where the live ones miss the
 // Deployment's pods. It is nil if no target or selector needs to change.
-func Retarget(types apimanagedfields.TypeConverter, wanted *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment) (*ownership.Intent, error) {
-	is, liveErr := typed[corev1.Service](live)
-	next, wantedErr := typed[corev1.Service](wanted.Object())
-	object, ownErr := ownFields(types, wanted, live)
-	if err := errors.Join(liveErr, wantedErr, ownErr); err != nil || len(next.Spec.Ports) == 0 {
+func Retarget(types apimanagedfields.TypeConverter, desired *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment) (*ownership.Intent, error) {
+	liveService, liveErr := typed[corev1.Service](live)
+	next, desiredErr := typed[corev1.Service](desired.Object())
+	object, ownErr := ownFields(types, desired, live)
+	if err := errors.Join(liveErr, desiredErr, ownErr); err != nil || len(next.Spec.Ports) == 0 {
 		return nil, err
 	}
 	pods, changed := podsOf(&deployment.Spec.Template), false
-	if !pods.match(is.Spec.Selector) && len(next.Spec.Selector) > 0 && pods.match(next.Spec.Selector) {
+	if !pods.match(liveService.Spec.Selector) && len(next.Spec.Selector) > 0 && pods.match(next.Spec.Selector) {
 		if err := unstructured.SetNestedStringMap(object.Object, next.Spec.Selector, "spec", "selector"); err != nil {
 			return nil, err
 		}
@@ -54,7 +54,7 @@ func Retarget(types apimanagedfields.TypeConverter, wanted *ownership.Intent, li
 	if !changed {
 		return nil, nil
 	}
-	return ownership.NewIntent(types, wanted.Manager(), object)
+	return ownership.NewIntent(types, desired.Manager(), object)
 }
 
 // ownFields returns the fields of a live object that the manager of an intent owns.

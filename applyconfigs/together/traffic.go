@@ -34,8 +34,8 @@ func (s set) waitForNeeded(c *Child) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	isWanted := func(port corev1.ServicePort) bool { return port.Port == ptr.Deref(s.app.ServicePort(), 0) }
-	if service, isService := live.(*corev1.Service); isService && !slices.ContainsFunc(service.Spec.Ports, isWanted) {
+	isDesired := func(port corev1.ServicePort) bool { return port.Port == ptr.Deref(s.app.ServicePort(), 0) }
+	if service, isService := live.(*corev1.Service); isService && !slices.ContainsFunc(service.Spec.Ports, isDesired) {
 		return "is not applied until " + s.describe(needed.Row) + " has its port", nil
 	}
 	return "", nil
