@@ -63,11 +63,11 @@ func (f *fence) open() bool {
 func (f *fence) observeRenewals(config *rest.Config) *rest.Config {
 	config = wrapped(config, func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(request *http.Request) (*http.Response, error) {
-			if !isWrite(request) || !strings.Contains(request.URL.Path, leases) {
+			if !isWrite(request) || !strings.Contains(request.URL.Path, leasesPath) {
 				return next.RoundTrip(request)
 			}
 			renewed := new(f.now())
-			if givesUp(request) {
+			if releasesLease(request) {
 				renewed = nil
 				f.renew(nil) // close first: another replica may lead once the request arrives, even if it seems to fail
 			}
@@ -78,16 +78,16 @@ func (f *fence) observeRenewals(config *rest.Config) *rest.Config {
 			return response, err
 		})
 	})
-	config.ContentType = runtime.ContentTypeJSON // givesUp searches the JSON body
+	config.ContentType = runtime.ContentTypeJSON // releasesLease searches the JSON body
 	config.RateLimiter = nil                     // a renewal must not queue behind other requests
 	return config
 }
 
-// leases is part of the path of every request for a Lease.
-const leases = "/apis/coordination.k8s.io/"
+// leasesPath is part of the path of every request for a Lease.
+const leasesPath = "/apis/coordination.k8s.io/"
 
-// givesUp reports whether a request writes a Lease without a holder, which is how leader election releases it.
-func givesUp(request *http.Request) bool {
+// releasesLease reports whether a request writes a Lease without a holder, which is how leader election releases it.
+func releasesLease(request *http.Request) bool {
 	if request.GetBody == nil {
 		return false
 	}

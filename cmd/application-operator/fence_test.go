@@ -23,14 +23,14 @@ func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 	f := newFence(10 * time.Second)
 	f.now = func() instant { return instant{wall: now} }
 
-	answer := http.StatusOK
+	statusCode := http.StatusOK
 	var writes int
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		if request.Method != http.MethodGet {
 			writes++
 		}
 		w.Header().Set("Content-Type", "application/json")
-		w.WriteHeader(answer)
+		w.WriteHeader(statusCode)
 		_, _ = w.Write([]byte(`{"kind":"Namespace","apiVersion":"v1","metadata":{"name":"shop"}}`))
 	}))
 	defer server.Close()
@@ -42,7 +42,7 @@ func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 	const lease, events = "/apis/coordination.k8s.io/v1/namespaces/leases/leases/operator", "/api/v1/namespaces/leases/events"
 	send := func(method, path string, status int) {
 		t.Helper()
-		answer = status
+		statusCode = status
 		request, err := http.NewRequestWithContext(t.Context(), method, server.URL+path, http.NoBody)
 		if err != nil {
 			t.Fatal(err)
@@ -52,7 +52,7 @@ func TestFenceAllowsWritesOnlyAfterARecentRenewal(t *testing.T) {
 			t.Fatal(err)
 		}
 		response.Body.Close()
-		answer = http.StatusOK
+		statusCode = http.StatusOK
 	}
 	// The default mapper would send discovery requests to the server.
 	scheme := newScheme()

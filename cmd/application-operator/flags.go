@@ -50,18 +50,18 @@ type options struct {
 	log            zap.Options
 }
 
-// lists holds the raw values of the flags that need further parsing: lists, the selector and the log level.
-type lists struct {
+// rawFlags holds the raw values of the flags that need further parsing: lists, the selector and the log level.
+type rawFlags struct {
 	namespaces, selector, legacyManagers, oneTimeManagers string
 	verbosity                                             uint
 }
 
-func (l *lists) register(flags *flag.FlagSet) {
-	flags.StringVar(&l.namespaces, "watch-namespaces", "", "Comma-separated namespaces to watch. Empty: all.")
-	flags.StringVar(&l.selector, "application-selector", "", "Label selector of the Applications to handle, as for kubectl get --selector. Empty: all.")
-	flags.StringVar(&l.legacyManagers, "legacy-field-managers", "", "Comma-separated field managers of older operators. The operator takes over the fields of Deployments and Services that these managers own through updates, not through Server-Side Apply. List only managers that no longer write.")
-	flags.StringVar(&l.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit,kubectl-set. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
-	flags.UintVar(&l.verbosity, "v", 0, "Log verbosity. 0 logs what was changed or reported; 1 also logs what was already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
+func (raw *rawFlags) register(flags *flag.FlagSet) {
+	flags.StringVar(&raw.namespaces, "watch-namespaces", "", "Comma-separated namespaces to watch. Empty: all.")
+	flags.StringVar(&raw.selector, "application-selector", "", "Label selector of the Applications to handle, as for kubectl get --selector. Empty: all.")
+	flags.StringVar(&raw.legacyManagers, "legacy-field-managers", "", "Comma-separated field managers of older operators. The operator takes over the fields of Deployments and Services that these managers own through updates, not through Server-Side Apply. List only managers that no longer write.")
+	flags.StringVar(&raw.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit,kubectl-set. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
+	flags.UintVar(&raw.verbosity, "v", 0, "Log verbosity. 0 logs what was changed or reported; 1 also logs what was already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
 }
 
 func (o *options) register(flags *flag.FlagSet) {
@@ -90,13 +90,13 @@ func (o *options) register(flags *flag.FlagSet) {
 
 // parseFlags parses and validates the command line. For --help, it writes the usage to output and returns flag.ErrHelp.
 func parseFlags(args []string, output io.Writer) (*options, error) {
-	o, l := &options{}, &lists{}
+	o, raw := &options{}, &rawFlags{}
 	flags := flag.NewFlagSet("application-operator", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
 	ctrlconfig.RegisterFlags(flags)
 	o.register(flags)
 	o.registerDeprecated(flags)
-	l.register(flags)
+	raw.register(flags)
 	flags.BoolVar(&o.printVersion, "version", false, "Print the version and exit.")
 	o.log.StacktraceLevel = zapcore.PanicLevel // most errors come from the API server, so a stack trace does not help
 	o.log.BindFlags(flags)
@@ -112,30 +112,30 @@ func parseFlags(args []string, output io.Writer) (*options, error) {
 	if flags.NArg() > 0 {
 		return nil, fmt.Errorf("unexpected argument %q: the operator takes flags only", flags.Arg(0))
 	}
-	if l.verbosity > 0 {
-		if err := flags.Set("zap-log-level", strconv.FormatUint(uint64(l.verbosity), 10)); err != nil {
+	if raw.verbosity > 0 {
+		if err := flags.Set("zap-log-level", strconv.FormatUint(uint64(raw.verbosity), 10)); err != nil {
 			return nil, fmt.Errorf("--v: %w", err)
 		}
 	}
 	var err error
-	if o.controller.Namespaces, err = parseNamespaces("--watch-namespaces", l.namespaces); err != nil {
+	if o.controller.Namespaces, err = parseNamespaces("--watch-namespaces", raw.namespaces); err != nil {
 		return nil, err
 	}
-	if l.selector != "" {
-		if o.selector, err = labels.Parse(l.selector); err != nil {
+	if raw.selector != "" {
+		if o.selector, err = labels.Parse(raw.selector); err != nil {
 			return nil, fmt.Errorf("--application-selector: %w", err)
 		}
 	}
-	if o.controller.LegacyFieldManagers, err = parseManagers(l.legacyManagers); err != nil {
+	if o.controller.LegacyFieldManagers, err = parseManagers(raw.legacyManagers); err != nil {
 		return nil, fmt.Errorf("--legacy-field-managers: %w", err)
 	}
-	if o.controller.OneTimeFieldManagers, err = parseManagers(l.oneTimeManagers); err != nil {
+	if o.controller.OneTimeFieldManagers, err = parseManagers(raw.oneTimeManagers); err != nil {
 		return nil, fmt.Errorf("--one-time-field-managers: %w", err)
 	}
 	if slices.Contains(o.controller.OneTimeFieldManagers, v1alpha1.FieldManagerKept) {
 		return nil, fmt.Errorf("--one-time-field-managers: %q protects a kept hotfix until it is in Git: remove it from the list", v1alpha1.FieldManagerKept)
 	}
-	if o.webhookAddress != none {
+	if o.webhookAddress != disabledAddress {
 		if o.webhookHost, o.webhookPort, err = parseAddress(o.webhookAddress); err != nil {
 			return nil, fmt.Errorf("--webhook-bind-address: %w", err)
 		}
@@ -161,7 +161,7 @@ func (o *options) validate() error {
 		return errors.New("--kube-api-qps must not be negative")
 	case o.metricsCertDir != "" && !o.metricsSecure:
 		return errors.New("--metrics-cert-dir needs --metrics-secure")
-	case (o.webhookAddress == none) != (o.webhookCertDir == ""):
+	case (o.webhookAddress == disabledAddress) != (o.webhookCertDir == ""):
 		return errors.New("--webhook-bind-address and --webhook-cert-dir need each other")
 	case o.leaseDuration < time.Second || o.leaseDuration%time.Second != 0:
 		return errors.New("--leader-election-lease-duration must be one or more whole seconds")
@@ -183,8 +183,8 @@ func (o *options) validate() error {
 // minBurst is the most writes that a reconcile needs before it reports a new status, plus a margin.
 const minBurst = 10
 
-// none is the bind address that turns a server off.
-const none = "0"
+// disabledAddress is the bind address that turns a server off.
+const disabledAddress = "0"
 
 func parseAddress(address string) (host string, port int, err error) {
 	host, number, err := net.SplitHostPort(address)

@@ -12,30 +12,30 @@ import (
 )
 
 const (
-	// maxLogged bounds the total length of the strings in a log line, in bytes.
-	maxLogged = 4096
-	// leastLogged is the length that each string may always have, so that a long one cannot hide the fields after it.
-	leastLogged = 256
-	// maxList bounds one list, so that a line can show several: the fields that an apply changed, claimed and released.
-	maxList = maxLogged / 4
+	// maxLineBytes bounds the total length of the strings in a log line, in bytes.
+	maxLineBytes = 4096
+	// minStringBytes is the length that each string may always have, so that a long one cannot hide the fields after it.
+	minStringBytes = 256
+	// maxListBytes bounds one list, so that a line can show several: the fields that an apply changed, claimed and released.
+	maxListBytes = maxLineBytes / 4
 )
 
-// visibleCore truncates logged strings and escapes their unprintable characters. Names, values and errors come from
+// sanitizingCore truncates logged strings and escapes their unprintable characters. Names, values and errors come from
 // objects that untrusted users can write.
-type visibleCore struct {
+type sanitizingCore struct {
 	zapcore.Core
 	// with are the fields added to every line. They are encoded only when a line is written, since most loggers write none.
 	with []zapcore.Field
 }
 
-// visibleLog returns the option that wraps a logger's core in a visibleCore.
-func visibleLog() zap.Option {
-	return zap.WrapCore(func(core zapcore.Core) zapcore.Core { return visibleCore{Core: core} })
+// sanitizeLogs returns the option that wraps a logger's core in a sanitizingCore.
+func sanitizeLogs() zap.Option {
+	return zap.WrapCore(func(core zapcore.Core) zapcore.Core { return sanitizingCore{Core: core} })
 }
 
 // With implements zapcore.Core.
-func (c visibleCore) With(fields []zapcore.Field) zapcore.Core {
-	return visibleCore{c.Core, slices.Concat(c.with, fields)}
+func (c sanitizingCore) With(fields []zapcore.Field) zapcore.Core {
+	return sanitizingCore{c.Core, slices.Concat(c.with, fields)}
 }
 
 // eventsLogger is the logger with which controller-runtime logs each Event. Only its errors are kept: the note of an Event
@@ -43,7 +43,7 @@ func (c visibleCore) With(fields []zapcore.Field) zapcore.Core {
 const eventsLogger = "events"
 
 // Check implements zapcore.Core.
-func (c visibleCore) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
+func (c sanitizingCore) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
 	if c.Enabled(entry.Level) && (entry.LoggerName != eventsLogger || entry.Level >= zapcore.ErrorLevel) {
 		return checked.AddCore(entry, c)
 	}
@@ -51,25 +51,25 @@ func (c visibleCore) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *
 }
 
 // Write implements zapcore.Core.
-func (c visibleCore) Write(entry zapcore.Entry, fields []zapcore.Field) error {
-	left := room(maxLogged)
+func (c sanitizingCore) Write(entry zapcore.Entry, fields []zapcore.Field) error {
+	left := byteBudget(maxLineBytes)
 	entry.Message = left.text(entry.Message)
 	return c.Core.Write(entry, left.fields(slices.Concat(c.with, fields)))
 }
 
-// room is the number of bytes that remain for the strings of a log line.
-type room int
+// byteBudget is the number of bytes that remain for the strings of a log line.
+type byteBudget int
 
-func (r *room) text(text string) string {
-	text = printable.Line(text, max(int(*r), leastLogged))
-	*r -= room(len(text))
+func (b *byteBudget) text(text string) string {
+	text = printable.Line(text, max(int(*b), minStringBytes))
+	*b -= byteBudget(len(text))
 	return text
 }
 
 // list returns the leading strings of a list that fit the budget, followed by "…" if some are omitted.
-func (r *room) list(list reflect.Value) []string {
-	texts, left := []string{}, max(min(*r, maxList), leastLogged)
-	*r -= left
+func (b *byteBudget) list(list reflect.Value) []string {
+	texts, left := []string{}, max(min(*b, maxListBytes), minStringBytes)
+	*b -= left
 	for i := range list.Len() {
 		if left <= 0 {
 			texts = append(texts, "…")
@@ -77,23 +77,23 @@ func (r *room) list(list reflect.Value) []string {
 		}
 		texts = append(texts, left.text(list.Index(i).String()))
 	}
-	*r += left
+	*b += left
 	return texts
 }
 
-func (r *room) fields(fields []zapcore.Field) []zapcore.Field {
+func (b *byteBudget) fields(fields []zapcore.Field) []zapcore.Field {
 	visible := make([]zapcore.Field, 0, len(fields))
 	for _, field := range fields {
 		switch field.Type {
 		case zapcore.StringType:
-			field.String = r.text(field.String)
+			field.String = b.text(field.String)
 		case zapcore.ErrorType:
 			if err, ok := field.Interface.(error); ok {
-				field = zap.NamedError(field.Key, errors.New(r.text(err.Error())))
+				field = zap.NamedError(field.Key, errors.New(b.text(err.Error())))
 			}
 		case zapcore.ArrayMarshalerType: // only lists of strings are handled
 			if list := reflect.ValueOf(field.Interface); list.Kind() == reflect.Slice && list.Type().Elem().Kind() == reflect.String {
-				field = zap.Strings(field.Key, r.list(list))
+				field = zap.Strings(field.Key, b.list(list))
 			}
 		}
 		visible = append(visible, field)

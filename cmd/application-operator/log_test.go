@@ -29,7 +29,7 @@ func TestLogLinesAreEscapedAndBounded(t *testing.T) {
 			logger.Info("Applied", "changed", paths, "claimed", paths, "released", paths, "outcome", "configured")
 			lines := strings.Split(strings.TrimSuffix(output.String(), "\n"), "\n")
 			for _, line := range lines {
-				if text := strings.ReplaceAll(line, "\t", " "); len(line) > 2*maxLogged || printable.Text(text) != text {
+				if text := strings.ReplaceAll(line, "\t", " "); len(line) > 2*maxLineBytes || printable.Text(text) != text {
 					t.Errorf("%d bytes: %q", len(line), line[:min(len(line), 300)])
 				}
 				if strings.Contains(line, "Applied") && !strings.Contains(line, "configured") {

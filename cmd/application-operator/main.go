@@ -52,10 +52,10 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	return 0
 }
 
-// newLogger returns a logger that drops no lines: visibleLog is the outermost core, so it bypasses the sampler that
+// newLogger returns a logger that drops no lines: sanitizeLogs is the outermost core, so it bypasses the sampler that
 // controller-runtime adds.
 func newLogger(output io.Writer, options ...zap.Opts) logr.Logger {
-	return zapr.NewLogger(zap.NewRaw(append(options, zap.WriteTo(output))...).WithOptions(visibleLog()))
+	return zapr.NewLogger(zap.NewRaw(append(options, zap.WriteTo(output))...).WithOptions(sanitizeLogs()))
 }
 
 // setLogger sends the logs of controller-runtime and klog to the operator's logger.

@@ -42,7 +42,7 @@ func TestOperatorProcess(t *testing.T) {
 		args        []string
 		code        int
 		stdout      string
-		says        []string // in one line of stderr
+		contains    []string // in one line of stderr
 	}{
 		{"--version prints the version", nil, []string{"--version"}, 0, "application-operator " + version, nil},
 		{"a missing cluster configuration is reported", nil, nil, 1, "", []string{"application-operator: no configuration of a cluster", "--kubeconfig"}},
@@ -57,10 +57,10 @@ func TestOperatorProcess(t *testing.T) {
 			if !strings.HasPrefix(stdout, c.stdout) || (stdout == "") != (c.stdout == "") {
 				t.Errorf("stdout %q, want %q", stdout, c.stdout)
 			}
-			if (stderr == "") != (c.says == nil) {
+			if (stderr == "") != (c.contains == nil) {
 				t.Errorf("stderr %q", stderr)
 			}
-			checkSentence(t, "stderr", stderr, c.says)
+			checkOneLine(t, "stderr", stderr, c.contains)
 		})
 	}
 }

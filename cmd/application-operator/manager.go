@@ -69,7 +69,7 @@ func runManager(ctx context.Context, logger logr.Logger, config *rest.Config, o 
 	if err := controllers.SetupWithManager(mgr, o.controller); err != nil {
 		return fmt.Errorf("setting up the controller: %w", err)
 	}
-	if o.webhookAddress != none {
+	if o.webhookAddress != disabledAddress {
 		if err := controllers.SetupWarnings(mgr, o.controller); err != nil {
 			return fmt.Errorf("setting up the webhook: %w", err)
 		}

@@ -101,7 +101,7 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 		t.Errorf("managedFields (-stored +cached):\n%s", diff)
 	}
 	// The cache must request only the objects that have the operator's label.
-	for _, request := range server.asked() {
+	for _, request := range server.recordedRequests() {
 		if strings.HasPrefix(request, path) && !strings.Contains(request, "labelSelector=owner%3Dapplication-operator") {
 			t.Errorf("the cache sent a request without the label selector: %s", request)
 		}
@@ -134,11 +134,11 @@ func TestClientsShareOneRateLimit(t *testing.T) {
 	}
 	for _, config := range []*rest.Config{config, config, newFence(time.Hour).observeRenewals(config)} {
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
-		_, _ = metadata.NewForConfigOrDie(config).Resource(watched[0]).List(ctx, metav1.ListOptions{}) // only the requests that reach the server matter
+		_, _ = metadata.NewForConfigOrDie(config).Resource(watchedResources[0]).List(ctx, metav1.ListOptions{}) // only the requests that reach the server matter
 		cancel()
 	}
-	if asked := server.asked(); len(asked) != 2 {
-		t.Errorf("got %d requests, want one rate-limited request and one for the Lease", len(asked))
+	if requests := server.recordedRequests(); len(requests) != 2 {
+		t.Errorf("got %d requests, want one rate-limited request and one for the Lease", len(requests))
 	}
 }
 

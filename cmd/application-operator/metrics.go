@@ -23,40 +23,40 @@ import (
 func metricsOptions(o *options) metricsserver.Options {
 	options := metricsserver.Options{BindAddress: o.metricsAddress, SecureServing: o.metricsSecure, CertDir: o.metricsCertDir, TLSOpts: tlsOptions(o)}
 	if o.metricsSecure {
-		options.FilterProvider = onlyReaders
+		options.FilterProvider = newMetricsFilter
 	}
 	return options
 }
 
 const (
-	askTimeout = 10 * time.Second
-	// reviewKept is how long the result of a review is cached, and maxReviews is the size of each cache.
-	reviewKept = 30 * time.Second
-	maxReviews = 64
-	// readersTogether bounds the concurrent reviews, because every invalid token costs a request to the API server. A client
-	// that was authorized within allowedKept bypasses this limit.
-	readersTogether = 2
-	allowedKept     = time.Hour
+	authReviewTimeout = 10 * time.Second
+	// reviewTTL is how long the result of a review is cached, and reviewCacheSize is the size of each cache.
+	reviewTTL       = 30 * time.Second
+	reviewCacheSize = 64
+	// maxConcurrentAuthReviews bounds the concurrent reviews, because every invalid token costs a request to the API server. A client
+	// that was authorized within allowedTTL bypasses this limit.
+	maxConcurrentAuthReviews = 2
+	allowedTTL               = time.Hour
 )
 
-// readers authenticates and authorizes requests for metrics through the API server. controller-runtime has a filter for
+// metricsAuthorizer authenticates and authorizes requests for metrics through the API server. controller-runtime has a filter for
 // this, but it imports much of the API server's code, which would make up 40% of the operator's binary and of its memory.
-type readers struct {
+type metricsAuthorizer struct {
 	tokens  authenticationv1client.TokenReviewsGetter
 	access  authorizationv1client.SubjectAccessReviewsGetter
-	known   *cache.LRUExpireCache // the HTTP status code for each recently reviewed request
+	cached  *cache.LRUExpireCache // the HTTP status code for each recently reviewed request
 	allowed *cache.LRUExpireCache // authorized requests only, so that invalid tokens cannot evict them
-	room    chan struct{}
+	slots   chan struct{}
 }
 
-// reading identifies a request for metrics in the caches.
-type reading struct {
+// metricsRequest identifies a request for metrics in the caches.
+type metricsRequest struct {
 	token      [sha256.Size]byte
 	verb, path string
 }
 
-// onlyReaders returns a filter for the metrics server that rejects unauthenticated and unauthorized requests.
-func onlyReaders(config *rest.Config, httpClient *http.Client) (metricsserver.Filter, error) {
+// newMetricsFilter returns a filter for the metrics server that rejects unauthenticated and unauthorized requests.
+func newMetricsFilter(config *rest.Config, httpClient *http.Client) (metricsserver.Filter, error) {
 	tokens, err := authenticationv1client.NewForConfigAndClient(config, httpClient)
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for token reviews: %w", err)
@@ -65,13 +65,13 @@ func onlyReaders(config *rest.Config, httpClient *http.Client) (metricsserver.Fi
 	if err != nil {
 		return nil, fmt.Errorf("creating a client for access reviews: %w", err)
 	}
-	r := &readers{
-		tokens: tokens, access: access, room: make(chan struct{}, readersTogether),
-		known: cache.NewLRUExpireCache(maxReviews), allowed: cache.NewLRUExpireCache(maxReviews),
+	a := &metricsAuthorizer{
+		tokens: tokens, access: access, slots: make(chan struct{}, maxConcurrentAuthReviews),
+		cached: cache.NewLRUExpireCache(reviewCacheSize), allowed: cache.NewLRUExpireCache(reviewCacheSize),
 	}
 	return func(logger logr.Logger, metrics http.Handler) (http.Handler, error) {
 		return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
-			code, err := r.review(request)
+			code, err := a.review(request)
 			if err != nil {
 				logger.Error(err, "Cannot tell who may read the metrics")
 			}
@@ -85,60 +85,60 @@ func onlyReaders(config *rest.Config, httpClient *http.Client) (metricsserver.Fi
 }
 
 // review returns 200 if a request is authorized, and otherwise the status code with which to reject it.
-func (r *readers) review(request *http.Request) (int, error) {
+func (a *metricsAuthorizer) review(request *http.Request) (int, error) {
 	scheme, token, _ := strings.Cut(request.Header.Get("Authorization"), " ")
 	if !strings.EqualFold(scheme, "Bearer") || token == "" {
 		return http.StatusUnauthorized, nil
 	}
-	asked := reading{token: sha256.Sum256([]byte(token)), verb: strings.ToLower(request.Method), path: request.URL.Path}
-	if code, known := r.known.Get(asked); known {
+	key := metricsRequest{token: sha256.Sum256([]byte(token)), verb: strings.ToLower(request.Method), path: request.URL.Path}
+	if code, cached := a.cached.Get(key); cached {
 		return code.(int), nil
 	}
-	ctx, cancel := context.WithTimeout(request.Context(), askTimeout)
+	ctx, cancel := context.WithTimeout(request.Context(), authReviewTimeout)
 	defer cancel()
-	if _, allowed := r.allowed.Get(asked); !allowed {
+	if _, allowed := a.allowed.Get(key); !allowed {
 		select {
-		case r.room <- struct{}{}:
-			defer func() { <-r.room }()
+		case a.slots <- struct{}{}:
+			defer func() { <-a.slots }()
 		case <-ctx.Done():
 			return http.StatusServiceUnavailable, nil
 		}
 	}
-	code, err := r.ask(ctx, token, asked)
+	code, err := a.sendReviews(ctx, token, key)
 	if err != nil {
 		return http.StatusInternalServerError, err
 	}
-	r.known.Add(asked, code, reviewKept)
+	a.cached.Add(key, code, reviewTTL)
 	if code == http.StatusOK {
-		r.allowed.Add(asked, nil, allowedKept)
+		a.allowed.Add(key, nil, allowedTTL)
 	} else {
-		r.allowed.Remove(asked)
+		a.allowed.Remove(key)
 	}
 	return code, nil
 }
 
-func (r *readers) ask(ctx context.Context, token string, asked reading) (int, error) {
+func (a *metricsAuthorizer) sendReviews(ctx context.Context, token string, key metricsRequest) (int, error) {
 	//nolint:forbidigo // creating a review stores nothing
-	who, err := r.tokens.TokenReviews().Create(ctx, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}, metav1.CreateOptions{})
+	tokenReview, err := a.tokens.TokenReviews().Create(ctx, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}, metav1.CreateOptions{})
 	if err != nil {
 		return 0, fmt.Errorf("reviewing a token: %w", err)
 	}
-	if !who.Status.Authenticated {
+	if !tokenReview.Status.Authenticated {
 		return http.StatusUnauthorized, nil
 	}
-	user, extra := who.Status.User, map[string]authorizationv1.ExtraValue{}
+	user, extra := tokenReview.Status.User, map[string]authorizationv1.ExtraValue{}
 	for name, values := range user.Extra {
 		extra[name] = authorizationv1.ExtraValue(values)
 	}
 	//nolint:forbidigo // creating a review stores nothing
-	may, err := r.access.SubjectAccessReviews().Create(ctx, &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
+	accessReview, err := a.access.SubjectAccessReviews().Create(ctx, &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 		User: user.Username, UID: user.UID, Groups: user.Groups, Extra: extra,
-		NonResourceAttributes: &authorizationv1.NonResourceAttributes{Verb: asked.verb, Path: asked.path},
+		NonResourceAttributes: &authorizationv1.NonResourceAttributes{Verb: key.verb, Path: key.path},
 	}}, metav1.CreateOptions{})
 	if err != nil {
 		return 0, fmt.Errorf("reviewing the access of %s: %w", user.Username, err)
 	}
-	if !may.Status.Allowed {
+	if !accessReview.Status.Allowed {
 		return http.StatusForbidden, nil
 	}
 	return http.StatusOK, nil

@@ -20,10 +20,10 @@ import (
 
 // Only clients that the API server authorizes may read the metrics, and its decisions are cached.
 func TestMetricsRequireAuthorization(t *testing.T) {
-	asked := 0
+	requests := 0
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
-		asked++
-		var answer any
+		requests++
+		var response any
 		switch request.URL.Path {
 		case "/apis/authentication.k8s.io/v1/tokenreviews":
 			review := &authenticationv1.TokenReview{}
@@ -36,7 +36,7 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 			}
 			review.Status.Authenticated = review.Spec.Token != "unknown"
 			review.Status.User = authenticationv1.UserInfo{Username: review.Spec.Token, Groups: []string{"team"}, Extra: map[string]authenticationv1.ExtraValue{"pod": {"a"}}}
-			answer = review
+			response = review
 		case "/apis/authorization.k8s.io/v1/subjectaccessreviews":
 			review := &authorizationv1.SubjectAccessReview{}
 			if err := json.NewDecoder(request.Body).Decode(review); err != nil {
@@ -45,15 +45,15 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 			spec := review.Spec
 			review.Status.Allowed = spec.User == "prometheus" && spec.Groups[0] == "team" && spec.Extra["pod"][0] == "a" &&
 				*spec.NonResourceAttributes == authorizationv1.NonResourceAttributes{Verb: "get", Path: "/metrics"}
-			answer = review
+			response = review
 		}
 		w.Header().Set("Content-Type", "application/json")
-		if err := json.NewEncoder(w).Encode(answer); err != nil {
+		if err := json.NewEncoder(w).Encode(response); err != nil {
 			t.Error(err)
 		}
 	}))
 	defer api.Close()
-	filter, err := onlyReaders(&rest.Config{Host: api.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
+	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -78,48 +78,48 @@ func TestMetricsRequireAuthorization(t *testing.T) {
 		{"Bearer broken", http.MethodGet, "/metrics", http.StatusInternalServerError, 1},
 		{"Bearer broken", http.MethodGet, "/metrics", http.StatusInternalServerError, 1}, // errors are not cached
 	} {
-		asked = 0
+		requests = 0
 		request, recorder := httptest.NewRequest(c.method, c.path, nil), httptest.NewRecorder()
 		request.Header.Set("Authorization", c.authorization)
 		metrics.ServeHTTP(recorder, request)
-		if recorder.Code != c.code || asked != c.requests {
-			t.Errorf("%s %s by %q: %d after %d requests, want %d after %d", c.method, c.path, c.authorization, recorder.Code, asked, c.code, c.requests)
+		if recorder.Code != c.code || requests != c.requests {
+			t.Errorf("%s %s by %q: %d after %d requests, want %d after %d", c.method, c.path, c.authorization, recorder.Code, requests, c.code, c.requests)
 		}
 	}
 }
 
 // Any client that reaches the port can send any number of invalid tokens.
 func TestConcurrentTokenReviewsAreBounded(t *testing.T) {
-	asked, answer := make(chan struct{}), make(chan struct{})
+	received, unblock := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		asked <- struct{}{}
-		<-answer
+		received <- struct{}{}
+		<-unblock
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = io.WriteString(w, "{}")
 	}))
 	defer api.Close()
-	get := reader(t, api)
-	var reading sync.WaitGroup
-	for i := range readersTogether {
-		reading.Go(func() {
+	get := newScraper(t, api)
+	var scrapes sync.WaitGroup
+	for i := range maxConcurrentAuthReviews {
+		scrapes.Go(func() {
 			if code := get(t.Context(), strconv.Itoa(i)); code != http.StatusUnauthorized {
 				t.Errorf("got %d", code)
 			}
 		})
-		<-asked
+		<-received
 	}
 	impatient, cancel := context.WithCancel(t.Context())
 	cancel()
 	if code := get(impatient, "one more"); code != http.StatusServiceUnavailable {
 		t.Errorf("got %d while all review slots are in use, want 503", code)
 	}
-	close(answer)
-	reading.Wait()
+	close(unblock)
+	scrapes.Wait()
 }
 
 // Invalid tokens evict the cached result of an authorized client and fill all review slots. The client is still served.
 func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
-	busy, answer := make(chan struct{}), make(chan struct{})
+	busy, unblock := make(chan struct{}), make(chan struct{})
 	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 		body, err := io.ReadAll(request.Body)
 		if err != nil {
@@ -127,37 +127,37 @@ func TestRecentlyAuthorizedClientsDoNotWait(t *testing.T) {
 		}
 		if bytes.Contains(body, []byte("slow")) {
 			busy <- struct{}{}
-			<-answer
+			<-unblock
 		}
 		w.Header().Set("Content-Type", "application/json")
 		_, _ = fmt.Fprintf(w, `{"status": {"authenticated": %t, "allowed": true}}`, bytes.Contains(body, []byte("prometheus")))
 	}))
 	defer api.Close()
-	get := reader(t, api)
+	get := newScraper(t, api)
 	if code := get(t.Context(), "prometheus"); code != http.StatusOK {
 		t.Fatalf("got %d", code)
 	}
-	for i := range maxReviews {
+	for i := range reviewCacheSize {
 		get(t.Context(), strconv.Itoa(i))
 	}
-	var reading sync.WaitGroup
-	for i := range readersTogether {
-		reading.Go(func() { get(t.Context(), "slow"+strconv.Itoa(i)) })
+	var scrapes sync.WaitGroup
+	for i := range maxConcurrentAuthReviews {
+		scrapes.Go(func() { get(t.Context(), "slow"+strconv.Itoa(i)) })
 		<-busy
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), askTimeout/2)
+	ctx, cancel := context.WithTimeout(t.Context(), authReviewTimeout/2)
 	defer cancel()
 	if code := get(ctx, "prometheus"); code != http.StatusOK {
 		t.Errorf("got %d while all review slots are in use, want 200", code)
 	}
-	close(answer)
-	reading.Wait()
+	close(unblock)
+	scrapes.Wait()
 }
 
-// reader returns a function that requests the metrics with a token, and returns the status code.
-func reader(t *testing.T, api *httptest.Server) func(ctx context.Context, token string) int {
+// newScraper returns a function that requests the metrics with a token, and returns the status code.
+func newScraper(t *testing.T, api *httptest.Server) func(ctx context.Context, token string) int {
 	t.Helper()
-	filter, err := onlyReaders(&rest.Config{Host: api.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
+	filter, err := newMetricsFilter(&rest.Config{Host: api.URL, QPS: -1, ContentConfig: rest.ContentConfig{ContentType: "application/json"}}, api.Client())
 	if err != nil {
 		t.Fatal(err)
 	}

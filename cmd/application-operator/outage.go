@@ -17,12 +17,12 @@ const briefOutage = 500 * time.Millisecond
 // See https://github.com/kubernetes/kubernetes/issues/107457.
 func relistAfterOutage(next http.RoundTripper) http.RoundTripper {
 	return roundTripper(func(request *http.Request) (*http.Response, error) {
-		begun, ctx := time.Now(), request.Context()
+		start, ctx := time.Now(), request.Context()
 		response, err := next.RoundTrip(request)
-		if !goesOn(request) || isAnswer(response, err) {
+		if !isResumedWatch(request) || isFromAPIServer(response, err) {
 			return response, err
 		}
-		if time.Since(begun) < briefOutage {
+		if time.Since(start) < briefOutage {
 			discard(response)
 			select {
 			case <-ctx.Done():
@@ -30,7 +30,7 @@ func relistAfterOutage(next http.RoundTripper) http.RoundTripper {
 			}
 			response, err = next.RoundTrip(request)
 		}
-		if ctx.Err() != nil || isAnswer(response, err) {
+		if ctx.Err() != nil || isFromAPIServer(response, err) {
 			return response, err
 		}
 		discard(response)
@@ -39,14 +39,14 @@ func relistAfterOutage(next http.RoundTripper) http.RoundTripper {
 	})
 }
 
-// goesOn reports whether a request is a watch that resumes from the last resourceVersion of a cache.
-func goesOn(request *http.Request) bool {
+// isResumedWatch reports whether a request is a watch that resumes from the last resourceVersion of a cache.
+func isResumedWatch(request *http.Request) bool {
 	query := request.URL.Query()
 	return query.Get("watch") == "true" && query.Get("resourceVersion") != "" && !query.Has("sendInitialEvents")
 }
 
-// isAnswer reports whether a response comes from an API server, and not from a load balancer without backends.
-func isAnswer(response *http.Response, err error) bool {
+// isFromAPIServer reports whether a response comes from an API server, and not from a load balancer without backends.
+func isFromAPIServer(response *http.Response, err error) bool {
 	return err == nil && response.StatusCode < http.StatusInternalServerError
 }
 

@@ -16,23 +16,23 @@ import (
 )
 
 func TestRelistAfterOutage(t *testing.T) {
-	const goesOn = "watch=true&resourceVersion=7"
+	const resumed = "watch=true&resourceVersion=7"
 	reset := errors.New("read: connection reset by peer")
 	for name, c := range map[string]struct {
 		query string
-		// answers are the status codes of successive requests, or 0 for a connection error. takes is the duration of each.
-		answers []int
-		takes   time.Duration
-		expired bool
-		tries   int
+		// statusCodes are the status codes of successive requests, or 0 for a connection error. takes is the duration of each.
+		statusCodes []int
+		takes       time.Duration
+		expired     bool
+		tries       int
 	}{
-		"a resumed watch expires after two failed connections":          {query: goesOn, answers: []int{0, 0}, expired: true, tries: 2},
-		"a resumed watch expires after one slow failure":                {query: goesOn, answers: []int{0, 200}, takes: time.Minute, expired: true, tries: 1},
-		"a resumed watch expires if a load balancer has no backends":    {query: goesOn, answers: []int{503, 503}, expired: true, tries: 2},
-		"a resumed watch continues if the retry reaches another server": {query: goesOn, answers: []int{0, 200}, tries: 2},
-		"a resumed watch does not expire if the retry is throttled":     {query: goesOn, answers: []int{0, 429}, tries: 2},
-		"an initial watch is not retried":                               {query: goesOn + "&sendInitialEvents=true", answers: []int{0}, tries: 1},
-		"a list is not retried":                                         {query: "resourceVersion=7", answers: []int{0}, tries: 1},
+		"a resumed watch expires after two failed connections":          {query: resumed, statusCodes: []int{0, 0}, expired: true, tries: 2},
+		"a resumed watch expires after one slow failure":                {query: resumed, statusCodes: []int{0, 200}, takes: time.Minute, expired: true, tries: 1},
+		"a resumed watch expires if a load balancer has no backends":    {query: resumed, statusCodes: []int{503, 503}, expired: true, tries: 2},
+		"a resumed watch continues if the retry reaches another server": {query: resumed, statusCodes: []int{0, 200}, tries: 2},
+		"a resumed watch does not expire if the retry is throttled":     {query: resumed, statusCodes: []int{0, 429}, tries: 2},
+		"an initial watch is not retried":                               {query: resumed + "&sendInitialEvents=true", statusCodes: []int{0}, tries: 1},
+		"a list is not retried":                                         {query: "resourceVersion=7", statusCodes: []int{0}, tries: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -40,9 +40,9 @@ func TestRelistAfterOutage(t *testing.T) {
 				client := relistAfterOutage(roundTripper(func(*http.Request) (*http.Response, error) {
 					time.Sleep(c.takes)
 					tries++
-					if status := c.answers[tries-1]; status != 0 {
+					if status := c.statusCodes[tries-1]; status != 0 {
 						open++
-						return &http.Response{StatusCode: status, Body: closing(func() { open-- })}, nil
+						return &http.Response{StatusCode: status, Body: closeFunc(func() { open-- })}, nil
 					}
 					return nil, reset
 				}))
@@ -69,24 +69,24 @@ func TestRelistAfterOutageStopsWhenCancelled(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, end := context.WithCancel(t.Context())
 		end()
-		begun := time.Now()
+		start := time.Now()
 		client := relistAfterOutage(roundTripper(func(*http.Request) (*http.Response, error) { return nil, ctx.Err() }))
 		response, err := client.RoundTrip(httptest.NewRequestWithContext(ctx, http.MethodGet, "/apis/apps/v1/deployments?watch=true&resourceVersion=7", nil))
 		if response != nil {
 			_ = response.Body.Close()
 		}
-		if !errors.Is(err, context.Canceled) || time.Since(begun) > 0 {
-			t.Errorf("got %v after %s", err, time.Since(begun))
+		if !errors.Is(err, context.Canceled) || time.Since(start) > 0 {
+			t.Errorf("got %v after %s", err, time.Since(start))
 		}
 	})
 }
 
-// closing is an empty response body that calls the function when it is closed.
-type closing func()
+// closeFunc is an empty response body that calls the function when it is closed.
+type closeFunc func()
 
-func (c closing) Read([]byte) (int, error) { return 0, io.EOF }
+func (c closeFunc) Read([]byte) (int, error) { return 0, io.EOF }
 
-func (c closing) Close() error {
+func (c closeFunc) Close() error {
 	c()
 	return nil
 }

@@ -24,8 +24,8 @@ const preflightTimeout = 15 * time.Second
 // retryInterval is the delay between preflight attempts while the API server is unavailable.
 const retryInterval = 2 * time.Second
 
-// watched lists the resources that the operator always watches.
-var watched = []schema.GroupVersionResource{
+// watchedResources lists the resources that the operator always watches.
+var watchedResources = []schema.GroupVersionResource{
 	v1alpha1.SchemeGroupVersion.WithResource(v1alpha1.Resource),
 	appsv1.SchemeGroupVersion.WithResource("deployments"),
 	corev1.SchemeGroupVersion.WithResource("services"),
@@ -36,20 +36,20 @@ var watched = []schema.GroupVersionResource{
 //
 // usable are the namespaces to watch. The namespaces in which the operator lacks permissions are returned as missing, so
 // that one deleted namespace does not stop it from handling the others. It is an error if no namespace is usable.
-func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, namespaces []string) (usable []string, missing *awaited, err error) {
+func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, namespaces []string) (usable []string, missing *pendingNamespaces, err error) {
 	client, err := metadata.NewForConfig(config)
 	if err != nil {
 		return nil, nil, fmt.Errorf("creating a client for %s: %w", config.Host, err)
 	}
-	missing = &awaited{client: client, interval: rightsInterval}
+	missing = &pendingNamespaces{client: client, interval: permissionPollInterval}
 	if len(namespaces) == 0 {
-		return nil, missing, explainPreflight(config.Host, awaitAnswer(ctx, logger, config.Host, client, metav1.NamespaceAll))
+		return nil, missing, explainPreflight(config.Host, waitForAPIServer(ctx, logger, config.Host, client, metav1.NamespaceAll))
 	}
-	var refused error
+	var forbidden error
 	for _, namespace := range namespaces {
-		switch err := awaitAnswer(ctx, logger, config.Host, client, namespace); {
+		switch err := waitForAPIServer(ctx, logger, config.Host, client, namespace); {
 		case apierrors.IsForbidden(err):
-			refused, missing.namespaces = errors.Join(refused, err), append(missing.namespaces, namespace)
+			forbidden, missing.namespaces = errors.Join(forbidden, err), append(missing.namespaces, namespace)
 			logger.Error(err, "Not watching a namespace until the operator has the rights in it", "namespace", namespace)
 		case err != nil:
 			return nil, nil, explainPreflight(config.Host, err)
@@ -58,20 +58,20 @@ func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, nam
 		}
 	}
 	if len(usable) == 0 {
-		return nil, nil, explainPreflight(config.Host, refused)
+		return nil, nil, explainPreflight(config.Host, forbidden)
 	}
 	return usable, missing, nil
 }
 
-// awaitAnswer retries tryNamespace until the API server gives a definite response. If the operator exited instead, the
+// waitForAPIServer retries checkNamespace until the API server gives a definite response. If the operator exited instead, the
 // kubelet's restart back-off could keep it down for up to five minutes after the outage.
-func awaitAnswer(ctx context.Context, logger logr.Logger, server string, client metadata.Interface, namespace string) error {
-	for told := false; ; told = true {
-		err := tryNamespace(ctx, client, namespace)
+func waitForAPIServer(ctx context.Context, logger logr.Logger, server string, client metadata.Interface, namespace string) error {
+	for logged := false; ; logged = true {
+		err := checkNamespace(ctx, client, namespace)
 		if err == nil || apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || apierrors.IsUnauthorized(err) || ctx.Err() != nil {
 			return err
 		}
-		if !told {
+		if !logged {
 			logger.Error(explainPreflight(server, err), "Waiting for the API server")
 		}
 		select {
@@ -82,18 +82,18 @@ func awaitAnswer(ctx context.Context, logger logr.Logger, server string, client 
 	}
 }
 
-// tryNamespace checks that the operator can list and watch every watched resource in a namespace.
-func tryNamespace(ctx context.Context, client metadata.Interface, namespace string) error {
-	for _, resource := range watched {
-		if err := tryWatch(ctx, client.Resource(resource).Namespace(namespace)); err != nil {
+// checkNamespace checks that the operator can list and watch every watched resource in a namespace.
+func checkNamespace(ctx context.Context, client metadata.Interface, namespace string) error {
+	for _, resource := range watchedResources {
+		if err := checkWatch(ctx, client.Resource(resource).Namespace(namespace)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// tryWatch lists one object, and then starts and stops a watch.
-func tryWatch(ctx context.Context, resource metadata.ResourceInterface) error {
+// checkWatch lists one object, and then starts and stops a watch.
+func checkWatch(ctx context.Context, resource metadata.ResourceInterface) error {
 	ctx, cancel := context.WithTimeout(ctx, preflightTimeout)
 	defer cancel()
 	if _, err := resource.List(ctx, metav1.ListOptions{Limit: 1}); err != nil {

@@ -29,9 +29,9 @@ var (
 
 // preflightCases lists errors of the API server, and the phrases that the operator's message must contain for each.
 var preflightCases = []struct {
-	name string
-	err  error
-	says []string
+	name     string
+	err      error
+	contains []string
 }{
 	{"no CRD", apierrors.NewNotFound(applications, ""), []string{"does not serve applications.application.mycompany.io v1alpha1", "CustomResourceDefinition", "kubectl apply --server-side -k deploy/crd"}},
 	{"missing permissions", apierrors.NewForbidden(applications, "", errors.New(`user "joe" cannot list`)), []string{"lacks rights", `user "joe" cannot list`, "the chart that it was installed with", "-k deploy/rbac"}},
@@ -41,7 +41,7 @@ var preflightCases = []struct {
 func TestExplainPreflight(t *testing.T) {
 	for _, c := range preflightCases {
 		got := explainPreflight("https://api:6443", c.err)
-		checkSentence(t, c.name, got.Error(), c.says)
+		checkOneLine(t, c.name, got.Error(), c.contains)
 		if c.name != "no CRD" && !errors.Is(got, c.err) {
 			t.Errorf("%s: the cause is lost", c.name)
 		}
@@ -49,12 +49,12 @@ func TestExplainPreflight(t *testing.T) {
 			t.Errorf("%s: the error does not name the server: %s", c.name, got)
 		}
 	}
-	checkSentence(t, "unavailable server", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"does not answer", "etcd is down"})
-	checkSentence(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"does not answer", "deadline"})
+	checkOneLine(t, "unavailable server", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"does not answer", "etcd is down"})
+	checkOneLine(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"does not answer", "deadline"})
 }
 
-// checkSentence checks that got is a single line that contains all the parts.
-func checkSentence(t *testing.T, name, got string, parts []string) {
+// checkOneLine checks that got is a single line that contains all the parts.
+func checkOneLine(t *testing.T, name, got string, parts []string) {
 	t.Helper()
 	if strings.Contains(strings.TrimSpace(got), "\n") {
 		t.Errorf("%s: more than one line: %q", name, got)
@@ -69,48 +69,48 @@ func checkSentence(t *testing.T, name, got string, parts []string) {
 // For each permanent problem with the cluster, run returns exit code 1 without retrying.
 func TestRunFailsWithAOneLineError(t *testing.T) {
 	t.Setenv("KUBECONFIG", "")
-	check := func(name, kubeconfig string, says []string) {
+	check := func(name, kubeconfig string, contains []string) {
 		t.Helper()
 		var stdout, stderr bytes.Buffer
 		if code := run(t.Context(), []string{"--kubeconfig", kubeconfig}, &stdout, &stderr); code != 1 {
 			t.Errorf("%s: exit code %d, want 1", name, code)
 		}
-		checkSentence(t, name, stderr.String(), append(says, "application-operator: "))
+		checkOneLine(t, name, stderr.String(), append(contains, "application-operator: "))
 		if stdout.Len() > 0 {
 			t.Errorf("%s: stdout %q", name, stdout.String())
 		}
 	}
 	for _, c := range preflightCases {
 		server := newAPIServer(t, map[string]any{listAll: c.err})
-		check(c.name, kubeconfig(t, server.URL), c.says)
+		check(c.name, kubeconfig(t, server.URL), c.contains)
 	}
 	check("missing kubeconfig", filepath.Join(t.TempDir(), "missing"), []string{"no configuration of a cluster", "missing", "--kubeconfig"})
 }
 
 // If the operator exited, the kubelet's restart back-off would keep it down for longer than the API server.
 func TestRunWaitsForTheAPIServer(t *testing.T) {
-	ill := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
+	unavailable := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
 	gone := newAPIServer(t, nil)
 	gone.Close()
-	for _, c := range []struct{ name, server, says string }{{"unavailable server", ill.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
+	for _, c := range []struct{ name, server, contains string }{{"unavailable server", unavailable.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
 		ctx, cancel := context.WithCancel(t.Context())
-		stderr := &untilSaid{words: "does not answer", end: cancel}
+		stderr := &triggerBuffer{words: "does not answer", end: cancel}
 		if code := run(ctx, []string{"--kubeconfig", kubeconfig(t, c.server)}, io.Discard, stderr); code != 0 || ctx.Err() == nil {
 			t.Errorf("%s: exit code %d before it was asked to stop", c.name, code)
 		}
 		cancel()
-		checkSentence(t, c.name, stderr.String(), []string{c.says})
+		checkOneLine(t, c.name, stderr.String(), []string{c.contains})
 	}
 }
 
-// untilSaid is a buffer that calls end once its content contains words.
-type untilSaid struct {
+// triggerBuffer is a buffer that calls end once its content contains words.
+type triggerBuffer struct {
 	bytes.Buffer
 	words string
 	end   func()
 }
 
-func (u *untilSaid) Write(text []byte) (int, error) {
+func (u *triggerBuffer) Write(text []byte) (int, error) {
 	defer func() {
 		if strings.Contains(u.String(), u.words) {
 			u.end()
@@ -121,7 +121,7 @@ func (u *untilSaid) Write(text []byte) (int, error) {
 
 func TestPreflightRetriesAfterAnOutage(t *testing.T) {
 	server := newAPIServer(t, map[string]any{listAll: apierrors.NewServiceUnavailable("etcd is down")})
-	time.AfterFunc(retryInterval/2, func() { server.answer(listAll, apierrors.NewForbidden(applications, "", errors.New("no"))) })
+	time.AfterFunc(retryInterval/2, func() { server.setResponse(listAll, apierrors.NewForbidden(applications, "", errors.New("no"))) })
 	if _, _, err := preflight(t.Context(), testr.New(t), &rest.Config{Host: server.URL}, nil); !apierrors.IsForbidden(err) {
 		t.Errorf("got %v", err)
 	}
@@ -151,23 +151,23 @@ func TestPreflightChecksEveryWatchedResource(t *testing.T) {
 		{"no permission to read Deployments", nil, paths(""), paths("")[1], nil, true},
 		{"no permission to read Services", nil, paths(""), paths("")[2], nil, true},
 	} {
-		answers := map[string]any{}
+		responses := map[string]any{}
 		var want []string
 		for _, path := range c.paths {
-			answers[path] = list
+			responses[path] = list
 			want = append(want, path+"?limit=1")
 			if path == c.forbidden {
-				answers[path] = apierrors.NewForbidden(applications, "", errors.New("no"))
+				responses[path] = apierrors.NewForbidden(applications, "", errors.New("no"))
 				break
 			}
 			want = append(want, path+"?timeout=1s&timeoutSeconds=1&watch=true")
 		}
-		server := newAPIServer(t, answers)
+		server := newAPIServer(t, responses)
 		usable, missing, err := preflight(t.Context(), testr.New(t), &rest.Config{Host: server.URL}, c.namespaces)
 		if (err != nil) != c.fails || !slices.Equal(usable, c.usable) {
 			t.Errorf("%s: %v, %v", c.name, usable, err)
 		}
-		if diff := cmp.Diff(want, server.asked()); diff != "" {
+		if diff := cmp.Diff(want, server.recordedRequests()); diff != "" {
 			t.Errorf("%s: requests (-want +got):\n%s", c.name, diff)
 		}
 		if missing == nil || len(missing.namespaces) == 0 {
@@ -180,7 +180,7 @@ func TestPreflightChecksEveryWatchedResource(t *testing.T) {
 		}
 		cancel()
 		for _, path := range c.paths {
-			server.answer(path, list)
+			server.setResponse(path, list)
 		}
 		if err := missing.Start(t.Context()); err == nil || !strings.Contains(err.Error(), missing.namespaces[0]) {
 			t.Errorf("%s: after the permissions were granted, got %v, want an error that names the namespace", c.name, err)
@@ -198,7 +198,7 @@ func TestOneRestartCoversPermissionsGrantedInSuccession(t *testing.T) {
 		}
 		return true, &metav1.List{}, nil
 	})
-	missing := &awaited{client: client, namespaces: []string{"a", "b"}, interval: time.Millisecond}
+	missing := &pendingNamespaces{client: client, namespaces: []string{"a", "b"}, interval: time.Millisecond}
 	if err := missing.Start(t.Context()); err == nil || !strings.Contains(err.Error(), "a, b") {
 		t.Errorf("got %v, want an error that names both namespaces", err)
 	}

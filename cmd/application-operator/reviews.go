@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// reviewsTogether bounds the concurrent admission reviews. controller-runtime reads up to 7 MiB for each.
-	reviewsTogether = 2
+	// maxConcurrentAdmissionReviews bounds the concurrent admission reviews. controller-runtime reads up to 7 MiB for each.
+	maxConcurrentAdmissionReviews = 2
 	// reviewTimeout bounds the wait for a free slot, and the wait for the body. It equals timeoutSeconds in the webhook's
 	// manifest, after which the API server continues without warnings.
 	reviewTimeout = 2 * time.Second
@@ -21,11 +21,11 @@ const (
 type boundedReviews struct {
 	webhook.Server
 
-	room chan struct{}
+	slots chan struct{}
 }
 
 func newBoundedReviews(server webhook.Server) *boundedReviews {
-	return &boundedReviews{Server: server, room: make(chan struct{}, reviewsTogether)}
+	return &boundedReviews{Server: server, slots: make(chan struct{}, maxConcurrentAdmissionReviews)}
 }
 
 // Register implements webhook.Server.
@@ -38,8 +38,8 @@ func (b *boundedReviews) bounded(hook http.Handler) http.Handler {
 		ctx, cancel := context.WithTimeout(r.Context(), reviewTimeout)
 		defer cancel()
 		select {
-		case b.room <- struct{}{}:
-			defer func() { <-b.room }()
+		case b.slots <- struct{}{}:
+			defer func() { <-b.slots }()
 		case <-ctx.Done():
 			w.Header().Set("Retry-After", "1")
 			http.Error(w, "too many reviews at once", http.StatusServiceUnavailable)

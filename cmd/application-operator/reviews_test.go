@@ -36,32 +36,32 @@ func review(t *testing.T, server *httptest.Server, body io.Reader) (code int, te
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
-	said, err := io.ReadAll(response.Body)
+	content, err := io.ReadAll(response.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return response.StatusCode, string(said)
+	return response.StatusCode, string(content)
 }
 
 func TestConcurrentAdmissionReviewsAreBounded(t *testing.T) {
-	var together, most atomic.Int64
+	var concurrent, peak atomic.Int64
 	server := reviewServer(t, func(_ http.ResponseWriter, r *http.Request) {
-		now := together.Add(1)
-		defer together.Add(-1)
-		for before := most.Load(); now > before && !most.CompareAndSwap(before, now); before = most.Load() {
+		now := concurrent.Add(1)
+		defer concurrent.Add(-1)
+		for before := peak.Load(); now > before && !peak.CompareAndSwap(before, now); before = peak.Load() {
 		}
 		if _, err := io.Copy(io.Discard, r.Body); err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // a slow machine may miss the deadline
 			t.Error(err)
 		}
 	})
 	var sending errgroup.Group
-	var looked atomic.Int64
+	var handled atomic.Int64
 	for range 32 {
 		sending.Go(func() error {
 			code, text := review(t, server, strings.NewReader(strings.Repeat("x", 1<<20)))
 			switch code {
 			case http.StatusOK:
-				looked.Add(1)
+				handled.Add(1)
 			case http.StatusServiceUnavailable: // on a slow machine, the wait for a slot may time out
 			default:
 				t.Errorf("got %d: %s", code, text)
@@ -70,11 +70,11 @@ func TestConcurrentAdmissionReviewsAreBounded(t *testing.T) {
 		})
 	}
 	_ = sending.Wait() // the goroutines report failures through t
-	if looked.Load() <= reviewsTogether {
+	if handled.Load() <= maxConcurrentAdmissionReviews {
 		t.Error("finished reviews did not free their slots")
 	}
-	if most.Load() > reviewsTogether {
-		t.Errorf("%d reviews were handled concurrently, want at most %d", most.Load(), reviewsTogether)
+	if peak.Load() > maxConcurrentAdmissionReviews {
+		t.Errorf("%d reviews were handled concurrently, want at most %d", peak.Load(), maxConcurrentAdmissionReviews)
 	}
 }
 
@@ -85,7 +85,7 @@ func TestAdmissionReviewIsRejectedWhenAllSlotsAreInUse(t *testing.T) {
 		<-done
 	})
 	var first errgroup.Group
-	for range reviewsTogether {
+	for range maxConcurrentAdmissionReviews {
 		first.Go(func() error {
 			review(t, server, strings.NewReader("a review"))
 			return nil

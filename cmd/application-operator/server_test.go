@@ -21,14 +21,14 @@ type apiServer struct {
 	*httptest.Server
 	t *testing.T
 
-	mu       sync.Mutex
-	answers  map[string]any
-	requests []string // path and query
+	mu        sync.Mutex
+	responses map[string]any
+	requests  []string // path and query
 }
 
-func newAPIServer(t *testing.T, answers map[string]any) *apiServer {
+func newAPIServer(t *testing.T, responses map[string]any) *apiServer {
 	t.Helper()
-	s := &apiServer{t: t, answers: answers}
+	s := &apiServer{t: t, responses: responses}
 	s.Server = httptest.NewServer(http.HandlerFunc(s.serve))
 	t.Cleanup(func() {
 		s.CloseClientConnections() // ends the open watches
@@ -40,16 +40,16 @@ func newAPIServer(t *testing.T, answers map[string]any) *apiServer {
 func (s *apiServer) serve(w http.ResponseWriter, req *http.Request) {
 	s.mu.Lock()
 	s.requests = append(s.requests, req.URL.String())
-	answer, found := s.answers[req.URL.Path]
+	response, found := s.responses[req.URL.Path]
 	s.mu.Unlock()
 
 	switch {
 	case !found:
-		answer = &apierrors.StatusError{ErrStatus: metav1.Status{
+		response = &apierrors.StatusError{ErrStatus: metav1.Status{
 			Code: http.StatusNotFound, Reason: metav1.StatusReasonNotFound, Message: "the server could not find the requested resource",
 		}}
 	case req.URL.Query().Get("sendInitialEvents") != "":
-		answer = apierrors.NewInvalid(metav1.SchemeGroupVersion.WithKind("ListOptions").GroupKind(), "", nil) // like a server without streaming lists
+		response = apierrors.NewInvalid(metav1.SchemeGroupVersion.WithKind("ListOptions").GroupKind(), "", nil) // like a server without streaming lists
 	case req.URL.Query().Get("watch") != "":
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(http.StatusOK)
@@ -58,28 +58,28 @@ func (s *apiServer) serve(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	code := http.StatusOK
-	if err, ok := answer.(*apierrors.StatusError); ok {
+	if err, ok := response.(*apierrors.StatusError); ok {
 		status := err.ErrStatus
 		status.TypeMeta = metav1.TypeMeta{APIVersion: "v1", Kind: "Status"}
 		status.Status = metav1.StatusFailure
-		code, answer = int(status.Code), status
+		code, response = int(status.Code), status
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(code)
-	if err := json.NewEncoder(w).Encode(answer); err != nil {
+	if err := json.NewEncoder(w).Encode(response); err != nil {
 		s.t.Error(err)
 	}
 }
 
-// answer sets the response for a path.
-func (s *apiServer) answer(path string, with any) {
+// setResponse sets the response for a path.
+func (s *apiServer) setResponse(path string, response any) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.answers[path] = with
+	s.responses[path] = response
 }
 
-// asked returns the path and query of each request so far.
-func (s *apiServer) asked() []string {
+// recordedRequests returns the path and query of each request so far.
+func (s *apiServer) recordedRequests() []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return append([]string(nil), s.requests...)

@@ -12,34 +12,34 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
-// rightsInterval is how often the operator checks whether it has been granted permissions in a namespace.
-const rightsInterval = time.Minute
+// permissionPollInterval is how often the operator checks whether it has been granted permissions in a namespace.
+const permissionPollInterval = time.Minute
 
-// awaited polls the namespaces that the operator should watch but has no permissions in. When it gains permissions in some
+// pendingNamespaces polls the namespaces that the operator should watch but has no permissions in. When it gains permissions in some
 // of them, and that set is unchanged one interval later, the operator exits and watches them after the restart. Waiting for
 // a stable set saves restarts, each of which the kubelet delays longer than the last.
-type awaited struct {
+type pendingNamespaces struct {
 	client     metadata.Interface
 	namespaces []string
 	interval   time.Duration
 }
 
-var _ manager.LeaderElectionRunnable = &awaited{}
+var _ manager.LeaderElectionRunnable = &pendingNamespaces{}
 
 // Start implements manager.Runnable.
-func (a *awaited) Start(ctx context.Context) error {
+func (a *pendingNamespaces) Start(ctx context.Context) error {
 	if len(a.namespaces) == 0 {
 		return nil
 	}
-	var had []string
+	var previous []string
 	//nolint:forbidigo // permissions cannot be watched
 	err := wait.PollUntilContextCancel(ctx, a.interval, false, func(ctx context.Context) (bool, error) {
-		has := slices.DeleteFunc(slices.Clone(a.namespaces), func(namespace string) bool { return tryNamespace(ctx, a.client, namespace) != nil })
-		if len(has) > 0 && slices.Equal(has, had) {
+		permitted := slices.DeleteFunc(slices.Clone(a.namespaces), func(namespace string) bool { return checkNamespace(ctx, a.client, namespace) != nil })
+		if len(permitted) > 0 && slices.Equal(permitted, previous) {
 			return false, fmt.Errorf("the operator now has the rights in these namespaces: %s. It exits on purpose, and watches them after the restart",
-				strings.Join(has, ", "))
+				strings.Join(permitted, ", "))
 		}
-		had = has
+		previous = permitted
 		return false, nil
 	})
 	if ctx.Err() != nil {
@@ -49,4 +49,4 @@ func (a *awaited) Start(ctx context.Context) error {
 }
 
 // NeedLeaderElection implements manager.LeaderElectionRunnable. Standby replicas watch the same namespaces as the leader.
-func (*awaited) NeedLeaderElection() bool { return false }
+func (*pendingNamespaces) NeedLeaderElection() bool { return false }
