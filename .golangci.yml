@@ -1,8 +1,8 @@
-# Linters are chosen one by one; each says what it is for. `make lint` runs the version pinned in test/tools/pinned/lint.
+# Each linter is enabled explicitly, with its purpose. `make lint` runs the version pinned in test/tools/pinned/lint.
 version: "2"
 
 run:
-  # Else a run anywhere on the machine makes the others fail.
+  # Otherwise a run anywhere on the machine makes concurrent runs fail.
   allow-parallel-runners: true
   modules-download-mode: readonly
 
@@ -10,11 +10,11 @@ linters:
   default: none
   enable:
     # Mistakes
-    - bidichk # characters that make code read other than it runs
+    - bidichk # Unicode characters that reorder the displayed code
     - bodyclose # leaked connections
     - containedctx # a context kept in a struct outlives its call
     - durationcheck # a duration times a duration
-    - errcheck # an error that nobody looks at
+    - errcheck # unchecked errors
     - errchkjson # values that JSON can't encode
     - errorlint # compares and wraps errors so that %w works
     - fatcontext # contexts nested in loops
@@ -22,7 +22,7 @@ linters:
     - gochecknoinits # hidden work at import
     - gocritic # suspicious conditions, arguments and defers
     - gosec # file modes, TLS settings, unsafe conversions
-    - govet # what the Go team deems wrong
+    - govet # the checks of go vet
     - iface # interfaces that are not needed
     - ineffassign # values that are never read
     - loggercheck # odd key-value lists in logs
@@ -31,7 +31,7 @@ linters:
     - noctx # requests and processes that can't be cancelled
     - predeclared # names that hide built-ins
     - reassign # changed globals of other packages
-    - staticcheck # the best general analysis there is
+    - staticcheck # general bugs, simplifications and style
     - unparam # parameters and results that are always the same
     - unused # dead code
 
@@ -41,22 +41,22 @@ linters:
     - gomoddirectives # no replace or exclude in a published go.mod
     - importas # one alias for each Kubernetes package
     - nolintlint # an exception names its linter and its reason
-    - promlinter # metrics named as Prometheus wants it
+    - promlinter # metric names follow the Prometheus conventions
 
     # Readability
     - dupword # "the the"
     - errname # ErrX and XError
-    - gocognit # a function that nobody can follow
+    - gocognit # overly complex functions
     - misspell # typing errors
     - modernize # the newest idioms of Go
-    - revive # comments on what is exported, names, early returns
+    - revive # doc comments, naming, early returns
     - unconvert # conversions to the same type
     - usestdlibvars # http.MethodGet rather than "GET"
     - whitespace # blank lines at the edges of blocks
 
     # Tests
     - ginkgolinter # assertions that don't assert, focused specs left behind
-    - testableexamples # examples that prove nothing
+    - testableexamples # examples without expected output
     - usetesting # t.Context, t.TempDir, t.Setenv
 
   settings:
@@ -91,8 +91,8 @@ linters:
             - pkg: math/rand$
               desc: use math/rand/v2
             - pkg: sigs.k8s.io/structured-merge-diff/v4
-              desc: the Kubernetes libraries speak v6
-        # What users import should not bring an operator's dependencies along.
+              desc: the Kubernetes libraries use v6
+        # Importing the API types must not pull in the operator's dependencies.
         api:
           list-mode: lax
           files: ["**/apis/application/**", "!$test"]
@@ -101,7 +101,8 @@ linters:
               desc: the API needs k8s.io/api and k8s.io/apimachinery only
             - pkg: sigs.k8s.io/controller-runtime
               desc: the API needs k8s.io/api and k8s.io/apimachinery only
-        # The rooms: what each may import of ours. An import that runs up, or across, is none of these. See controllers/README.md.
+        # Each layer-… rule lists the packages of this project that one layer may import. Any other import, of a higher layer
+        # or of a sibling, is rejected. See controllers/README.md.
         pure:
           list-mode: lax
           files: ["**/applyconfigs/*/*.go", "**/applyconfigs/internal/planner/**", "**/controllers/internal/outcome/**", "**/controllers/internal/status/**",
@@ -118,33 +119,33 @@ linters:
               desc: this package is pure
             - pkg: sigs.k8s.io/controller-runtime
               desc: this package is pure
-        room-apis:
+        layer-apis:
           list-mode: lax
           files: ["**/apis/application/**", "!$test"]
           deny:
             - pkg: mycompany.io/application-operator
-              desc: the API knows nothing of what is built on it
-        room-printable:
+              desc: the API must not import the packages that are built on it
+        layer-printable:
           list-mode: lax
           files: ["**/applyconfigs/printable/**", "**/applyconfigs/wire/**", "!$test"]
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-managedfields:
+              desc: imports a higher layer
+        layer-managedfields:
           list-mode: lax
           files: ["**/applyconfigs/managedfields/**", "**/applyconfigs/schemas/**", "!$test"]
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-ownership:
+              desc: imports a higher layer
+        layer-ownership:
           list-mode: lax
           files: ["**/applyconfigs/ownership/**", "!$test"]
           allow:
             - mycompany.io/application-operator/applyconfigs/managedfields
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-partial:
+              desc: imports a higher layer
+        layer-partial:
           list-mode: lax
           files: ["**/applyconfigs/partial/**", "!$test"]
           allow:
@@ -153,8 +154,8 @@ linters:
             - mycompany.io/application-operator/applyconfigs/printable
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-record:
+              desc: imports a higher layer
+        layer-record:
           list-mode: lax
           files: ["**/applyconfigs/record/**", "!$test"]
           allow:
@@ -163,8 +164,8 @@ linters:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-planner:
+              desc: imports a higher layer
+        layer-planner:
           list-mode: lax
           files: ["**/applyconfigs/internal/planner/**", "!$test"]
           allow:
@@ -172,8 +173,8 @@ linters:
             - mycompany.io/application-operator/applyconfigs/ownership
           deny:
             - pkg: mycompany.io/application-operator
-              desc: the planner knows nothing of Applications
-        room-ssa:
+              desc: the planner is generic and must not depend on Applications
+        layer-ssa:
           list-mode: lax
           files: ["**/applyconfigs/ssa/**", "!$test"]
           allow:
@@ -183,8 +184,8 @@ linters:
             - mycompany.io/application-operator/applyconfigs/wire
           deny:
             - pkg: mycompany.io/application-operator
-              desc: ssa knows nothing of Applications
-        room-reach:
+              desc: ssa is generic and must not depend on Applications
+        layer-reach:
           list-mode: lax
           files: ["**/applyconfigs/reach/**", "!$test"]
           allow:
@@ -195,8 +196,8 @@ linters:
             - mycompany.io/application-operator/applyconfigs/plan
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-together:
+              desc: imports a higher layer
+        layer-together:
           list-mode: lax
           files: ["**/applyconfigs/together/**", "!$test"]
           allow:
@@ -208,7 +209,7 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: imports a higher layer
-        room-desired:
+        layer-desired:
           list-mode: lax
           files: ["**/applyconfigs/desired/**", "!$test"]
           allow:
@@ -222,8 +223,8 @@ linters:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-plan:
+              desc: imports a higher layer
+        layer-plan:
           list-mode: lax
           files: ["**/applyconfigs/plan/**", "!$test"]
           allow:
@@ -233,8 +234,8 @@ linters:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-transition:
+              desc: imports a higher layer
+        layer-transition:
           list-mode: lax
           files: ["**/applyconfigs/transition/**", "!$test"]
           allow:
@@ -245,7 +246,7 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: this package only forwards to plan
-        room-podhealth:
+        layer-podhealth:
           list-mode: lax
           files: ["**/applyconfigs/podhealth/**", "!$test"]
           allow:
@@ -253,7 +254,7 @@ linters:
           deny:
             - pkg: mycompany.io/application-operator
               desc: imports a higher layer
-        room-adoption:
+        layer-adoption:
           list-mode: lax
           files: ["**/applyconfigs/adoption/**", "!$test"]
           allow:
@@ -263,14 +264,14 @@ linters:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-pace:
+              desc: imports a higher layer
+        layer-pace:
           list-mode: lax
           files: ["**/controllers/internal/pace/**", "!$test"]
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-pods:
+              desc: imports a higher layer
+        layer-pods:
           list-mode: lax
           files: ["**/controllers/internal/pods/**", "!$test"]
           allow:
@@ -279,8 +280,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-outcome:
+              desc: imports a higher layer
+        layer-outcome:
           list-mode: lax
           files: ["**/controllers/internal/outcome/**", "!$test"]
           allow:
@@ -292,8 +293,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/pace
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-metrics:
+              desc: imports a higher layer
+        layer-metrics:
           list-mode: lax
           files: ["**/controllers/internal/metrics/**", "!$test"]
           allow:
@@ -304,16 +305,16 @@ linters:
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-oversized:
+              desc: imports a higher layer
+        layer-oversized:
           list-mode: lax
           files: ["**/controllers/internal/oversized/**", "!$test"]
           allow:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-status:
+              desc: imports a higher layer
+        layer-status:
           list-mode: lax
           files: ["**/controllers/internal/status/**", "!$test"]
           allow:
@@ -329,8 +330,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/outcome
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-report:
+              desc: imports a higher layer
+        layer-report:
           list-mode: lax
           files: ["**/controllers/internal/report/**", "!$test"]
           allow:
@@ -347,8 +348,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/status
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-child:
+              desc: imports a higher layer
+        layer-child:
           list-mode: lax
           files: ["**/controllers/internal/child/**", "!$test"]
           allow:
@@ -367,8 +368,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/pace
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-application:
+              desc: imports a higher layer
+        layer-application:
           list-mode: lax
           files: ["**/controllers/application/**", "!$test"]
           allow:
@@ -387,8 +388,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/status
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-webhook:
+              desc: imports a higher layer
+        layer-webhook:
           list-mode: lax
           files: ["**/controllers/webhook/**", "!$test"]
           allow:
@@ -407,8 +408,8 @@ linters:
             - mycompany.io/application-operator/controllers/internal/status
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-operator:
+              desc: imports a higher layer
+        layer-operator:
           list-mode: lax
           files: ["**/cmd/application-operator/**", "!$test"]
           allow:
@@ -420,8 +421,8 @@ linters:
             - mycompany.io/application-operator/controllers$
           deny:
             - pkg: mycompany.io/application-operator
-              desc: is no room below this one
-        room-plugin:
+              desc: imports a higher layer
+        layer-plugin:
           list-mode: lax
           files: ["**/cmd/kubectl-application/**", "!$test", "!**/cmd/kubectl-application/internal/**/*test/*.go"]
           allow:
@@ -431,7 +432,7 @@ linters:
             - mycompany.io/application-operator/apis
           deny:
             - pkg: mycompany.io/application-operator
-              desc: the plugin stands on the pure rooms
+              desc: the plugin may import apis and applyconfigs, but not the operator
         # The layers of the plugin. See cmd/kubectl-application/README.md.
         plugin-command:
           list-mode: lax
@@ -522,10 +523,10 @@ linters:
           files: ["**/controllers/**", "**/cmd/application-operator/**", "!$test"]
           deny:
             - pkg: os/exec$
-              desc: no linter sees what another program writes
+              desc: the linter cannot check the writes of a subprocess
         production:
           list-mode: lax
-          files: ["!$test", "!**/test/**", "!**/cmd/kubectl-application/internal/**/*test/*.go"] # the last are helpers of tests
+          files: ["!$test", "!**/test/**", "!**/cmd/kubectl-application/internal/**/*test/*.go"] # the last pattern matches test helpers
           deny:
             - pkg: github.com/onsi
               desc: for tests only
@@ -544,14 +545,14 @@ linters:
         # Any identifier of this name, whatever its type and however its package is imported: the options of
         # controller-runtime and client-go, their fields in literals and assignments, and methods.
         - pattern: ^(.+\.)?(Force|ForceConflicts|ForceOwnership|WithForce)$
-          msg: "never force: a contested field belongs to its owner until the owner releases it"
+          msg: "never force: a conflicting field belongs to its owner until the owner releases it"
         - pattern: \.(Create|DeleteAllOf|Patch|Update|UpdateStatus)$
           pkg: ^(k8s\.io/client-go|sigs\.k8s\.io/controller-runtime|mycompany\.io/application-operator)/
           msg: "apply or delete: the operator writes by Server-Side Apply and removes by Delete, nothing else"
         - pattern: \.(Apply|Create|Delete|DeleteAllOf|Patch|Update)$
           pkg: ^(sigs\.k8s\.io/controller-runtime/pkg/client|mycompany\.io/application-operator/cmd/kubectl-application/internal/kube)$
           msg: "only package write changes the cluster: for a dry run, use the DryRun methods of kube.Client"
-        # Requests without a type, which could say anything.
+        # Raw REST requests, whose effect the linter cannot check.
         - pattern: \.(Post|Put|Verb)$
           pkg: ^k8s\.io/client-go/rest$
           msg: "apply or delete: the operator writes by Server-Side Apply and removes by Delete, nothing else"
@@ -561,7 +562,7 @@ linters:
           msg: "never sleep: wait for an event, a channel or a context"
         - pattern: ^wait\.(Poll|Until|Jitter|Exponential|Backoff)\w*$
           pkg: ^k8s\.io/apimachinery/pkg/util/wait$
-          msg: "never poll: what the operator waits for is watched"
+          msg: "never poll: use a watch instead"
         - pattern: ^(print|println)$
           msg: "left from debugging"
 
@@ -626,7 +627,7 @@ linters:
         - name: error-strings
         - name: errorf
         - name: exported
-          arguments: [disableChecksOnConstants] # "PhaseX: what it means" reads well in a list
+          arguments: [disableChecksOnConstants] # allows the form "PhaseX: description"
         - name: increment-decrement
         - name: indent-error-flow
         - name: package-comments
@@ -644,20 +645,20 @@ linters:
       checks:
         - all
         - -QF1001 # De Morgan's law rarely helps a reader
-        - -QF1008 # naming the embedded field often says more
+        - -QF1008 # naming the embedded field is often clearer
         - -ST1000 # revive does this
 
   exclusions:
     generated: strict
     presets: [std-error-handling] # a failed Close after reading, output to a terminal
     rules:
-      # Tests play the other managers, so they may force, write in any way, and wait.
+      # Tests act as other field managers, so they may force, use any kind of write, and wait.
       - path: (_test\.go$|^test/)
         linters: [forbidigo]
       # This example needs a cluster, so it is only compiled.
       - path: ^applyconfigs/ssa/example_test\.go$
         linters: [testableexamples]
-      # The way of writing is a rule for the operator alone.
+      # Only the operator is limited to Apply and Delete.
       - path-except: ^(applyconfigs/ssa|controllers|cmd/application-operator)/
         linters: [forbidigo]
         text: "apply or delete:"
@@ -665,7 +666,7 @@ linters:
       - path-except: ^cmd/kubectl-application/internal/(cli|command|model|text|view)/
         linters: [forbidigo]
         text: "only package write"
-      # Upstream releases its libraries as v0.0.0 to itself, and so do we; nobody imports these modules.
+      # These modules need replace directives, because upstream requires its own libraries at v0.0.0. They are never imported.
       - path: ^test/(bench|suites/(browser|gitops|oracle)|tools/(dev/controlplane|release/image))/go\.mod$
         linters: [gomoddirectives]
       - path: (_test\.go$|^test/)

@@ -2,7 +2,7 @@ package controllers
 
 import (
 	_ "io/ioutil" // want "use io and os"
-	_ "os/exec"   // want "no linter sees what another program writes"
+	_ "os/exec"   // want "the linter cannot check the writes of a subprocess"
 	_ "testing"   // want "for tests only"
 
 	core "k8s.io/api/core/v1"                           // want "corev1"

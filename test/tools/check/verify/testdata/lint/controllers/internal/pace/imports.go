@@ -1,5 +1,5 @@
 package pace
 
 import (
-	_ "mycompany.io/application-operator/controllers/internal/outcome" // want "no room below"
+	_ "mycompany.io/application-operator/controllers/internal/outcome" // want "imports a higher layer"
 )
