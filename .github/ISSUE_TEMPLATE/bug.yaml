@@ -1,5 +1,5 @@
 name: Something does not work
-description: The operator, the kubectl plugin or the manifests do not do what their README says
+description: The operator, the kubectl plugin or the manifests do not work as documented
 labels: [bug]
 body:
 - type: textarea
@@ -18,13 +18,13 @@ body:
   id: reproduce
   attributes:
     label: How can it be reproduced?
-    description: Best of all, the commands to type after `make run`
+    description: Ideally, the commands to run after `make run`
   validations:
     required: true
 - type: input
   id: versions
   attributes:
     label: Versions
-    description: "`kubectl application version`, and who runs the cluster"
+    description: "`kubectl application version`, and the Kubernetes distribution or provider"
   validations:
     required: true

@@ -1,5 +1,5 @@
 name: Something is missing
-description: What you want to do, and cannot
+description: Request a feature
 labels: [enhancement]
 body:
 - type: textarea

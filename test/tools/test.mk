@@ -17,7 +17,7 @@ with-c = $(if $(findstring -race,$(1)),CGO_ENABLED=1)
 # The linter already vets the tests. Test binaries have no symbol tables, and on Linux they use Go's own linker, which is
 # faster than the external one that cgo would select.
 BUILD_TESTS = -vet=off -ldflags='-s -w $(if $(filter linux,$(shell $(GO) env GOOS)),-linkmode=internal)'
-# $(call go-test,FLAGS OF GO,ARGUMENTS OF GO TEST)
+# $(call go-test,FLAGS FOR GO,ARGUMENTS FOR GO TEST) runs `go test` with the shared settings.
 go-test = $(strip $(call with-c,$(2)) $(GO) $(1) test -p $(TEST_PARALLEL) -timeout $(TEST_TIMEOUT) $(BUILD_TESTS) $(TEST_FLAGS) $(2))
 
 # By default, binaries built with -race sleep for a second at exit.
