@@ -1,6 +1,6 @@
-# The operator's image, for any platform from any other:
+# Builds the operator's image, cross-compiling for each target platform:
 #   docker buildx build --file deploy/Dockerfile --platform linux/amd64,linux/arm64 .
-# The binary is static and writes no files, so the image needs no shell, no user but its own, and no writable root.
+# The binary is static and writes no files, so the image needs no shell, no other user and no writable root file system.
 FROM --platform=$BUILDPLATFORM golang:1.26 AS build
 WORKDIR /src
 COPY go.mod go.sum ./

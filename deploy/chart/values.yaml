@@ -1,4 +1,5 @@
-# The defaults make what `kubectl kustomize deploy/default` makes. values.schema.json describes and checks each value.
+# The defaults render the same objects as `kubectl kustomize deploy/default`. values.schema.json describes and validates
+# each value.
 
 image:
   repository: mycompany.io/application-operator
@@ -6,7 +7,7 @@ image:
   tag: ""
 imagePullSecrets: []
 
-# One leads, the other takes over.
+# One replica is the leader, and the other is a standby.
 replicas: 2
 resources:
   requests:
@@ -14,45 +15,47 @@ resources:
     memory: 128Mi
   limits:
     memory: 256Mi
-# Four fifths of the memory limit. Change both together.
+# GOMEMLIMIT: 80% of the memory limit. Change both together.
 goMemoryLimit: 200MiB
 nodeSelector:
   kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 
-# Namespaces to watch; empty: all. The operator has rights in these only.
+# Namespaces to watch; empty: all. The operator gets permissions only in these namespaces.
 watchNamespaces: []
-# Applications to handle, by their labels; empty: all.
+# Label selector of the Applications to handle; empty: all.
 applicationSelector: ""
 # Field managers, such as kubectl-edit and kubectl-set, whose claim on a field is dropped once the spec has the same value.
 oneTimeFieldManagers: []
-# More flags of the operator, such as --max-concurrent-reconciles=8.
+# Extra flags for the operator, such as --max-concurrent-reconciles=8.
 extraArgs: []
 
 crds:
-  # The definition stays when the release is uninstalled: all Applications would go with it.
+  # Installs the CustomResourceDefinition. It stays when the release is uninstalled, because deleting it would delete all
+  # Applications.
   enabled: true
 
 metrics:
   enabled: true
 monitoring:
-  # A ServiceMonitor, alerts and a dashboard. Needs the Prometheus operator, and metrics.
+  # Installs a ServiceMonitor, alerts and a dashboard. Needs the Prometheus operator and metrics.enabled.
   enabled: false
-  # More labels of the ServiceMonitor and the alerts, such as the `release` that Prometheus selects them by.
+  # Extra labels for the ServiceMonitor and the alerts, such as the `release` label by which Prometheus selects them.
   labels: {}
-  # Namespaces of all operators, if there are several; empty: only that of the release.
+  # Namespaces of all operators, if there are several; empty: only the release's namespace.
   namespaces: []
-  # Where alerts send people.
+  # URL of the runbook that the alerts link to.
   runbooks: https://mycompany.io/application-operator/deploy/components/monitoring/README.md
 
 webhook:
-  # Warns the author of an Application of what will not take effect.
+  # Warns the author of an Application about fields that will not take effect.
   enabled: false
-  # The CA certificate, in base64, for your own certificate in the Secret application-operator-webhook. Empty: cert-manager makes both.
+  # The CA certificate, in base64, for your own certificate in the Secret application-operator-webhook. Empty: cert-manager
+  # issues the certificate and injects its CA.
   caBundle: ""
 
-# What happens when someone edits a field that an Application sets: None, Warn or Deny.
+# The response to a direct edit of a Deployment or Service field that an Application sets: None, Warn or Deny.
 guard: None
 
 routes:
@@ -62,5 +65,5 @@ routes:
 networkPolicy:
   # Allows only metrics, webhook and API server traffic.
   enabled: false
-  # Ports of the API server, in its Service and behind it. On minikube it listens on 8443.
+  # Ports of the API server: the port of its Service, and the port that it listens on, which is 8443 on minikube.
   apiServerPorts: [443, 6443]

@@ -6,7 +6,7 @@ labels:
 - pairs:
     app.kubernetes.io/name: application-operator
     app.kubernetes.io/part-of: application-operator
-# All Applications would go with it, so GitOps tools leave it where it is when they prune or uninstall.
+# Deleting the CRD would delete all Applications, so GitOps tools must keep it when they prune or uninstall.
 commonAnnotations:
   argocd.argoproj.io/sync-options: Prune=false,Delete=false
   kustomize.toolkit.fluxcd.io/prune: disabled

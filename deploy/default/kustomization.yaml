@@ -1,10 +1,10 @@
-# Everything: kubectl apply --server-side -k deploy/default
+# The complete installation: kubectl apply --server-side -k deploy/default
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - ../crd
 - ../rbac
 - ../manager
-# An overlay of your own adds what it wants of ../components, for instance
+# To add optional features from ../components, write an overlay, for example:
 #   resources: [deploy/default]
 #   components: [deploy/components/network-policy]

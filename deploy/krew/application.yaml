@@ -1,4 +1,4 @@
-# The manifest by which krew installs the plugin. package.sh builds the archives and fills in what stands in angle brackets.
+# The template of the plugin's krew manifest. package.sh builds the archives and fills in the <placeholders>.
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
 kind: Plugin
 metadata:

@@ -4,7 +4,7 @@
 #
 #	VERSION=v1.2.3 URL=https://downloads.example.com/v1.2.3 HOMEPAGE=https://example.com deploy/krew/package.sh
 #
-# URL is where the archives will be found. PLATFORMS="linux_amd64 …" builds fewer; the manifest then has only these.
+# URL is where the archives will be published. PLATFORMS="linux_amd64 …" limits the archives and the manifest to those platforms.
 set -eu
 cd "$(dirname "$0")/../.."
 
@@ -28,7 +28,7 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 trap 'exit 1' HUP INT TERM
 
-# A platform takes the lines from its selector to its bin.
+# In the manifest, a platform's entry spans the lines from its selector to its bin.
 sed -e "s|<version>|$VERSION|" -e "s|<homepage>|$HOMEPAGE|" -e "s|<url>|$URL|" "$template" >"$output/application.yaml"
 for platform in $all; do
 	os=${platform%_*} arch=${platform#*_}

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/component: manager
 spec:
-  # One leads, the other takes over.
+  # One replica is the leader, and the other is a standby.
   replicas: 2
   selector:
     matchLabels:
@@ -22,7 +22,7 @@ spec:
         app.kubernetes.io/component: manager
     spec:
       serviceAccountName: application-operator
-      # Longer than the 30 s that the operator gives to what it is doing when it is asked to stop.
+      # Longer than the 30 s that the operator allows for a graceful shutdown.
       terminationGracePeriodSeconds: 40
       enableServiceLinks: false
       nodeSelector:
@@ -45,19 +45,19 @@ spec:
           containerPort: 8080
         - name: health
           containerPort: 8081
-        # There is no livenessProbe: it would restart an operator that waits for the API server, and find nothing that leader election
-        # does not.
+        # There is no livenessProbe. It would restart an operator that is waiting for the API server, and leader election
+        # already replaces a leader that hangs.
         readinessProbe:
           httpGet:
             path: /readyz
             port: health
           periodSeconds: 10
         env:
-        # Four fifths of the memory limit, since the program itself counts as well: from there on, Go collects garbage more
-        # often. Change both together.
+        # 80% of the memory limit, because the binary also counts towards the limit. Near this value, Go collects garbage
+        # more often. Change both together.
         - name: GOMEMLIMIT
           value: 200MiB
-        # A little more work for the garbage collector, and a good deal less memory while many Applications change.
+        # Costs a little CPU for garbage collection, and saves much memory while many Applications change.
         - name: GOGC
           value: "75"
         resources:

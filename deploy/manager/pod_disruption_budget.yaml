@@ -1,4 +1,4 @@
-# A drained node takes one replica at a time. One that is not ready anyway never holds up a drain.
+# Node drains evict one replica at a time. A replica that is not ready never blocks a drain.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

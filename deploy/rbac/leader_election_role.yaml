@@ -1,5 +1,5 @@
-# The replicas compete for one Lease in their own namespace, and tell so by Events. An object that is yet to be created has no
-# name to grant by, hence the rule of its own.
+# The replicas compete for one Lease in their own namespace, and report a new leader in an Event. create has a separate rule,
+# because RBAC cannot restrict it by resourceNames.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

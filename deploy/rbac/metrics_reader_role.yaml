@@ -1,4 +1,4 @@
-# For whoever scrapes the metrics: bind it to the service account of Prometheus.
+# Allows scraping the metrics. Bind it to the service account of Prometheus.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

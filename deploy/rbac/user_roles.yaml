@@ -1,5 +1,5 @@
-# Whoever may edit or view Deployments by the roles that every cluster has may do the same with Applications. The status
-# is the operator's alone.
+# These roles aggregate into the built-in admin, edit and view roles, so users who may edit or view Deployments may do the
+# same with Applications. Only the operator may write the status.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

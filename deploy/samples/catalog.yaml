@@ -1,5 +1,5 @@
-# Most of what a container can have. Without replicas the operator does not own their number: scale the Deployment by
-# hand or by an autoscaler.
+# An Application with most of the container fields. It sets no replicas, so the operator does not own the count: scale the
+# Deployment manually or with an autoscaler.
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:

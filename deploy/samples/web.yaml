@@ -1,4 +1,4 @@
-# The short form: a Deployment of three pods and a Service in front of them.
+# A minimal Application: a Deployment of three pods, and a Service in front of them.
 apiVersion: application.mycompany.io/v1alpha1
 kind: Application
 metadata:

@@ -1,4 +1,4 @@
-# The guard, but it denies what it would warn of.
+# Like the guard component, but denies the edits instead of warning about them.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/part-of: application-operator
 spec:
   policyName: application-operator-guard-deployments
-  # Every Application of the child's namespace; the policy picks the one that the child belongs to.
+  # Every Application in the child's namespace is a parameter; the policy picks the one that the child belongs to.
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow

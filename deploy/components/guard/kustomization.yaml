@@ -1,5 +1,5 @@
-# Warns whoever edits by hand, on a Deployment or Service, a field that comes from an Application. The API server does it by
-# itself: the operator need not run.
+# Warns a user who directly edits a Deployment or Service field that an Application sets. The API server evaluates these
+# policies itself, so they work even while the operator is down.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -10,7 +10,7 @@ spec:
   paramKind:
     apiVersion: application.mycompany.io/v1alpha1
     kind: Application
-  # The subresources status and scale are resources of their own, and not meant: autoscalers and kubectl scale go on.
+  # The status subresource is not matched, so load balancer controllers keep working.
   matchConstraints:
     objectSelector:
       matchLabels:
@@ -21,31 +21,31 @@ spec:
       operations: [UPDATE]
       resources: [services]
   matchConditions:
-  # The API server goes through the policy for each Application of the namespace, however many and large they are. Only for the
-  # child's own does it work out the variables and messages below.
+  # The API server evaluates the policy for each Application in the namespace, however many there are. This condition limits
+  # the cost: the variables and messages below are computed only for the child's own Application.
   - name: of-this-application
     expression: oldObject.metadata.name == params.spec.?serviceName.orValue(params.metadata.name)
-  # The control plane and its controllers, and an operator, in whichever namespace it runs and with whichever suffix. Its name alone
-  # would not do, which anybody may give a ServiceAccount: only an operator's may write the status of Applications.
+  # Exempts the control plane, its controllers, and operators in any namespace and with any name suffix. Any user can give a
+  # ServiceAccount the operator's name, so the account must also be allowed to write the status of Applications.
   - name: by-a-person-or-a-tool
     expression: |-
       !request.userInfo.username.startsWith("system:kube-") &&
       !request.userInfo.username.startsWith("system:serviceaccount:kube-system:") &&
       !(request.userInfo.username.matches("^system:serviceaccount:[^:]+:application-operator(-[^:]+)?$") &&
         authorizer.group("application.mycompany.io").resource("applications").subresource("status").namespace(request.namespace).check("patch").allowed())
-  # `kubectl application diff` asks in the operator's name what an apply would do.
+  # Exempts `kubectl application diff`, which sends dry runs as the operator's field manager.
   - name: not-a-preview
     expression: '!(request.?dryRun.orValue(false) && request.?options.?fieldManager.orValue("") == "application-operator")'
   variables:
-  # As it was: an edit does not leave the guard by removing the owner along with what it changes. While an Application is
-  # paused, its children are everybody's. A write that changes no value settles who owns a field, as `kubectl application take` does.
+  # Whether the guard applies. The owner reference is read from the old object, so an edit cannot escape by removing it. The
+  # children of a paused Application may be edited. So may managedFields alone, as `kubectl application take` does.
   - name: belongs
     expression: |-
       !params.spec.?paused.orValue(false) &&
       oldObject.metadata.?ownerReferences.orValue([]).exists(r, r.uid == params.metadata.uid) &&
       (object.spec != oldObject.spec || object.metadata.?labels != oldObject.metadata.?labels || object.metadata.?annotations != oldObject.metadata.?annotations)
-  # The fields that the operator has applied, before and after. Who changes the value of one, or removes it, takes it from the
-  # operator: managedFields has that before admission. This covers all fields, those of spec.service, too.
+  # The operator's fields before (owned) and after (owns) the edit. A client that changes or removes a field takes it from the
+  # operator, and managedFields show that before admission runs. This covers all fields, including those of spec.service.
   - name: owned
     expression: |-
       oldObject.metadata.?managedFields.orValue([])

@@ -1,4 +1,4 @@
-# What the Prometheus operator and Grafana read. It needs their CustomResourceDefinitions in the cluster.
+# A ServiceMonitor, alerts and a Grafana dashboard. The cluster needs the Prometheus operator's CustomResourceDefinitions.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:
@@ -14,14 +14,14 @@ configMapGenerator:
   options:
     disableNameSuffixHash: true
     annotations:
-      # Flux would take Grafana's ${datasource} for a variable of its own.
+      # Otherwise Flux would substitute Grafana's ${datasource} as one of its own variables.
       kustomize.toolkit.fluxcd.io/substitute: disabled
     labels:
       app.kubernetes.io/name: application-operator
       app.kubernetes.io/part-of: application-operator
       grafana_dashboard: "1"
-# Where people read what to do about an alert: the one place to change if your copy of README.md is elsewhere. An overlay may
-# have the same lines with an address of its own.
+# The URL of the runbook that the alerts link to. Change it here if you host your copy of README.md elsewhere, or repeat
+# these lines in an overlay with your URL.
 replacements:
 - sourceValue: https://mycompany.io/application-operator/deploy/components/monitoring/README.md
   targets:

@@ -1,4 +1,4 @@
-# What Prometheus shows the operator: a token that opens the metrics and nothing else.
+# The identity with which Prometheus scrapes the operator. Its token grants access to the metrics and nothing else.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -9,13 +9,13 @@ metadata:
     app.kubernetes.io/part-of: application-operator
 spec:
   groups:
-  # Only these two page someone: while they fire, no Application is kept in sync.
+  # Only these two alerts are meant to page: while they fire, no Application is kept in sync.
   - name: application-operator.critical
     rules:
     - alert: ApplicationOperatorDown
-      # An average, since one that crashes again and again answers for a moment each time.
-      # Each further operator has a suffix. If it has no pods, nothing is scraped: only kube-state-metrics, where installed, tells. The
-      # namespace tells it from Deployments of others.
+      # The average catches an operator in a crash loop, which is up briefly after each restart.
+      # Additional operators have a name suffix. One without pods is not scraped, so only kube-state-metrics, if installed,
+      # reveals it. The namespace pattern excludes unrelated Deployments with a similar name.
       expr: >-
         max by (namespace) (avg_over_time(up{job=~"application-operator-metrics.*"}[5m])) < 0.5
         or sum by (namespace) (kube_deployment_status_replicas_available{namespace=~"application-operator-.+",deployment=~"application-operator(-.+)?"}) == 0
@@ -36,8 +36,8 @@ spec:
         summary: "No operator leads in {{ $labels.namespace }}"
         description: "There are replicas, but none applies anything. Begin with: kubectl get lease --namespace {{ $labels.namespace }} --output yaml"
         runbook_url: "#applicationoperatorwithoutleader"
-  # These can wait until morning. Only the leader counts Applications: last_over_time bridges the gap until its successor does, and max
-  # counts them once while there are series of both.
+  # These alerts are not urgent. Only the leader exports Application counts: last_over_time bridges the gap during a change
+  # of leader, and max avoids counting twice while both leaders have series.
   - name: application-operator.warning
     rules:
     - alert: ApplicationOperatorReconcileErrors
@@ -87,7 +87,7 @@ spec:
         runbook_url: "#applicationsnotsynced"
     - alert: ApplicationsThrottled
       expr: max by (namespace, reason) (last_over_time(application_operator_application_conditions{condition="Synced",reason=~"Throttled|OrderContested"}[2m])) > 0
-      # Longer than that range: what is undone once is no reason to warn.
+      # Longer than the range in expr, so that a single reverted write does not fire the alert.
       for: 10m
       labels:
         severity: warning
@@ -105,8 +105,8 @@ spec:
         description: "They do not roll out, or the API server refuses them. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsfailed"
     - alert: ApplicationsUnavailable
-      # The number of minutes, out of the last 15, in which an Application was unavailable. Elsewhere pods start all the time, which leaves
-      # gaps, and those that crash may be available for a moment each time.
+      # Counts the minutes, out of the last 15, in which an Application was unavailable. Normal pod starts leave gaps and stay
+      # below the threshold. Pods in a crash loop exceed it, although they may be available briefly after each restart.
       expr: count_over_time((max by (namespace) (application_operator_application_conditions{condition="Available",status="False",reason="MinimumReplicasUnavailable"}) > 0)[15m:1m]) > 10
       for: 5m
       labels:

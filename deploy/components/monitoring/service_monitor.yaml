@@ -7,7 +7,7 @@ metadata:
     app.kubernetes.io/name: application-operator
     app.kubernetes.io/part-of: application-operator
 spec:
-  # Only in its own namespace: anybody can give a Service these labels, and would get the token.
+  # Selects Services only in this namespace. Any user can put these labels on a Service elsewhere, and would receive the token.
   selector:
     matchLabels:
       app.kubernetes.io/name: application-operator
@@ -20,5 +20,5 @@ spec:
         name: application-operator-metrics-reader
         key: token
     tlsConfig:
-      # The certificate is self-signed unless --metrics-cert-dir names another: then verify it with its CA instead.
+      # The certificate is self-signed by default. If you set --metrics-cert-dir, verify the certificate with its CA instead.
       insecureSkipVerify: true

@@ -20,12 +20,12 @@ spec:
           metrics: enabled
     ports:
     - port: metrics
-  # The API server calls the webhook, if that is installed. No selector stands for it: deploy/docs/security.md has the
-  # patch that puts its address here and below.
+  # The API server calls the webhook, if that is installed. No selector can match the API server; deploy/docs/security.md has
+  # a patch that restricts this rule and the egress rule to its address.
   - ports:
     - port: webhook
-  # The API server, in its Service and behind it. Its address comes from the environment, so no DNS is needed. If yours listens
-  # on another port, such as 8443 on minikube, patch the second one.
+  # The port of the API server's Service, and the port that it listens on. Its address comes from the environment, so no DNS
+  # is needed. If yours listens on another port, such as 8443 on minikube, patch the second port.
   egress:
   - ports:
     - port: 443

@@ -1,5 +1,5 @@
-# Lets the operator create the HTTPRoutes of spec.route. Whoever may create an Application can then publish a hostname on each
-# Gateway that admits routes from its namespace.
+# Lets the operator create the HTTPRoutes of spec.route. Any user who may create an Application can then publish a hostname
+# on each Gateway that admits routes from the Application's namespace.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -1,5 +1,5 @@
-# One operator of several: it has the Applications whose label application.mycompany.io/shard names its namespace.
-# `namespace: …` and `nameSuffix: …` in the overlay tell it from the others.
+# Runs one of several operators. It handles the Applications whose label application.mycompany.io/shard equals the
+# operator's namespace. Set `namespace: …` and `nameSuffix: …` in the overlay to distinguish it from the others.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -1,5 +1,5 @@
-# An operator of one namespace, in which it runs itself. `namespace: …` in the overlay says which. It has no rights
-# outside of it. The namespace exists already: its labels are its owner's.
+# Limits the operator to the namespace that it runs in, which you set with `namespace: …` in the overlay. The operator has
+# no permissions elsewhere. The namespace must already exist, and its labels are not changed.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -29,7 +29,7 @@ patches:
     - {op: replace, path: /kind, value: RoleBinding}
     - {op: add, path: /metadata/namespace, value: application-operator-system}
     - {op: replace, path: /roleRef/kind, value: Role}
-# To ask the API server who wants to see the metrics takes rights in the whole cluster: none are served.
+# Metrics are turned off, because authorizing their clients needs cluster-wide permissions.
 - target:
     name: ^application-operator-(cluster|metrics.*)$
   patch: |-

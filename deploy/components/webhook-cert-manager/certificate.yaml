@@ -19,7 +19,7 @@ metadata:
     app.kubernetes.io/part-of: application-operator
 spec:
   secretName: application-operator-webhook
-  # Some clients refuse a self-signed certificate with an empty issuer name.
+  # Some clients reject a self-signed certificate with an empty issuer name.
   subject:
     organizations: [application-operator]
   dnsNames:

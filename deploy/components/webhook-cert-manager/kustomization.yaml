@@ -1,4 +1,5 @@
-# On top of the component webhook: cert-manager makes the certificate, renews it, and tells the API server its authority.
+# Use together with the webhook component. cert-manager issues and renews the certificate, and injects its CA into the
+# webhook configuration.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

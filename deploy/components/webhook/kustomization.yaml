@@ -1,5 +1,5 @@
-# Warns the author of an Application of what will not take effect. The Secret application-operator-webhook has its
-# certificate: the component webhook-cert-manager, or you, see to it and to the caBundle.
+# Warns the author of an Application about fields that will not take effect. The webhook needs a certificate in the Secret
+# application-operator-webhook, and a caBundle. Provide both yourself, or add the webhook-cert-manager component.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -23,11 +23,11 @@ webhooks:
     resources:
     - applications
     scope: Namespaced
-  # Labels, annotations and the operator's own finalizer change nothing that could be warned of.
+  # Changes to labels, annotations and finalizers cannot cause a warning, so they skip the webhook.
   matchConditions:
   - name: the-spec-changes
     expression: oldObject == null || object.spec != oldObject.spec
-  # It only warns: whoever works must not wait for it, nor need it.
+  # The webhook only warns, so requests must neither fail nor wait long while it is unavailable.
   failurePolicy: Ignore
   timeoutSeconds: 2
   sideEffects: None

@@ -1,4 +1,4 @@
-# Tells Argo CD whether an Application is healthy. It adds one key to the ConfigMap that Argo CD has:
+# An Argo CD health check for Applications. This command adds one key to Argo CD's existing ConfigMap:
 #   kubectl apply --server-side --field-manager=application-health --filename deploy/samples/gitops/argocd-cm.yaml
 apiVersion: v1
 kind: ConfigMap

@@ -1,6 +1,6 @@
-# Argo CD prunes in the foreground unless told otherwise, and the garbage collector then deletes the Deployment and Service of an
-# Application at once, although its deletionPolicy is Orphan. The finalizer and the sync option here make it wait for the operator.
-# The compare option is for the server-side diff, which without it can miss changes.
+# By default, Argo CD prunes in the foreground. The garbage collector then deletes an Application's Deployment and Service at
+# once, even if its deletionPolicy is Orphan. The finalizer and the sync option below select background deletion, which waits
+# for the operator. Without the compare option, Argo CD's server-side diff can miss changes.
 apiVersion: argoproj.io/v1alpha1
 kind: Application
 metadata:

@@ -1,5 +1,5 @@
-# Flux needs to be told nothing: with wait, this Kustomization is ready once its Applications are, and fails at once where somebody
-# has to act.
+# Flux needs no custom health check. With wait, this Kustomization becomes ready when its Applications are ready, and fails
+# at once if one is Stalled.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:

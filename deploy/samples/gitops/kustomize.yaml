@@ -1,5 +1,5 @@
-# Tells kustomize where an Application has images and names of other objects. It knows that only of kinds that Kubernetes has: without
-# this, it skips spec.image and spec.env. Add it to your kustomization.yaml:
+# Lists the fields of an Application that hold images and the names of other objects. kustomize knows such fields only for
+# built-in kinds, so without this file it skips spec.image and spec.env. Add the file to your kustomization.yaml:
 #   configurations: [kustomize.yaml]
 images:
 - {kind: Application, path: spec/image}

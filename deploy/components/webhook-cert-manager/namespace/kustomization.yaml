@@ -1,5 +1,5 @@
-# For an overlay with a `namespace:` of its own, which kustomize sets only after components: it has this folder under
-# `transformers:`, and the certificate is for the webhook's Service there.
+# If your overlay sets `namespace:`, list this directory under `transformers:`. It rewrites the certificate's DNS name and
+# the CA injection for that namespace. A component cannot do this, because kustomize sets the namespace after components.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
