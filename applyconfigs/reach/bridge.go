@@ -62,7 +62,8 @@ func hasOldPods(d *appsv1.Deployment) bool {
 	return d.Status.ReadyReplicas > 0 && (d.Status.ObservedGeneration < d.Generation || d.Status.Replicas > d.Status.UpdatedReplicas)
 }
 
-// Bridge returns the Service to apply during a rollout, in place of the desired one, so that its ports keep their endpoints:
+// Bridge returns the Service to apply during a rollout, in place of the desired one, so that its ports keep their
+// endpoints:
 //
 //   - A target or selector that reaches both old and new pods is used until the rollout ends. For a renamed port, that
 //     target is the port's number.

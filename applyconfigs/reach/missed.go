@@ -14,7 +14,8 @@ import (
 func Selects(service *corev1.ServiceSpec, pods *corev1.PodTemplateSpec) bool {
 	selector := maps.Clone(service.Selector)
 	delete(selector, appsv1.DefaultDeploymentUniqueLabelKey)
-	return service.Type != corev1.ServiceTypeExternalName && len(service.Selector) > 0 && labels.SelectorFromSet(selector).Matches(labels.Set(pods.Labels))
+	return service.Type != corev1.ServiceTypeExternalName && len(service.Selector) > 0 &&
+		labels.SelectorFromSet(selector).Matches(labels.Set(pods.Labels))
 }
 
 // WithoutTarget returns the ports of a Service that target a name which no container port has. A numeric target always

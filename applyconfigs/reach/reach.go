@@ -62,8 +62,9 @@ const (
 	ProceedWithService
 )
 
-// Check returns the verdict for one child, and marks it as Stuck if it has to wait. Call it in the order of desired.Table, so that the
-// verdict for the Service reflects the one for the Deployment. Omit the children that the spec does not ask for.
+// Check returns the verdict for one child, and marks it as Stuck if it has to wait. Call it in the order of
+// desired.Table, so that the verdict for the Service reflects the one for the Deployment. Omit the children that the
+// spec does not ask for.
 func Check(id desired.ID, children map[desired.ID]*Child) (verdict Verdict, err error) {
 	deployment, service := children[desired.DeploymentID], children[desired.ServiceID]
 	if deployment == nil || service == nil || children[id] == nil || len(children[id].Steps) == 0 {

@@ -18,7 +18,9 @@ import (
 //
 // The result repeats the manager's live fields, but has the desired targets and selector where the live ones miss the
 // Deployment's pods. It is nil if no target or selector needs to change.
-func Retarget(types apimanagedfields.TypeConverter, desired *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment) (*ownership.Intent, error) {
+func Retarget(
+	types apimanagedfields.TypeConverter, desired *ownership.Intent, live ownership.Object, deployment *appsv1.Deployment,
+) (*ownership.Intent, error) {
 	liveService, liveErr := typed[corev1.Service](live)
 	next, desiredErr := typed[corev1.Service](desired.Object())
 	object, ownErr := ownFields(types, desired, live)

@@ -167,7 +167,9 @@ func actionOf(before, after client.Object) Action {
 }
 
 // diagnose returns the live fields behind a rejection, and whether they explain all of it.
-func (a *Applier) diagnose(step *ownership.Intent, live client.Object, err error, yielded []ownership.Conflict) (found []planner.Exclusion, complete bool) {
+func (a *Applier) diagnose(
+	step *ownership.Intent, live client.Object, err error, yielded []ownership.Conflict,
+) (found []planner.Exclusion, complete bool) {
 	var rejection apierrors.APIStatus
 	if step == nil || live == nil || step.Manager() != a.manager() || !errors.As(err, &rejection) {
 		return nil, false

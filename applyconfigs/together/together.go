@@ -36,8 +36,9 @@ type Child struct {
 // wait is the reason why the child must not be written. It is a sentence without its subject, the child: "is not updated
 // until ...". It is empty if the write may be sent, or if none is pending.
 //
-// followers are the later children whose updates have to pass a dry run before that write. If one fails, mark it as Stuck and check again.
-// A child that waits only for a valid spec still has followers, so that all invalid children can be reported at once.
+// followers are the later children whose updates have to pass a dry run before that write. If one fails, mark it as
+// Stuck and check again. A child that waits only for a valid spec still has followers, so that all invalid children can
+// be reported at once.
 func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait string, followers []desired.ID, err error) {
 	s := set{app: app, children: children}
 	switch c := s.byID(id); {

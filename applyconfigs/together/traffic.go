@@ -64,8 +64,8 @@ func (s set) waitForEntrance(c *Child) (string, error) {
 	return "", nil
 }
 
-// canLeavePort reports whether the plan of a route moves it to the new port: the plan has steps, and yields only fields that
-// are copied from the spec, such as the hostnames.
+// canLeavePort reports whether the plan of a route moves it to the new port: the plan has steps, and yields only fields
+// that are copied from the spec, such as the hostnames.
 func (s set) canLeavePort(entrance *Child) bool {
 	sources := desired.SourcesOf(s.app)
 	return len(entrance.Steps) > 0 && !slices.ContainsFunc(entrance.Conflicts, func(c ownership.Conflict) bool {

@@ -79,7 +79,9 @@ func TestFlags(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(&want, got, cmp.AllowUnexported(options{}), cmp.Comparer(func(a, b labels.Selector) bool { return selectorString(a) == selectorString(b) }), cmpopts.IgnoreTypes(zap.Options{})); diff != "" {
+			if diff := cmp.Diff(&want, got, cmp.AllowUnexported(options{}),
+				cmp.Comparer(func(a, b labels.Selector) bool { return selectorString(a) == selectorString(b) }),
+				cmpopts.IgnoreTypes(zap.Options{})); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)
 			}
 		})
@@ -132,7 +134,8 @@ func TestBadFlags(t *testing.T) {
 				t.Errorf("exit code %d, want 2", code)
 			}
 			lines := strings.Split(strings.TrimSpace(stderr.String()), "\n")
-			if len(lines) != 2 || !strings.HasPrefix(lines[0], "application-operator: ") || !strings.Contains(lines[0], c.want) || !strings.Contains(lines[1], "--help") {
+			if len(lines) != 2 || !strings.HasPrefix(lines[0], "application-operator: ") ||
+				!strings.Contains(lines[0], c.want) || !strings.Contains(lines[1], "--help") {
 				t.Errorf("stderr %q, want a line with %q and a line that mentions --help", stderr.String(), c.want)
 			}
 			if stdout.Len() > 0 {
@@ -208,7 +211,8 @@ func TestParseNamespaces(t *testing.T) {
 		if diff := cmp.Diff(c.want, got); diff != "" {
 			t.Errorf("%q (-want +got):\n%s", c.list, diff)
 		}
-		if (err != nil) != (c.fault != "") || err != nil && (!strings.Contains(err.Error(), c.fault) || !strings.Contains(err.Error(), "--watch-namespaces")) {
+		if (err != nil) != (c.fault != "") ||
+			err != nil && (!strings.Contains(err.Error(), c.fault) || !strings.Contains(err.Error(), "--watch-namespaces")) {
 			t.Errorf("%q: error %v, want %q in it", c.list, err, c.fault)
 		}
 	}

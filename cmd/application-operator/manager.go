@@ -77,7 +77,8 @@ func runManager(ctx context.Context, logger logr.Logger, config *rest.Config, o 
 			return fmt.Errorf("adding the readiness check: %w", err)
 		}
 	}
-	logger.Info("Starting", "version", shortVersion(), "server", config.Host, "namespaces", o.controller.Namespaces, "selector", selectorString(o.selector))
+	logger.Info("Starting", "version", shortVersion(), "server", config.Host,
+		"namespaces", o.controller.Namespaces, "selector", selectorString(o.selector))
 	if err := mgr.Start(ctx); err != nil {
 		return fmt.Errorf("running: %w", err)
 	}

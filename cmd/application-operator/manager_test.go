@@ -77,7 +77,8 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 			Items: []appsv1.Deployment{stored},
 		},
 	})
-	mgr, err := newManager(&rest.Config{Host: server.URL}, logr.Discard(), &options{metricsAddress: "0", probeAddress: "0", controller: controllers.Options{Namespaces: []string{"shop"}}})
+	mgr, err := newManager(&rest.Config{Host: server.URL}, logr.Discard(),
+		&options{metricsAddress: "0", probeAddress: "0", controller: controllers.Options{Namespaces: []string{"shop"}}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,7 +108,8 @@ func TestCacheKeepsManagedFields(t *testing.T) {
 		}
 	}
 
-	// A read must wait until the cache shows the operator's own write. This server sends no watch event, so the read times out.
+	// A read must wait until the cache shows the operator's own write. This server sends no watch event, so the read times
+	// out.
 	written := wire.NewConfiguration(&unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "apps/v1", "kind": "Deployment", "metadata": map[string]any{"namespace": "shop", "name": "web"},
 	}}, &appsv1.Deployment{})

@@ -33,14 +33,15 @@ const (
 	// reviewTTL is how long the result of a review is cached, and reviewCacheSize is the size of each cache.
 	reviewTTL       = 30 * time.Second
 	reviewCacheSize = 64
-	// maxConcurrentAuthReviews bounds the concurrent reviews, because every invalid token costs a request to the API server. A client
-	// that was authorized within allowedTTL bypasses this limit.
+	// maxConcurrentAuthReviews bounds the concurrent reviews, because every invalid token costs a request to the API
+	// server. A client that was authorized within allowedTTL bypasses this limit.
 	maxConcurrentAuthReviews = 2
 	allowedTTL               = time.Hour
 )
 
-// metricsAuthorizer authenticates and authorizes requests for metrics through the API server. controller-runtime has a filter for
-// this, but it imports much of the API server's code, which would make up 40% of the operator's binary and of its memory.
+// metricsAuthorizer authenticates and authorizes requests for metrics through the API server. controller-runtime has a
+// filter for this, but it imports much of the API server's code, which would make up 40% of the operator's binary and
+// of its memory.
 type metricsAuthorizer struct {
 	tokens  authenticationv1client.TokenReviewsGetter
 	access  authorizationv1client.SubjectAccessReviewsGetter
@@ -119,7 +120,8 @@ func (a *metricsAuthorizer) review(request *http.Request) (int, error) {
 
 func (a *metricsAuthorizer) sendReviews(ctx context.Context, token string, key metricsRequest) (int, error) {
 	//nolint:forbidigo // creating a review stores nothing
-	tokenReview, err := a.tokens.TokenReviews().Create(ctx, &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}, metav1.CreateOptions{})
+	tokenReview, err := a.tokens.TokenReviews().Create(ctx,
+		&authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}, metav1.CreateOptions{})
 	if err != nil {
 		return 0, fmt.Errorf("reviewing a token: %w", err)
 	}

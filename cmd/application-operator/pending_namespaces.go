@@ -15,9 +15,9 @@ import (
 // permissionPollInterval is how often the operator checks whether it has been granted permissions in a namespace.
 const permissionPollInterval = time.Minute
 
-// pendingNamespaces polls the namespaces that the operator should watch but has no permissions in. When it gains permissions in some
-// of them, and that set is unchanged one interval later, the operator exits and watches them after the restart. Waiting for
-// a stable set saves restarts, each of which the kubelet delays longer than the last.
+// pendingNamespaces polls the namespaces that the operator should watch but has no permissions in. When it gains
+// permissions in some of them, and that set is unchanged one interval later, the operator exits and watches them after
+// the restart. Waiting for a stable set saves restarts, each of which the kubelet delays longer than the last.
 type pendingNamespaces struct {
 	client     metadata.Interface
 	namespaces []string

@@ -36,7 +36,9 @@ var watchedResources = []schema.GroupVersionResource{
 //
 // usable are the namespaces to watch. The namespaces in which the operator lacks permissions are returned as missing, so
 // that one deleted namespace does not stop it from handling the others. It is an error if no namespace is usable.
-func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, namespaces []string) (usable []string, missing *pendingNamespaces, err error) {
+func preflight(
+	ctx context.Context, logger logr.Logger, config *rest.Config, namespaces []string,
+) (usable []string, missing *pendingNamespaces, err error) {
 	client, err := metadata.NewForConfig(config)
 	if err != nil {
 		return nil, nil, fmt.Errorf("creating a client for %s: %w", config.Host, err)
@@ -63,8 +65,8 @@ func preflight(ctx context.Context, logger logr.Logger, config *rest.Config, nam
 	return usable, missing, nil
 }
 
-// waitForAPIServer retries checkNamespace until the API server gives a definite response. If the operator exited instead, the
-// kubelet's restart back-off could keep it down for up to five minutes after the outage.
+// waitForAPIServer retries checkNamespace until the API server gives a definite response. If the operator exited
+// instead, the kubelet's restart back-off could keep it down for up to five minutes after the outage.
 func waitForAPIServer(ctx context.Context, logger logr.Logger, server string, client metadata.Interface, namespace string) error {
 	for logged := false; ; logged = true {
 		err := checkNamespace(ctx, client, namespace)

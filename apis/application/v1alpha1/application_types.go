@@ -218,8 +218,9 @@ type ApplicationSpec struct {
 	Paused bool `json:"paused,omitempty"`
 
 	// deployment is a partial Deployment, for the fields that have no equivalent elsewhere in the spec. It is merged over
-	// the generated Deployment by the rules of Server-Side Apply, so list items are merged by their keys. The operator
-	// does not own the fields that are omitted. The main container is called "app", unless containerName is set. For example:
+	// the generated Deployment by the rules of Server-Side Apply, so list items are merged by their keys. Besides the
+	// generated fields, the operator owns only the fields that are set here. The main container is called "app", unless
+	// containerName is set. For example:
 	//
 	//   deployment:
 	//     spec:

@@ -74,7 +74,8 @@ func TestOpenObjectsDoNotListOnlySomeProperties(t *testing.T) {
 	all := []string{"metadata", "spec"} // the only fields that users may set in a partial object
 	var walk func(path string, schema *structuralschema.Structural)
 	walk = func(path string, schema *structuralschema.Structural) {
-		if names := slices.Sorted(maps.Keys(schema.Properties)); schema.Type == "object" && schema.XPreserveUnknownFields && len(names) > 0 && !slices.Equal(names, all) {
+		if names := slices.Sorted(maps.Keys(schema.Properties)); schema.Type == "object" && schema.XPreserveUnknownFields &&
+			len(names) > 0 && !slices.Equal(names, all) {
 			t.Errorf("%s lists some of its properties, but also allows others", path)
 		}
 		if schema.Type == "" {

@@ -35,7 +35,9 @@ func readCRD(t *testing.T) *crd {
 		t.Fatal(err)
 	}
 	schema := &apiextensionsinternal.JSONSchemaProps{}
-	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(definition.Spec.Versions[0].Schema.OpenAPIV3Schema, schema, nil); err != nil {
+	if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(
+		definition.Spec.Versions[0].Schema.OpenAPIV3Schema, schema, nil,
+	); err != nil {
 		t.Fatal(err)
 	}
 	c := &crd{}
@@ -94,7 +96,8 @@ func TestSelectorIsImmutableWhileTheDeploymentExists(t *testing.T) {
 				before["status"] = map[string]any{"deploymentStatus": map[string]any{"replicas": int64(1)}}
 			}
 			ruleErrors, _ := c.rules.Validate(t.Context(), nil, c.structural, parse(t, "web", change.after), before, celconfig.RuntimeCELCostBudget)
-			if allowed := len(ruleErrors) == 0; allowed != (change.allowed || !exists) || !allowed && !strings.Contains(ruleErrors[0].Error(), "spec.selector cannot be set, changed or removed") {
+			if allowed := len(ruleErrors) == 0; allowed != (change.allowed || !exists) ||
+				!allowed && !strings.Contains(ruleErrors[0].Error(), "spec.selector cannot be set, changed or removed") {
 				t.Errorf("%s -> %s, with a Deployment: %t: %v", change.before, change.after, exists, ruleErrors)
 			}
 		}

@@ -15,7 +15,8 @@ var (
 	oldAccountPath = fieldpath.MakePathOrDie("spec", "template", "spec", "serviceAccount")
 )
 
-// accountExclusions returns an exclusion if the intent sets serviceAccount, and another manager owns a different serviceAccountName.
+// accountExclusions returns an exclusion if the intent sets serviceAccount, and another manager owns a different
+// serviceAccountName.
 func (s *state) accountExclusions(owners managedfields.Entries, intent *ownership.Intent) []Exclusion {
 	desired, isDesired := intent.Value(oldAccountPath)
 	if live := s.value(accountPath); !s.hasPods || !isDesired || intent.Fields().Has(accountPath) || live == nil || live == desired {
@@ -28,8 +29,9 @@ func (s *state) accountExclusions(owners managedfields.Entries, intent *ownershi
 	return []Exclusion{e}
 }
 
-// accountFieldsToClaim returns the service account fields to claim, so that the unowned copy cannot undo the apply. It returns
-// both fields if the manager alone owns one of them, and the intent releases that field or changes serviceAccount.
+// accountFieldsToClaim returns the service account fields to claim, so that the unowned copy cannot undo the apply. It
+// returns both fields if the manager alone owns one of them, and the intent releases that field or changes
+// serviceAccount.
 func (s *state) accountFieldsToClaim(intent *ownership.Intent) *fieldpath.Set {
 	_, isDesired := intent.Value(accountPath)
 	desired, isDesiredByOldName := intent.Value(oldAccountPath)

@@ -29,7 +29,8 @@ func TestServiceAccountChangeClaimsBothNames(t *testing.T) {
 		s.apply("ops", specWithPodFields(c.theirs))
 		live := s.live()
 		live.Spec.Template.Spec.ServiceAccountName, live.Spec.Template.Spec.DeprecatedServiceAccount = "a", "a" // a real API server sets both
-		if planned := planned(t, specWithPodFields(c.desired), live, v1alpha1.ConflictAbort); steps(planned) != c.steps || formatExclusions(planned) != c.conflicts {
+		if planned := planned(t, specWithPodFields(c.desired), live, v1alpha1.ConflictAbort); steps(planned) != c.steps ||
+			formatExclusions(planned) != c.conflicts {
 			t.Errorf("%+v: steps %q, conflicts %q", c, steps(planned), formatExclusions(planned))
 		}
 	}

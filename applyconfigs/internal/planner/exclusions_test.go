@@ -16,8 +16,8 @@ import (
 )
 
 // exclusionTest is a case in which the operator applies ours, another manager changes that to theirs, and the operator
-// then plans desired, or ours again if desired is empty. All three are container fields. volumes has the pod's volume before
-// and after the other manager's change.
+// then plans desired, or ours again if desired is empty. All three are container fields. volumes has the pod's volume
+// before and after the other manager's change.
 type exclusionTest struct {
 	name, ours, theirs, desired string
 	volumes                     [2]string
@@ -109,7 +109,8 @@ func podSpec(image, container, volume string) string {
 		containers: [{name: app, image: %q, %s}], volumes: [%s]}}}`, image, container, volume)
 }
 
-// formatExclusions formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the pod spec.
+// formatExclusions formats the conflicts of a plan as "FIELD against EXCLUDED FIELD", relative to the container or the
+// pod spec.
 func formatExclusions(planned *plan.Plan) string {
 	var list []string
 	for _, c := range planned.Conflicts {

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// The hand-over follows https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership: a second manager keeps
-// the replica count while no other manager owns it.
+// The hand-over follows https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership: a
+// second manager keeps the replica count while no other manager owns it.
 
 var replicasPath = fieldpath.MakePathOrDie("spec", "replicas")
 

@@ -19,8 +19,8 @@ func (p *Plan) Remaining(response ownership.Object) (ownership.Difference, error
 	return target.Compare(response)
 }
 
-// withLiveIPFamilies returns the intent with the live values of the lists that the API server has extended. A spec may name only the first IP family
-// of a dual-stack Service, and applying that list again would remove the second.
+// withLiveIPFamilies returns the intent with the live values of the lists that the API server has extended. A spec may
+// name only the first IP family of a dual-stack Service, and applying that list again would remove the second.
 func withLiveIPFamilies(intent *ownership.Intent, live ownership.Object) (*ownership.Intent, error) {
 	if policy, _ := intent.Value(ipFamilyPolicyPath); !kindOf(intent).dualStack || policy == string(corev1.IPFamilyPolicySingleStack) {
 		return intent, nil

@@ -41,7 +41,8 @@ func UnownedObstacles(intent *ownership.Intent, live ownership.Object, causes []
 	}
 	r, _ := newRejection(intent, live, nil) // the rejection is reported in any case
 	for i := 0; r != nil && i < len(causes); i++ {
-		if path := r.unownedObstacle(r.merged.Locate(causes[i].Field), candidateFieldNames(causes[i].Message)); path != nil && !slices.ContainsFunc(found, path.Equals) {
+		if path := r.unownedObstacle(r.merged.Locate(causes[i].Field), candidateFieldNames(causes[i].Message)); path != nil &&
+			!slices.ContainsFunc(found, path.Equals) {
 			found = append(found, path)
 		}
 	}
@@ -59,7 +60,8 @@ func newRejection(intent *ownership.Intent, live ownership.Object, yielded []own
 		return nil, err
 	}
 	r := &rejection{
-		intent: intent, merged: merged, set: difference.Changed.Union(difference.Omitted), near: map[string][]fieldpath.Path{}, values: map[string]map[any][]fieldpath.Path{},
+		intent: intent, merged: merged, set: difference.Changed.Union(difference.Omitted),
+		near: map[string][]fieldpath.Path{}, values: map[string]map[any][]fieldpath.Path{},
 		released: difference.Extra.Difference(merged.Fields()), left: difference.Extra.Intersection(merged.Fields()),
 	}
 	r.changed = managedfields.LeavesWithin(r.released.Union(r.set), nil)
@@ -234,7 +236,8 @@ func keyOf(value any) any {
 	}
 }
 
-// duplicateExclusions returns an exclusion for each duplicate that the intent lacks, provided that the intent has one of the duplicates.
+// duplicateExclusions returns an exclusion for each duplicate that the intent lacks, provided that the intent has one
+// of the duplicates.
 func (r *rejection) duplicateExclusions(same []fieldpath.Path) (found []Exclusion) {
 	var desired []fieldpath.Path
 	for _, path := range same {
@@ -280,8 +283,8 @@ func shapeOf(path fieldpath.Path) string {
 	return strings.Join(names, "/")
 }
 
-// relatedChanges returns the changed or released fields that the words of a message mention. If there are none, it returns the
-// released fields nearest to the rejected field, or else the nearest changed fields.
+// relatedChanges returns the changed or released fields that the words of a message mention. If there are none, it
+// returns the released fields nearest to the rejected field, or else the nearest changed fields.
 func (r *rejection) relatedChanges(at fieldpath.Path, words []string) []fieldpath.Path {
 	if named := r.mentionedChanges(at, words); len(named) > 0 {
 		return named
@@ -305,9 +308,9 @@ func (r *rejection) relatedChanges(at fieldpath.Path, words []string) []fieldpat
 	return nil
 }
 
-// mentionedChanges returns the nearest changed fields that the message mentions, and the shared fields that may depend on them. A
-// nearer change that is not mentioned, such as a new image, is ignored. If the rejected field itself changes, only changes
-// within it count.
+// mentionedChanges returns the nearest changed fields that the message mentions, and the shared fields that may depend
+// on them. A nearer change that is not mentioned, such as a new image, is ignored. If the rejected field itself
+// changes, only changes within it count.
 func (r *rejection) mentionedChanges(at fieldpath.Path, words []string) (named []fieldpath.Path) {
 	nearest := 0
 	for _, path := range r.changed {
@@ -329,8 +332,8 @@ func (r *rejection) mentionedChanges(at fieldpath.Path, words []string) (named [
 	return append(named, managedfields.LeavesWithin(r.left, at[:nearest])...)
 }
 
-// conflictsAt returns the parts of the rejected field that other managers own. If the intent sets a part of that field, only
-// the nearby fields that the message mentions count.
+// conflictsAt returns the parts of the rejected field that other managers own. If the intent sets a part of that field,
+// only the nearby fields that the message mentions count.
 func (r *rejection) conflictsAt(at fieldpath.Path, words []string) []ownership.Conflict {
 	if len(at) == 0 {
 		return nil

@@ -57,8 +57,8 @@ func (p *Plan) blockOnTakenFields() bool {
 	return true
 }
 
-// isSimpleChange reports whether new values for these fields can neither conflict nor leave a field behind: they are all in the
-// spec, no other field depends on them, and no other manager owns a part of the spec.
+// isSimpleChange reports whether new values for these fields can neither conflict nor leave a field behind: they are
+// all in the spec, no other field depends on them, and no other manager owns a part of the spec.
 func isSimpleChange(intent *ownership.Intent, live ownership.Object, changed *fieldpath.Set) bool {
 	for _, entry := range live.GetManagedFields() {
 		if managedfields.ManagerOf(&entry) != intent.Manager() && mayOwnSpec(&entry) {

@@ -8,9 +8,9 @@ import (
 	"mycompany.io/application-operator/applyconfigs/ownership"
 )
 
-// DiagnoseConflict finds the owners behind the causes of a conflict that the plan did not predict. Only the API server can convert between
-// API versions, so the plan ignores managers that wrote at another version. The result is nil if a cause has no such owner,
-// which means that live is out of date.
+// DiagnoseConflict finds the owners behind the causes of a conflict that the plan did not predict. Only the API server
+// can convert between API versions, so the plan ignores managers that wrote at another version. The result is nil if a
+// cause has no such owner, which means that live is out of date.
 func DiagnoseConflict(intent *ownership.Intent, live ownership.Object, causes []metav1.StatusCause) []Exclusion {
 	version := intent.GroupVersionKind().GroupVersion().String()
 	owners := map[string][]ownership.Conflict{}
