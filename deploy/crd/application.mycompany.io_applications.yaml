@@ -91,8 +91,8 @@ spec:
             description: spec is the desired state.
             properties:
               args:
-                description: args are the arguments of the entry point. $(NAME) is
-                  replaced by the variable of that name.
+                description: args are the arguments of the entry point. $(NAME) expands
+                  to the environment variable NAME.
                 items:
                   type: string
                 nullable: true
@@ -100,7 +100,7 @@ spec:
                 x-kubernetes-list-type: atomic
               autoscaling:
                 description: autoscaling creates a HorizontalPodAutoscaler for the
-                  Deployment. It excludes replicas.
+                  Deployment. It cannot be combined with replicas.
                 nullable: true
                 properties:
                   behavior:
@@ -293,7 +293,8 @@ spec:
                     minimum: 1
                     type: integer
                   metrics:
-                    description: metrics are those of an autoscaling/v2 HorizontalPodAutoscaler.
+                    description: metrics are the metrics to scale on, as in an autoscaling/v2
+                      HorizontalPodAutoscaler.
                     items:
                       description: |-
                         MetricSpec specifies how to scale based on a single metric
@@ -865,8 +866,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   minReplicas:
-                    description: 'minReplicas is the lowest number of pods, with which
-                      a new Deployment starts. Absent: 1.'
+                    description: minReplicas is the lowest number of pods, and the
+                      number that a new Deployment starts with. Defaults to 1.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
@@ -874,8 +875,8 @@ spec:
                     type: integer
                   targetCPUUtilizationPercentage:
                     description: |-
-                      targetCPUUtilizationPercentage is the average CPU usage to aim for, in percent of the pods' requests. Absent, and without
-                      metrics: 80.
+                      targetCPUUtilizationPercentage is the target average CPU usage, as a percentage of the pods' requests. Defaults to 80,
+                      unless metrics is set.
                     format: int32
                     maximum: 2147483647
                     minimum: 1
@@ -892,8 +893,8 @@ spec:
                     and metrics: keep one of the two'
                   rule: '!has(self.targetCPUUtilizationPercentage) || !has(self.metrics)'
               command:
-                description: command replaces the image's entry point. $(NAME) is
-                  replaced by the variable of that name.
+                description: command replaces the image's entry point. $(NAME) expands
+                  to the environment variable NAME.
                 items:
                   type: string
                 nullable: true
@@ -901,19 +902,19 @@ spec:
                 x-kubernetes-list-type: atomic
               conflictPolicy:
                 description: |-
-                  conflictPolicy says what happens while another field manager owns a field of a child with a value
-                  that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
-                  others, and takes each field back, without force, as soon as its owner releases it; but where an old
-                  container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
-                  lists the fields. Absent: Abort.
+                  conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
+                  with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
+                  Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
+                  its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+                  place of a new one. With either policy, status.conflicts lists the fields.
                 nullable: true
                 type: string
                 x-kubernetes-validations:
                 - message: spec.conflictPolicy must be one of "Abort", "Yield"
                   rule: self in ["Abort", "Yield"]
               containerName:
-                description: 'containerName is the name of the main container. Absent:
-                  app. If you change it, the pods are replaced.'
+                description: containerName is the name of the main container. Defaults
+                  to app. Changing it replaces the pods.
                 maxLength: 63
                 nullable: true
                 type: string
@@ -923,8 +924,8 @@ spec:
                   rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
               deletionPolicy:
                 description: |-
-                  deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
-                  Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
+                  deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
+                  Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.
                 nullable: true
                 type: string
                 x-kubernetes-validations:
@@ -932,9 +933,10 @@ spec:
                   rule: self in ["Delete", "Orphan"]
               deployment:
                 description: |-
-                  deployment is a partial Deployment, for all fields that the rest of the spec does not have. It is merged over the
-                  generated Deployment by the rules of Server-Side Apply, lists by their keys. The operator owns only the fields that it
-                  names. The main container is called "app", unless containerName is set. For example:
+                  deployment is a partial Deployment, for the fields that have no equivalent elsewhere in the spec. It is merged over
+                  the generated Deployment by the rules of Server-Side Apply, so list items are merged by their keys. Besides the
+                  generated fields, the operator owns only the fields that are set here. The main container is called "app", unless
+                  containerName is set. For example:
 
                     deployment:
                       spec:
@@ -948,9 +950,9 @@ spec:
                               image: envoy:1.34
 
                   See `kubectl explain deployment` for the fields. Names, owners, selectors and their labels, and the status cannot be set
-                  here. Other defaults of the operator, such as labels, can be replaced. It is an error to set a field that another field of
-                  the spec also sets, such as replicas, or one that a Deployment does not have. The condition Synced then has the reason
-                  Invalid, and nothing is applied.
+                  here. The operator's other defaults, such as labels, can be overridden. It is an error to set a field that another
+                  field of the spec also sets, such as replicas, or a field that a Deployment does not have. The Synced condition then
+                  has the reason Invalid, and nothing is applied.
                 nullable: true
                 properties:
                   metadata:
@@ -1290,16 +1292,16 @@ spec:
                 x-kubernetes-preserve-unknown-fields: true
               disruptionBudget:
                 description: disruptionBudget creates a PodDisruptionBudget for the
-                  pods. {} allows one eviction at a time.
+                  pods. An empty object, {}, allows one eviction at a time.
                 nullable: true
                 properties:
                   maxUnavailable:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: 'maxUnavailable is the number or percentage of pods
-                      that evictions may make unavailable. Absent, and without minAvailable:
-                      1.'
+                    description: |-
+                      maxUnavailable is the number or percentage of pods that evictions may make unavailable. Defaults to 1, unless
+                      minAvailable is set.
                     nullable: true
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -1322,8 +1324,9 @@ spec:
                         : string(self).matches(''^(100|[0-9]?[0-9])%$'')'
                   unhealthyPodEvictionPolicy:
                     description: |-
-                      unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
-                      block the drain of its node. Empty: not set, which Kubernetes treats as IfHealthyBudget.
+                      unhealthyPodEvictionPolicy specifies when a pod that is not ready may be evicted. Defaults to AlwaysAllow, so that a
+                      failing pod does not block the drain of its node. An empty string leaves the policy unset, which Kubernetes treats as
+                      IfHealthyBudget.
                     nullable: true
                     type: string
                     x-kubernetes-validations:
@@ -1337,25 +1340,26 @@ spec:
                     keep one of the two'
                   rule: '!has(self.minAvailable) || !has(self.maxUnavailable)'
               env:
-                description: env lists environment variables. Names must be unique.
-                  They precede the variables of deployment, so $(NAME) cannot refer
-                  to those.
+                description: |-
+                  env lists environment variables. Names must be unique. These variables precede the ones in spec.deployment, so a
+                  $(NAME) here cannot refer to a variable that only spec.deployment sets.
                 items:
                   description: EnvVar is an environment variable, written as in a
                     container. An empty value is different from an absent one.
                   properties:
                     name:
-                      description: name of the variable.
+                      description: name is the name of the variable.
                       type: string
                     value:
                       description: |-
-                        value of the variable. It may be empty. $(NAME) is replaced by the variable of that name that comes before it; those of spec.env
-                        come before those that only spec.deployment has. Absent: not owned; other managers can set it.
+                        value is the value of the variable, and may be empty. $(NAME) expands to the earlier variable NAME; the variables of
+                        spec.env precede the ones that only spec.deployment sets. If unset, the operator does not own the value, so other
+                        managers can set it.
                       nullable: true
                       type: string
                     valueFrom:
-                      description: valueFrom is the source of the value, instead of
-                        value.
+                      description: valueFrom is the source of the variable's value.
+                        It cannot be combined with a non-empty value.
                       nullable: true
                       properties:
                         configMapKeyRef:
@@ -1584,9 +1588,9 @@ spec:
                     and secretRef
                   rule: self.all(e, has(e.configMapRef) != has(e.secretRef))
               expose:
-                description: 'expose creates a Service of this type: ClusterIP, NodePort
-                  or LoadBalancer. Absent: no Service. Requires port, or ports in
-                  service.'
+                description: |-
+                  expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
+                  spec.port, or ports in spec.service.
                 nullable: true
                 type: string
                 x-kubernetes-validations:
@@ -1601,8 +1605,9 @@ spec:
                   rule: self.trim() == self
               imagePullPolicy:
                 description: |-
-                  imagePullPolicy says when the kubelet pulls the image. Absent: Always if the Deployment was created with the tag latest
-                  or without a tag or digest, otherwise IfNotPresent. Kubernetes does not update this default when the tag changes.
+                  imagePullPolicy specifies when the kubelet pulls the image. Defaults to Always if the Deployment was created with the
+                  tag latest, or without a tag or digest, and otherwise to IfNotPresent. Kubernetes does not update this default when
+                  the tag changes.
                 nullable: true
                 type: string
                 x-kubernetes-validations:
@@ -1610,7 +1615,8 @@ spec:
                     "IfNotPresent"
                   rule: self in ["Always", "Never", "IfNotPresent"]
               livenessProbe:
-                description: livenessProbe restarts the container when it fails.
+                description: livenessProbe checks the main container. The kubelet
+                  restarts the container if the probe fails.
                 nullable: true
                 properties:
                   exec:
@@ -1838,7 +1844,7 @@ spec:
                     in [''HTTP'', ''HTTPS'', '''']'
               paused:
                 description: paused stops the operator from writing to the children.
-                  It still reports the status.
+                  The operator still reports the status.
                 nullable: true
                 type: boolean
               port:
@@ -1852,8 +1858,8 @@ spec:
                 type: integer
               portName:
                 description: |-
-                  portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
-                  out, the Service targets the number.
+                  portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
+                  port unnamed. While a new name rolls out, the Service targets the port by number.
                 maxLength: 15
                 nullable: true
                 type: string
@@ -1863,8 +1869,9 @@ spec:
                   rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') &&
                     self.matches('[a-z]')
               readinessProbe:
-                description: readinessProbe removes the pod from the Service while
-                  it fails.
+                description: |-
+                  readinessProbe checks whether the main container can serve. The pod gets no traffic from the Service while the probe
+                  fails.
                 nullable: true
                 properties:
                   exec:
@@ -2092,8 +2099,9 @@ spec:
                   rule: '!has(self.httpGet) || !has(self.httpGet.scheme) || self.httpGet.scheme
                     in [''HTTP'', ''HTTPS'', '''']'
               replicas:
-                description: 'replicas is the number of pods. 0 stops the program.
-                  Absent: not owned; an autoscaler or `kubectl scale` decides.'
+                description: |-
+                  replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
+                  count, so an autoscaler or `kubectl scale` can set it.
                 format: int32
                 maximum: 2147483647
                 minimum: 0
@@ -2207,8 +2215,8 @@ spec:
                 nullable: true
                 properties:
                   hostnames:
-                    description: 'hostnames are those of the requests to route. Absent:
-                      all hostnames of the Gateway''s listener.'
+                    description: hostnames limits the route to requests for these
+                      hosts. Defaults to all hostnames of the Gateway's listener.
                     items:
                       maxLength: 253
                       pattern: ^(\*\.)?[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -2226,23 +2234,25 @@ spec:
                         applied one.
                       properties:
                         group:
-                          description: 'group of the parent. Absent: gateway.networking.k8s.io.'
+                          description: group is the API group of the parent. Defaults
+                            to gateway.networking.k8s.io.
                           maxLength: 253
                           nullable: true
                           type: string
                         kind:
-                          description: 'kind of the parent. Absent: Gateway.'
+                          description: kind is the kind of the parent. Defaults to
+                            Gateway.
                           maxLength: 63
                           nullable: true
                           type: string
                         name:
-                          description: name of the parent.
+                          description: name is the name of the parent.
                           maxLength: 253
                           minLength: 1
                           type: string
                         namespace:
-                          description: 'namespace of the parent. Absent: that of the
-                            Application.'
+                          description: namespace is the namespace of the parent. Defaults
+                            to the Application's namespace.
                           maxLength: 63
                           nullable: true
                           type: string
@@ -2266,8 +2276,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   pathPrefix:
-                    description: 'pathPrefix limits the route to the paths with this
-                      prefix. Absent: /.'
+                    description: pathPrefix limits the route to the paths with this
+                      prefix. Defaults to "/".
                     maxLength: 1024
                     nullable: true
                     type: string
@@ -2280,8 +2290,9 @@ spec:
               selector:
                 description: |-
                   selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
-                  Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
-                  selector. It cannot be changed while there is a Deployment, whose selector is immutable.
+                  Defaults to the labels app=NAME and owner=application-operator, where NAME is the Application's name. To adopt an
+                  existing Deployment, set this field to that Deployment's selector. It cannot be changed while the Deployment exists,
+                  because a Deployment's selector is immutable.
                 nullable: true
                 properties:
                   matchExpressions:
@@ -2338,7 +2349,8 @@ spec:
                 x-kubernetes-map-type: atomic
               service:
                 description: |-
-                  service is a partial Service, merged over the generated one in the same way. Requires expose. For example:
+                  service is a partial Service. It is merged over the generated Service by the rules of Server-Side Apply. Requires
+                  expose. For example:
 
                     service:
                       metadata:
@@ -2384,8 +2396,8 @@ spec:
                 type: object
                 x-kubernetes-preserve-unknown-fields: true
               serviceName:
-                description: 'serviceName is the name of the Service. Absent: the
-                  Application''s name. It cannot be changed while expose is set.'
+                description: serviceName is the name of the Service. Defaults to the
+                  Application's name. It cannot be changed while expose is set.
                 maxLength: 63
                 nullable: true
                 type: string
@@ -2394,8 +2406,8 @@ spec:
                     '-', begin with a letter and end with a letter or digit
                   rule: self.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
               servicePort:
-                description: 'servicePort is the port of the Service that forwards
-                  to port. Absent: the same number as port.'
+                description: servicePort is the port of the Service that forwards
+                  to spec.port. Defaults to spec.port.
                 format: int32
                 maximum: 65535
                 minimum: 1
@@ -2657,13 +2669,14 @@ spec:
             properties:
               address:
                 description: |-
-                  address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
-                  balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+                  address is where clients reach the Application: the first hostname of its route, the host name or IP address of its
+                  load balancer, its cluster IP or, for a headless Service, its DNS name. It is unset if the Application has no
+                  Service, or if its load balancer is pending.
                 type: string
               conditions:
-                description: conditions are Ready, Synced, Available, Reachable (only
-                  with spec.expose) and, only while it is true, Stalled. Other controllers
-                  may add their own.
+                description: |-
+                  conditions are Ready, Synced, Available, Reachable (only with spec.expose) and Stalled (only while it is true). Other
+                  controllers may add their own.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -2724,45 +2737,46 @@ spec:
                 x-kubernetes-list-type: map
               conflictCount:
                 description: |-
-                  conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
-                  fewer fields.
+                  conflictCount is the number of conflicting fields. A field counts once, even if it has several managers. The count
+                  includes fields that do not fit into status.conflicts.
                 format: int32
                 type: integer
               conflicts:
                 description: |-
-                  conflicts lists the fields that another manager owns with a value that differs from the spec, sorted, and once for each
-                  of their managers. It has at most 250 entries, or fewer if the paths are long. It also lists fields of the Application's
-                  status that another manager owns. It never shows values.
+                  conflicts lists the fields that another manager owns with a value that differs from the spec. The list is sorted, and
+                  has one entry for each field and manager. It has at most 250 entries, or fewer if the paths are long. It also lists
+                  fields of the Application's status that another manager owns. It never shows values.
                 items:
                   description: FieldConflict is a field that another field manager
                     owns with a value that differs from the spec.
                   properties:
                     apiVersion:
-                      description: apiVersion in which the manager wrote the field.
+                      description: apiVersion is the API version in which the manager
+                        wrote the field.
                       type: string
                     field:
                       description: field is the path of the field, in the API server's
                         notation.
                       type: string
                     kind:
-                      description: 'kind of the object: that of a child, or Application
-                        for a field of the status.'
+                      description: kind is the kind of the child, or Application for
+                        a field of the status.
                       type: string
                     manager:
                       description: |-
-                        manager is the field manager that owns the field. It is empty if the API server has no record of it, which happens when
-                        somebody scales to zero. operation is then Update, and subresource is scale.
+                        manager is the field manager that owns the field. It is empty after a scale to zero, for which the API server records
+                        no manager; operation is then Update, and subresource is scale.
                       type: string
                     name:
-                      description: name of the object.
+                      description: name is the name of the object that has the field.
                       type: string
                     operation:
-                      description: 'operation with which the manager wrote the field:
-                        Apply or Update.'
+                      description: 'operation is the operation with which the manager
+                        wrote the field: Apply or Update.'
                       type: string
                     subresource:
-                      description: subresource through which the manager wrote the
-                        field, for instance scale.
+                      description: subresource is the subresource through which the
+                        manager wrote the field, such as scale.
                       type: string
                   required:
                   - field
@@ -2774,8 +2788,8 @@ spec:
                 x-kubernetes-list-type: atomic
               deploymentStatus:
                 description: |-
-                  deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
-                  status is empty.
+                  deploymentStatus is a copy of the Deployment's status. It is unset if the Application has no Deployment, or if the
+                  Deployment's status is empty.
                 properties:
                   availableReplicas:
                     description: Total number of available non-terminating pods (ready
@@ -2869,12 +2883,13 @@ spec:
                 type: string
               mutationDigest:
                 description: |-
-                  mutationDigest stands for what admission webhooks and policies changed in the Deployment's pod template when the operator
-                  last applied it. After a restart, the operator knows by it which values are theirs. Absent: they changed nothing there.
+                  mutationDigest is a hash of the changes that admission webhooks and policies made to the Deployment's pod template
+                  when the operator last applied it. The operator uses it to recognize those changes after a restart. It is unset if
+                  admission did not change the pod template.
                 type: string
               observedGeneration:
-                description: 'observedGeneration is the metadata.generation that this
-                  status describes. -1: nothing has been observed yet.'
+                description: observedGeneration is the metadata.generation that this
+                  status describes. It is -1 until the operator first reports.
                 format: int64
                 type: integer
               optionalChildren:
@@ -2886,7 +2901,7 @@ spec:
                 x-kubernetes-list-type: atomic
               phase:
                 description: 'phase summarizes the state: Pending, Running or Failed.
-                  The conditions say why.'
+                  The conditions have the details.'
                 enum:
                 - Pending
                 - Running
@@ -2898,8 +2913,8 @@ spec:
                 type: string
               serviceStatus:
                 description: |-
-                  serviceStatus is a copy of the Service's status. Absent: this Application has no Service, or the Service's status is
-                  empty, as it is without a load balancer.
+                  serviceStatus is a copy of the Service's status. It is unset if the Application has no Service, or if the Service's
+                  status is empty, which is normal without a load balancer.
                 properties:
                   conditions:
                     description: Current service state

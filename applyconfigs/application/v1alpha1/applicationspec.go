@@ -18,65 +18,72 @@ import (
 type ApplicationSpecApplyConfiguration struct {
 	// image is the container image of the main container.
 	Image *string `json:"image,omitempty"`
-	// containerName is the name of the main container. Absent: app. If you change it, the pods are replaced.
+	// containerName is the name of the main container. Defaults to app. Changing it replaces the pods.
 	ContainerName *string `json:"containerName,omitempty"`
-	// imagePullPolicy says when the kubelet pulls the image. Absent: Always if the Deployment was created with the tag latest
-	// or without a tag or digest, otherwise IfNotPresent. Kubernetes does not update this default when the tag changes.
+	// imagePullPolicy specifies when the kubelet pulls the image. Defaults to Always if the Deployment was created with the
+	// tag latest, or without a tag or digest, and otherwise to IfNotPresent. Kubernetes does not update this default when
+	// the tag changes.
 	ImagePullPolicy *v1.PullPolicy `json:"imagePullPolicy,omitempty"`
-	// command replaces the image's entry point. $(NAME) is replaced by the variable of that name.
+	// command replaces the image's entry point. $(NAME) expands to the environment variable NAME.
 	Command []string `json:"command,omitempty"`
-	// args are the arguments of the entry point. $(NAME) is replaced by the variable of that name.
+	// args are the arguments of the entry point. $(NAME) expands to the environment variable NAME.
 	Args []string `json:"args,omitempty"`
-	// env lists environment variables. Names must be unique. They precede the variables of deployment, so $(NAME) cannot refer to those.
+	// env lists environment variables. Names must be unique. These variables precede the ones in spec.deployment, so a
+	// $(NAME) here cannot refer to a variable that only spec.deployment sets.
 	Env []EnvVarApplyConfiguration `json:"env,omitempty"`
 	// envFrom lists ConfigMaps and Secrets whose keys become environment variables. Entries in env take precedence.
 	EnvFrom []corev1.EnvFromSourceApplyConfiguration `json:"envFrom,omitempty"`
 	// resources are the compute resources of the main container.
 	Resources *corev1.ResourceRequirementsApplyConfiguration `json:"resources,omitempty"`
-	// livenessProbe restarts the container when it fails.
+	// livenessProbe checks the main container. The kubelet restarts the container if the probe fails.
 	LivenessProbe *corev1.ProbeApplyConfiguration `json:"livenessProbe,omitempty"`
-	// readinessProbe removes the pod from the Service while it fails.
+	// readinessProbe checks whether the main container can serve. The pod gets no traffic from the Service while the probe
+	// fails.
 	ReadinessProbe *corev1.ProbeApplyConfiguration `json:"readinessProbe,omitempty"`
 	// startupProbe delays the other probes until it succeeds.
 	StartupProbe *corev1.ProbeApplyConfiguration `json:"startupProbe,omitempty"`
-	// replicas is the number of pods. 0 stops the program. Absent: not owned; an autoscaler or `kubectl scale` decides.
+	// replicas is the number of pods; 0 stops the program. If unset, the operator does not own the Deployment's replica
+	// count, so an autoscaler or `kubectl scale` can set it.
 	Replicas *int32 `json:"replicas,omitempty"`
 	// port is the TCP port that the program listens on. The Service, if there is one, has the same port, unless
 	// servicePort is set.
 	Port *int32 `json:"port,omitempty"`
-	// portName is the name of port, in the container and in the Service. Absent: app. Empty: no name. While a new name rolls
-	// out, the Service targets the number.
+	// portName is the name of spec.port in the container and in the Service. Defaults to app. An empty string leaves the
+	// port unnamed. While a new name rolls out, the Service targets the port by number.
 	PortName *string `json:"portName,omitempty"`
-	// servicePort is the port of the Service that forwards to port. Absent: the same number as port.
+	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.
 	ServicePort *int32 `json:"servicePort,omitempty"`
-	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. Absent: no Service. Requires port, or ports in service.
+	// expose creates a Service of this type: ClusterIP, NodePort or LoadBalancer. If unset, there is no Service. Requires
+	// spec.port, or ports in spec.service.
 	Expose *applicationv1alpha1.ExposeType `json:"expose,omitempty"`
-	// serviceName is the name of the Service. Absent: the Application's name. It cannot be changed while expose is set.
+	// serviceName is the name of the Service. Defaults to the Application's name. It cannot be changed while expose is set.
 	ServiceName *string `json:"serviceName,omitempty"`
-	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It excludes replicas.
+	// autoscaling creates a HorizontalPodAutoscaler for the Deployment. It cannot be combined with replicas.
 	Autoscaling *AutoscalingApplyConfiguration `json:"autoscaling,omitempty"`
-	// disruptionBudget creates a PodDisruptionBudget for the pods. {} allows one eviction at a time.
+	// disruptionBudget creates a PodDisruptionBudget for the pods. An empty object, {}, allows one eviction at a time.
 	DisruptionBudget *DisruptionBudgetApplyConfiguration `json:"disruptionBudget,omitempty"`
 	// route creates a Gateway API HTTPRoute to the Service. Requires expose and port.
 	Route *RouteApplyConfiguration `json:"route,omitempty"`
 	// selector selects the pods of the Deployment. The pods get its matchLabels, and the Service uses them as its selector.
-	// Absent: the labels app (the Application's name) and owner. Set it to adopt an existing Deployment, which keeps its
-	// selector. It cannot be changed while there is a Deployment, whose selector is immutable.
+	// Defaults to the labels app=NAME and owner=application-operator, where NAME is the Application's name. To adopt an
+	// existing Deployment, set this field to that Deployment's selector. It cannot be changed while the Deployment exists,
+	// because a Deployment's selector is immutable.
 	Selector *metav1.LabelSelectorApplyConfiguration `json:"selector,omitempty"`
-	// conflictPolicy says what happens while another field manager owns a field of a child with a value
-	// that differs from the spec. Abort does not update that object. Yield gives up only the conflicting fields, applies all
-	// others, and takes each field back, without force, as soon as its owner releases it; but where an old
-	// container would have to stay in place of a new one, it does not update the Deployment either. With both, status.conflicts
-	// lists the fields. Absent: Abort.
+	// conflictPolicy specifies how the operator handles a conflict: a field of a child that another field manager owns
+	// with a value that differs from the spec. With Abort, the default, the operator does not update that child. With
+	// Yield, it omits the conflicting fields and applies all others, and takes each field back, without force, as soon as
+	// its owner releases it. Even with Yield, the Deployment is not updated if an old container would have to stay in
+	// place of a new one. With either policy, status.conflicts lists the fields.
 	ConflictPolicy *applicationv1alpha1.ConflictPolicy `json:"conflictPolicy,omitempty"`
-	// deletionPolicy says what happens to the children when the Application is deleted. Delete deletes them.
-	// Orphan keeps them, without an owner; for this, the operator adds a finalizer to the Application. Absent: Delete.
+	// deletionPolicy specifies whether the children are deleted with the Application. Delete, the default, deletes them.
+	// Orphan keeps them and removes their owner reference; for this, the operator adds a finalizer to the Application.
 	DeletionPolicy *applicationv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// paused stops the operator from writing to the children. It still reports the status.
+	// paused stops the operator from writing to the children. The operator still reports the status.
 	Paused *bool `json:"paused,omitempty"`
-	// deployment is a partial Deployment, for all fields that the rest of the spec does not have. It is merged over the
-	// generated Deployment by the rules of Server-Side Apply, lists by their keys. The operator owns only the fields that it
-	// names. The main container is called "app", unless containerName is set. For example:
+	// deployment is a partial Deployment, for the fields that have no equivalent elsewhere in the spec. It is merged over
+	// the generated Deployment by the rules of Server-Side Apply, so list items are merged by their keys. Besides the
+	// generated fields, the operator owns only the fields that are set here. The main container is called "app", unless
+	// containerName is set. For example:
 	//
 	// deployment:
 	// spec:
@@ -90,11 +97,12 @@ type ApplicationSpecApplyConfiguration struct {
 	// image: envoy:1.34
 	//
 	// See `kubectl explain deployment` for the fields. Names, owners, selectors and their labels, and the status cannot be set
-	// here. Other defaults of the operator, such as labels, can be replaced. It is an error to set a field that another field of
-	// the spec also sets, such as replicas, or one that a Deployment does not have. The condition Synced then has the reason
-	// Invalid, and nothing is applied.
+	// here. The operator's other defaults, such as labels, can be overridden. It is an error to set a field that another
+	// field of the spec also sets, such as replicas, or a field that a Deployment does not have. The Synced condition then
+	// has the reason Invalid, and nothing is applied.
 	Deployment *runtime.RawExtension `json:"deployment,omitempty"`
-	// service is a partial Service, merged over the generated one in the same way. Requires expose. For example:
+	// service is a partial Service. It is merged over the generated Service by the rules of Server-Side Apply. Requires
+	// expose. For example:
 	//
 	// service:
 	// metadata:

@@ -14,36 +14,39 @@ import (
 //
 // ApplicationStatus is the observed state.
 type ApplicationStatusApplyConfiguration struct {
-	// observedGeneration is the metadata.generation that this status describes. -1: nothing has been observed yet.
+	// observedGeneration is the metadata.generation that this status describes. It is -1 until the operator first reports.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// phase summarizes the state: Pending, Running or Failed. The conditions say why.
+	// phase summarizes the state: Pending, Running or Failed. The conditions have the details.
 	Phase *applicationv1alpha1.ApplicationPhase `json:"phase,omitempty"`
 	// message names the most important problem in one sentence, or says that there is none.
 	Message *string `json:"message,omitempty"`
 	// selector selects the pods, in the format of the scale subresource, which autoscalers read.
 	Selector *string `json:"selector,omitempty"`
-	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its load
-	// balancer, its cluster IP or, for a headless Service, its DNS name. Absent: this Application has no Service, or its load balancer is pending.
+	// address is where clients reach the Application: the first hostname of its route, the host name or IP address of its
+	// load balancer, its cluster IP or, for a headless Service, its DNS name. It is unset if the Application has no
+	// Service, or if its load balancer is pending.
 	Address *string `json:"address,omitempty"`
 	// optionalChildren lists the kinds of the existing children besides the Deployment and the Service.
 	OptionalChildren []string `json:"optionalChildren,omitempty"`
-	// deploymentStatus is a copy of the Deployment's status. Absent: this Application has no Deployment, or the Deployment's
-	// status is empty.
+	// deploymentStatus is a copy of the Deployment's status. It is unset if the Application has no Deployment, or if the
+	// Deployment's status is empty.
 	DeploymentStatus *v1.DeploymentStatusApplyConfiguration `json:"deploymentStatus,omitempty"`
-	// mutationDigest stands for what admission webhooks and policies changed in the Deployment's pod template when the operator
-	// last applied it. After a restart, the operator knows by it which values are theirs. Absent: they changed nothing there.
+	// mutationDigest is a hash of the changes that admission webhooks and policies made to the Deployment's pod template
+	// when the operator last applied it. The operator uses it to recognize those changes after a restart. It is unset if
+	// admission did not change the pod template.
 	MutationDigest *string `json:"mutationDigest,omitempty"`
-	// serviceStatus is a copy of the Service's status. Absent: this Application has no Service, or the Service's status is
-	// empty, as it is without a load balancer.
+	// serviceStatus is a copy of the Service's status. It is unset if the Application has no Service, or if the Service's
+	// status is empty, which is normal without a load balancer.
 	ServiceStatus *corev1.ServiceStatusApplyConfiguration `json:"serviceStatus,omitempty"`
-	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and, only while it is true, Stalled. Other controllers may add their own.
+	// conditions are Ready, Synced, Available, Reachable (only with spec.expose) and Stalled (only while it is true). Other
+	// controllers may add their own.
 	Conditions []metav1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// conflictCount is the number of conflicting fields. A field counts once, however many managers it has. conflicts may list
-	// fewer fields.
+	// conflictCount is the number of conflicting fields. A field counts once, even if it has several managers. The count
+	// includes fields that do not fit into status.conflicts.
 	ConflictCount *int32 `json:"conflictCount,omitempty"`
-	// conflicts lists the fields that another manager owns with a value that differs from the spec, sorted, and once for each
-	// of their managers. It has at most 250 entries, or fewer if the paths are long. It also lists fields of the Application's
-	// status that another manager owns. It never shows values.
+	// conflicts lists the fields that another manager owns with a value that differs from the spec. The list is sorted, and
+	// has one entry for each field and manager. It has at most 250 entries, or fewer if the paths are long. It also lists
+	// fields of the Application's status that another manager owns. It never shows values.
 	Conflicts []FieldConflictApplyConfiguration `json:"conflicts,omitempty"`
 }
 

@@ -11,14 +11,14 @@ import (
 //
 // Autoscaling describes the HorizontalPodAutoscaler of the Deployment.
 type AutoscalingApplyConfiguration struct {
-	// minReplicas is the lowest number of pods, with which a new Deployment starts. Absent: 1.
+	// minReplicas is the lowest number of pods, and the number that a new Deployment starts with. Defaults to 1.
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
 	// maxReplicas is the highest number of pods.
 	MaxReplicas *int32 `json:"maxReplicas,omitempty"`
-	// targetCPUUtilizationPercentage is the average CPU usage to aim for, in percent of the pods' requests. Absent, and without
-	// metrics: 80.
+	// targetCPUUtilizationPercentage is the target average CPU usage, as a percentage of the pods' requests. Defaults to 80,
+	// unless metrics is set.
 	TargetCPUUtilizationPercentage *int32 `json:"targetCPUUtilizationPercentage,omitempty"`
-	// metrics are those of an autoscaling/v2 HorizontalPodAutoscaler.
+	// metrics are the metrics to scale on, as in an autoscaling/v2 HorizontalPodAutoscaler.
 	Metrics []v2.MetricSpecApplyConfiguration `json:"metrics,omitempty"`
 	// behavior limits how fast the autoscaler scales, as in an autoscaling/v2 HorizontalPodAutoscaler.
 	Behavior *v2.HorizontalPodAutoscalerBehaviorApplyConfiguration `json:"behavior,omitempty"`

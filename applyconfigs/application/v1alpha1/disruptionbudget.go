@@ -13,10 +13,12 @@ import (
 type DisruptionBudgetApplyConfiguration struct {
 	// minAvailable is the number or percentage of pods that must stay available during evictions.
 	MinAvailable *intstr.IntOrString `json:"minAvailable,omitempty"`
-	// maxUnavailable is the number or percentage of pods that evictions may make unavailable. Absent, and without minAvailable: 1.
+	// maxUnavailable is the number or percentage of pods that evictions may make unavailable. Defaults to 1, unless
+	// minAvailable is set.
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
-	// unhealthyPodEvictionPolicy says when a pod that is not ready may be evicted. Absent: AlwaysAllow, so that a failing pod does not
-	// block the drain of its node. Empty: not set, which Kubernetes treats as IfHealthyBudget.
+	// unhealthyPodEvictionPolicy specifies when a pod that is not ready may be evicted. Defaults to AlwaysAllow, so that a
+	// failing pod does not block the drain of its node. An empty string leaves the policy unset, which Kubernetes treats as
+	// IfHealthyBudget.
 	UnhealthyPodEvictionPolicy *string `json:"unhealthyPodEvictionPolicy,omitempty"`
 }
 

@@ -11,12 +11,13 @@ import (
 //
 // EnvVar is an environment variable, written as in a container. An empty value is different from an absent one.
 type EnvVarApplyConfiguration struct {
-	// name of the variable.
+	// name is the name of the variable.
 	Name *string `json:"name,omitempty"`
-	// value of the variable. It may be empty. $(NAME) is replaced by the variable of that name that comes before it; those of spec.env
-	// come before those that only spec.deployment has. Absent: not owned; other managers can set it.
+	// value is the value of the variable, and may be empty. $(NAME) expands to the earlier variable NAME; the variables of
+	// spec.env precede the ones that only spec.deployment sets. If unset, the operator does not own the value, so other
+	// managers can set it.
 	Value *string `json:"value,omitempty"`
-	// valueFrom is the source of the value, instead of value.
+	// valueFrom is the source of the variable's value. It cannot be combined with a non-empty value.
 	ValueFrom *v1.EnvVarSourceApplyConfiguration `json:"valueFrom,omitempty"`
 }
 

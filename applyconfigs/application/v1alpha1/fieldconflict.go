@@ -11,20 +11,20 @@ import (
 //
 // FieldConflict is a field that another field manager owns with a value that differs from the spec.
 type FieldConflictApplyConfiguration struct {
-	// kind of the object: that of a child, or Application for a field of the status.
+	// kind is the kind of the child, or Application for a field of the status.
 	Kind *string `json:"kind,omitempty"`
-	// name of the object.
+	// name is the name of the object that has the field.
 	Name *string `json:"name,omitempty"`
 	// field is the path of the field, in the API server's notation.
 	Field *string `json:"field,omitempty"`
-	// manager is the field manager that owns the field. It is empty if the API server has no record of it, which happens when
-	// somebody scales to zero. operation is then Update, and subresource is scale.
+	// manager is the field manager that owns the field. It is empty after a scale to zero, for which the API server records
+	// no manager; operation is then Update, and subresource is scale.
 	Manager *string `json:"manager,omitempty"`
-	// operation with which the manager wrote the field: Apply or Update.
+	// operation is the operation with which the manager wrote the field: Apply or Update.
 	Operation *v1.ManagedFieldsOperationType `json:"operation,omitempty"`
-	// subresource through which the manager wrote the field, for instance scale.
+	// subresource is the subresource through which the manager wrote the field, such as scale.
 	Subresource *string `json:"subresource,omitempty"`
-	// apiVersion in which the manager wrote the field.
+	// apiVersion is the API version in which the manager wrote the field.
 	APIVersion *string `json:"apiVersion,omitempty"`
 }
 

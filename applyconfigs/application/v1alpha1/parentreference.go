@@ -8,13 +8,13 @@ package v1alpha1
 // ParentReference names a Gateway, as in an HTTPRoute. Unlike the Gateway API's type it has no defaults, so the stored spec equals the
 // applied one.
 type ParentReferenceApplyConfiguration struct {
-	// group of the parent. Absent: gateway.networking.k8s.io.
+	// group is the API group of the parent. Defaults to gateway.networking.k8s.io.
 	Group *string `json:"group,omitempty"`
-	// kind of the parent. Absent: Gateway.
+	// kind is the kind of the parent. Defaults to Gateway.
 	Kind *string `json:"kind,omitempty"`
-	// namespace of the parent. Absent: that of the Application.
+	// namespace is the namespace of the parent. Defaults to the Application's namespace.
 	Namespace *string `json:"namespace,omitempty"`
-	// name of the parent.
+	// name is the name of the parent.
 	Name *string `json:"name,omitempty"`
 	// sectionName selects one listener by its name.
 	SectionName *string `json:"sectionName,omitempty"`

@@ -5,13 +5,13 @@ package v1alpha1
 // RouteApplyConfiguration represents a declarative configuration of the Route type for use
 // with apply.
 //
-// Route describes the Gateway API HTTPRoute that leads to the Service.
+// Route describes the Gateway API HTTPRoute that sends requests to the Service.
 type RouteApplyConfiguration struct {
 	// parentRefs are the Gateways that the route attaches to.
 	ParentRefs []ParentReferenceApplyConfiguration `json:"parentRefs,omitempty"`
-	// hostnames are those of the requests to route. Absent: all hostnames of the Gateway's listener.
+	// hostnames limits the route to requests for these hosts. Defaults to all hostnames of the Gateway's listener.
 	Hostnames []string `json:"hostnames,omitempty"`
-	// pathPrefix limits the route to the paths with this prefix. Absent: /.
+	// pathPrefix limits the route to the paths with this prefix. Defaults to "/".
 	PathPrefix *string `json:"pathPrefix,omitempty"`
 }
 
