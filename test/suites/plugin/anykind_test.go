@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-func settings(data string) string {
+func configMapManifest(data string) string {
 	return "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: " + data + "}"
 }
 
@@ -20,15 +20,15 @@ var _ = Describe("Objects of any kind", func() {
 	data := func(ctx context.Context) map[string]string { return get(ctx, &corev1.ConfigMap{}).Data }
 
 	It("transfer previews, asks, moves only ownership, and names the fields that the next apply deletes", func(ctx SpecContext) {
-		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, settings("{a: old, b: old, c: old}"))).To(Succeed())
+		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, configMapManifest("{a: old, b: old, c: old}"))).To(Succeed())
 		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
-		next := settings("{a: new, c: old}")
+		next := configMapManifest("{a: new, c: old}")
 		Expect(succeeds(ctx, append(transfer, "--dry-run=client")...)).To(And(ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each of them that it omits")))
 		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))
 		Expect(pluginWithInput(ctx, "n\n", transfer...).code).NotTo(BeZero())
 		Expect(plugin(ctx, append(transfer, "--field=.data.x", "--yes")...).stderr).To(ContainSubstring(`"kubectl-create" does not own .data.x`))
 		Expect(plugin(ctx, "transfer", "configmap/web", "--from=kubectl-creat", "--to=git", "--yes").stderr).To(ContainSubstring("did you mean kubectl-create?"))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
 		succeeds(ctx, append(transfer, "--field=.data.a", "--yes")...)
 		Expect(listOwners(ctx, "configmap/web").ownersOf("ConfigMap")).To(And(
@@ -46,7 +46,7 @@ var _ = Describe("Objects of any kind", func() {
 		for i := range 120 {
 			Expect(env.ApplyYAML(ctx, "git", namespace, fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())
 		}
-		Expect(env.ApplyYAML(ctx, "git", namespace, settings("{a: x}"))).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "git", namespace, configMapManifest("{a: x}"))).To(Succeed())
 		edit(ctx, "kubectl-edit", get(ctx, &corev1.ConfigMap{}), "{data: {a: edited}}")
 
 		table := succeeds(ctx, "owners", "--type=cm", "--manager=kubectl*", "--output=table")
@@ -60,7 +60,7 @@ var _ = Describe("Objects of any kind", func() {
 
 // E5: the memory of a command must not grow with the objects beside those that it shows.
 var _ = AfterEach(func() {
-	lists, err := env.Audit().Since(begin, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(), cluster.WithVerb("list"))
+	lists, err := env.Audit().Since(auditStart, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(), cluster.WithVerb("list"))
 	Expect(err).NotTo(HaveOccurred())
 	for _, e := range lists {
 		query := e.Query()

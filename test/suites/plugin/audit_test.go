@@ -10,12 +10,12 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// begin is where the audit log of the running spec begins.
-var begin cluster.Mark
+// auditStart is where the audit log of the running spec begins.
+var auditStart cluster.Mark
 
 var _ = BeforeEach(func() {
 	var err error
-	begin, err = env.Audit().Mark()
+	auditStart, err = env.Audit().Mark()
 	Expect(err).NotTo(HaveOccurred())
 })
 
@@ -23,7 +23,7 @@ var _ = BeforeEach(func() {
 // Application it also writes the spec. It writes nothing to an object that has changed since it was read. An import creates an
 // Application, and lets it adopt the very objects that were shown.
 var _ = AfterEach(func() {
-	for _, e := range pluginWrites(begin) {
+	for _, e := range pluginWrites(auditStart) {
 		if e.Query().Get("dryRun") == "All" || e.Code() == 403 {
 			continue // nothing was written, and of a forbidden request no body is logged
 		}

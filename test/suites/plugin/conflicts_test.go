@@ -19,57 +19,57 @@ const (
 	ourSpec    = `{image: "registry.example/web:ours", replicas: 2, env: [{name: FIRST, value: x}, {name: MODE, value: it's ours}, {name: FLAG, value: ''}]}`
 )
 
-// A quarrel is how a field comes to be contested, and what it is then.
-type quarrel struct {
-	begin        func(ctx context.Context)
-	field, owner string
-	wanted, live any
+// A conflictCause is how a field comes to be contested, and what it is then.
+type conflictCause struct {
+	provoke       func(ctx context.Context)
+	field, owner  string
+	desired, live any
 }
 
 var (
-	scaled = quarrel{
-		begin: func(ctx context.Context) { scale(ctx, "kubectl", 5) },
-		field: ".spec.replicas", owner: "kubectl Update scale", wanted: 2.0, live: 5.0,
+	scaled = conflictCause{
+		provoke: func(ctx context.Context) { scale(ctx, "kubectl", 5) },
+		field:   ".spec.replicas", owner: "kubectl Update scale", desired: 2.0, live: 5.0,
 	}
-	imageSet = quarrel{
-		begin: func(ctx context.Context) {
+	imageSet = conflictCause{
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-set", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`)
 		},
-		field: imageField, owner: "kubectl-set Update ", wanted: "registry.example/web:ours", live: "registry.example/web:theirs",
+		field: imageField, owner: "kubectl-set Update ", desired: "registry.example/web:ours", live: "registry.example/web:theirs",
 	}
-	edited = quarrel{
-		begin: func(ctx context.Context) {
+	variableEdited = conflictCause{
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: 'it''s "theirs"'}]}]}}}}`)
 		},
-		field: modeField, owner: "kubectl-edit Update ", wanted: "it's ours", live: `it's "theirs"`,
+		field: modeField, owner: "kubectl-edit Update ", desired: "it's ours", live: `it's "theirs"`,
 	}
-	filled = quarrel{
-		begin: func(ctx context.Context) {
+	emptyValueFilled = conflictCause{
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-set", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: theirs}]}]}}}}`)
 		},
-		field: flagField, owner: "kubectl-set Update ", wanted: "", live: "theirs",
+		field: flagField, owner: "kubectl-set Update ", desired: "", live: "theirs",
 	}
-	helmed = quarrel{
-		begin: func(ctx context.Context) {
+	helmApplied = conflictCause{
+		provoke: func(ctx context.Context) {
 			Expect(env.ApplyYAML(ctx, "helm", namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
  spec: {replicas: 7, template: {spec: {containers: [{name: app, imagePullPolicy: Always}]}}}}`, client.ForceOwnership)).To(Succeed())
 		},
-		field: ".spec.replicas", owner: "helm Apply ", wanted: 2.0, live: 7.0,
+		field: ".spec.replicas", owner: "helm Apply ", desired: 2.0, live: 7.0,
 	}
 )
 
-// begun makes an Application and lets somebody contest one field of its Deployment.
-func (q quarrel) begun(ctx context.Context, spec string) {
+// setUp makes an Application and lets somebody contest one field of its Deployment.
+func (q conflictCause) setUp(ctx context.Context, spec string) {
 	GinkgoHelper()
-	given(ctx, spec)
-	q.begin(ctx)
-	contested(ctx)
+	givenSynced(ctx, spec)
+	q.provoke(ctx)
+	awaitConflicts(ctx)
 }
 
 var _ = Describe("conflicts", func() {
 	It("says that nothing is contested, and ends with 0", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		Expect(listConflicts(ctx)).To(BeEmpty())
 		r := plugin(ctx, "conflicts", "web")
 		Expect(r.code).To(BeZero())
@@ -84,20 +84,20 @@ var _ = Describe("conflicts", func() {
 	})
 
 	DescribeTable("tells what is contested, by whom, and what would end it, so that nothing else has to be known:",
-		func(ctx SpecContext, q quarrel, way, outcome string) {
-			q.begun(ctx, ourSpec)
+		func(ctx SpecContext, q conflictCause, description, outcome string) {
+			q.setUp(ctx, ourSpec)
 			found := listConflicts(ctx, "web")
 			Expect(found).To(HaveLen(1))
 			c := found[0]
 			Expect(c.Kind + "/" + c.Name).To(Equal("Deployment/web"))
 			Expect(c.Field).To(Equal(q.field))
-			Expect(c.Wanted).To(Equal(q.wanted))
+			Expect(c.Wanted).To(Equal(q.desired))
 			Expect(c.Live).To(Equal(q.live))
 			Expect(c.Owners).To(HaveLen(1))
 			Expect(fmt.Sprintf("%s %s %s", c.Owners[0].Manager, c.Owners[0].Operation, c.Owners[0].Subresource)).To(Equal(q.owner))
 
 			By("pasting what it prints for one way, and nothing else")
-			chosen := theWay(c.Resolutions, way)
+			chosen := findResolution(c.Resolutions, description)
 			Expect(chosen.Outcome).To(Equal(outcome))
 			Expect(chosen.Commands).NotTo(BeEmpty())
 			for _, command := range chosen.Commands {
@@ -106,7 +106,7 @@ var _ = Describe("conflicts", func() {
 
 			Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 			Expect(listConflicts(ctx, "web")).To(BeEmpty())
-			value := map[string]any{"KeepLive": q.live, "GetWanted": q.wanted}[outcome]
+			value := map[string]any{"KeepLive": q.live, "GetWanted": q.desired}[outcome]
 			Eventually(ctx, liveValue).WithArguments(q.field).Should(BeEquivalentTo(value))
 			Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty())
 		},
@@ -114,27 +114,27 @@ var _ = Describe("conflicts", func() {
 		Entry("kubectl scale, left to its owner", scaled, "Remove the field from the spec", "KeepLive"),
 		Entry("kubectl scale, taken", scaled, "Take the field", "GetWanted"),
 		Entry("kubectl set image, wanted as it is", imageSet, "Set the spec to the live value", "KeepLive"),
-		Entry("kubectl edit, wanted as it is", edited, "Set the spec to the live value", "KeepLive"),
-		Entry("kubectl edit, left to its owner", edited, "Remove the field from the spec", "KeepLive"),
-		Entry("kubectl edit, taken", edited, "Take the field", "GetWanted"),
-		Entry("a value for an empty variable, wanted as it is", filled, "Set the spec to the live value", "KeepLive"),
-		Entry("a value for an empty variable, taken", filled, "Take the field", "GetWanted"),
-		Entry("helm, taken", helmed, "Take the field", "GetWanted"),
+		Entry("kubectl edit, wanted as it is", variableEdited, "Set the spec to the live value", "KeepLive"),
+		Entry("kubectl edit, left to its owner", variableEdited, "Remove the field from the spec", "KeepLive"),
+		Entry("kubectl edit, taken", variableEdited, "Take the field", "GetWanted"),
+		Entry("a value for an empty variable, wanted as it is", emptyValueFilled, "Set the spec to the live value", "KeepLive"),
+		Entry("a value for an empty variable, taken", emptyValueFilled, "Take the field", "GetWanted"),
+		Entry("helm, taken", helmApplied, "Take the field", "GetWanted"),
 	)
 
 	It("prints a table for people", func(ctx SpecContext) {
-		imageSet.begun(ctx, ourSpec)
+		imageSet.setUp(ctx, ourSpec)
 		printed := plugin(ctx, "conflicts", "web")
 		Expect(printed.code).To(Equal(1))
 		Expect(printed.stdout).To(MatchRegexp(`(?m)^web +deployment/web +\.spec\.template\.spec\.containers\[name="app"\]\.image +registry\.example/web:ours +registry\.example/web:theirs +kubectl-set \(Update\) +\d+\w+$`))
 	})
 
 	It("is right while the operator does not run, and about all namespaces", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		Expect(env.StopOperator()).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.StartOperator(ctx)).To(Succeed()) })
-		scaled.begin(ctx)
-		imageSet.begin(ctx)
+		scaled.provoke(ctx)
+		imageSet.provoke(ctx)
 		Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty(), "the status is stale")
 		Expect(listConflicts(ctx)).To(HaveExactElements(HaveField("Field", scaled.field), HaveField("Field", imageSet.field)))
 
@@ -145,36 +145,36 @@ var _ = Describe("conflicts", func() {
 	})
 
 	It("helps under Yield as well, where all else has been applied", func(ctx SpecContext) {
-		scaled.begun(ctx, strings.Replace(ourSpec, "replicas", "conflictPolicy: Yield, replicas", 1))
+		scaled.setUp(ctx, strings.Replace(ourSpec, "replicas", "conflictPolicy: Yield, replicas", 1))
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring("deployment/web: the operator yields 1 field, and applies the rest (conflictPolicy Yield)"))
-		Expect(paste(ctx, theWay(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
+		Expect(paste(ctx, findResolution(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), ".spec.replicas") }).Should(ConsistOf("application-operator Apply"))
 	})
 
 	It("helps where a client has wiped the record of owners", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		DeferCleanup(func(ctx SpecContext) {
 			if env.OperatorPid() == 0 { // nor would it run for other specs
 				Expect(env.StartOperator(ctx)).To(Succeed())
 			}
 		})
 		Expect(env.StopOperator()).To(Succeed())
-		imageSet.begin(ctx)
+		imageSet.provoke(ctx)
 		edit(ctx, "janitor", theDeployment(ctx), `{metadata: {managedFields: [{}]}}`)
 		Expect(env.StartOperator(ctx)).To(Succeed())
 
 		c := listConflicts(ctx, "web")
 		Expect(c).To(HaveLen(1))
 		Expect(c[0].Owners).To(ConsistOf(HaveField("Manager", "before-first-apply")))
-		Expect(paste(ctx, theWay(c[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
-		Eventually(ctx, liveValue).WithArguments(imageField).Should(Equal(imageSet.wanted))
+		Expect(paste(ctx, findResolution(c[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
+		Eventually(ctx, liveValue).WithArguments(imageField).Should(Equal(imageSet.desired))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
 	})
 
 	It("hides values of variables when told to, and every command that holds one", func(ctx SpecContext) {
-		edited.begun(ctx, ourSpec)
+		variableEdited.setUp(ctx, ourSpec)
 		for _, format := range []string{"wide", "table", "json", "yaml"} {
 			r := plugin(ctx, "conflicts", "web", "--redact", "--output="+format)
 			Expect(r.code).To(Equal(1))
@@ -184,7 +184,7 @@ var _ = Describe("conflicts", func() {
 	})
 
 	It("P5: tells of the Application's own status, too, and ends all that one manager holds of it by one command", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		kubectl(ctx, "", "patch", "applications.application.mycompany.io/web", "--subresource=status", "--type=merge", "--field-manager=liar",
 			`--patch={"status":{"message":"all is well","phase":"Failed"}}`, "--namespace="+namespace)
 		Eventually(ctx, func(ctx context.Context) []conflict { return listConflicts(ctx, "web") }).Should(HaveLen(2))
@@ -210,15 +210,15 @@ var _ = Describe("conflicts", func() {
 	})
 })
 
-// theWay returns the resolution that begins so.
-func theWay(resolutions []resolution, begins string) resolution {
+// findResolution returns the resolution that begins so.
+func findResolution(resolutions []resolution, prefix string) resolution {
 	GinkgoHelper()
 	for _, r := range resolutions {
-		if strings.HasPrefix(r.Description, begins) {
+		if strings.HasPrefix(r.Description, prefix) {
 			return r
 		}
 	}
-	Fail(fmt.Sprintf("no way %q among %v", begins, resolutions))
+	Fail(fmt.Sprintf("no way %q among %v", prefix, resolutions))
 	return resolution{}
 }
 

@@ -27,34 +27,34 @@ var _ = Describe("diff", func() {
 	}
 
 	AfterEach(func() {
-		Expect(realWrites(begin, cluster.Except(cluster.OnResource("events")))).To(BeEmpty(), "a diff changes nothing")
+		Expect(realWrites(auditStart, cluster.Except(cluster.OnResource("events")))).To(BeEmpty(), "a diff changes nothing")
 	})
 
 	It("ends with 0 and says nothing if nothing would change", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		for _, r := range []result{plugin(ctx, "diff", "web"), diffFile(ctx, ourSpec)} {
 			Expect(r).To(Equal(result{}))
 		}
 	})
 
 	// What a diff foretells is what happens: after it, the same diff is empty, and each line that was to come is there.
-	DescribeTable("foretells", func(ctx SpecContext, before, after string, foretold ...string) {
-		given(ctx, before)
+	DescribeTable("foretells", func(ctx SpecContext, before, after string, expected ...string) {
+		givenSynced(ctx, before)
 		r := diffFile(ctx, after)
 		Expect(r.code).To(Equal(1), r.stderr)
-		for _, text := range foretold {
+		for _, text := range expected {
 			if absent, found := strings.CutPrefix(text, "not: "); found {
 				Expect(r.stdout).NotTo(ContainSubstring(absent))
 				continue
 			}
 			Expect(r.stdout).To(ContainSubstring(text))
 		}
-		given(ctx, after)
+		givenSynced(ctx, after)
 		Eventually(ctx, func(ctx context.Context) result { return diffFile(ctx, after) }).Should(Equal(result{}))
-		is := kubectl(ctx, "", "get", "deployment,service", "--output=yaml", "--namespace="+namespace).stdout
+		live := kubectl(ctx, "", "get", "deployment,service", "--output=yaml", "--namespace="+namespace).stdout
 		for line := range strings.Lines(r.stdout) {
 			if added, found := strings.CutPrefix(line, "+ "); found {
-				Expect(is).To(ContainSubstring(strings.TrimSpace(added)))
+				Expect(live).To(ContainSubstring(strings.TrimSpace(added)))
 			}
 		}
 	},
@@ -74,15 +74,15 @@ var _ = Describe("diff", func() {
 	)
 
 	It("foretells the way back from a hand-over", func(ctx SpecContext) {
-		given(ctx, ourSpec)
-		given(ctx, strings.Replace(ourSpec, "replicas: 2, ", "", 1))
+		givenSynced(ctx, ourSpec)
+		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2, ", "", 1))
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 4", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(ContainSubstring("\n-  replicas: 2\n+  replicas: 4\n"))
 	})
 
 	It("foretells how what nobody owns gives way to what excludes it", func(ctx SpecContext) {
-		given(ctx, "{image: 'registry.example/web:1', port: 8080}")
+		givenSynced(ctx, "{image: 'registry.example/web:1', port: 8080}")
 		edit(ctx, "gone", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app,
  env: [{name: MODE, valueFrom: {fieldRef: {fieldPath: metadata.name}}}], livenessProbe: {exec: {command: ["true"]}}}]}}}}`)
 		// The Deployment controller may be writing, too.
@@ -97,7 +97,7 @@ var _ = Describe("diff", func() {
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("\n-          valueFrom:\n"), ContainSubstring("\n+          value: next\n"),
 			ContainSubstring("\n-          exec:\n"), ContainSubstring("\n+          tcpSocket:\n")))
-		given(ctx, after)
+		givenSynced(ctx, after)
 		Expect(diffFile(ctx, after)).To(Equal(result{}))
 		Expect(theContainer(ctx).Env).To(HaveExactElements(HaveField("ValueFrom", BeNil())))
 	})
@@ -110,7 +110,7 @@ var _ = Describe("diff", func() {
 	})
 
 	It("says under Abort that the child is left as it is, and why", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
+		scaled.setUp(ctx, ourSpec)
 		const applied = ", once the file is applied"
 		for when, r := range map[string]result{
 			"":      plugin(ctx, "diff", "web"),
@@ -131,21 +131,21 @@ var _ = Describe("diff", func() {
 		const spec = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
 		const next = "{image: 'registry.example/web:2', port: 8080, portName: http, expose: ClusterIP}"
 		const waits = "is not updated until the Service can follow"
-		given(ctx, spec)
+		givenSynced(ctx, spec)
 		service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
 		Expect(env.MergeYAML(ctx, "kubectl-patch", service, "{spec: {type: NodePort}}")).To(Succeed())
 
 		r := diffFile(ctx, next)
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring(waits), Not(ContainSubstring("web:2"))))
-		write(ctx, next)
+		applySpec(ctx, next)
 		Eventually(ctx, func(ctx context.Context) string {
 			return kubectl(ctx, "", "get", "appl/web", "--output=jsonpath={.status.message}", "--namespace="+namespace).stdout
 		}).Should(ContainSubstring(waits))
 	})
 
 	It("shows under Yield what is applied, and what is left to others", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
+		scaled.setUp(ctx, ourSpec)
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, imagePullPolicy: Always, conflictPolicy: Yield", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("# deployment/web in namespace "+namespace+" would be changed\n"),
@@ -174,7 +174,7 @@ var _ = Describe("diff", func() {
 	})
 
 	DescribeTable("knows what the tool removes that has applied the Application", func(ctx SpecContext, after string) {
-		given(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
+		givenSynced(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
 		r := pluginWithInput(ctx, manifest(after), "diff", "--filename=-")
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stderr).To(BeEmpty())
@@ -186,7 +186,7 @@ var _ = Describe("diff", func() {
 	)
 
 	It("knows what is removed of an Application that others contest", func(ctx SpecContext) {
-		given(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
+		givenSynced(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
 		Expect(env.MergeYAML(ctx, "somebody", theApplication(ctx), "{spec: {image: 'registry.example/web:2'}}")).To(Succeed())
 		r := pluginWithInput(ctx, manifest("{image: 'registry.example/web:3'}"), "diff", "--filename=-")
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -203,7 +203,7 @@ var _ = Describe("diff", func() {
 	})
 
 	It("foretells kubectl apply without --server-side of what has been applied with it, if told to", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		without := strings.Replace(ourSpec, "replicas: 2, ", "", 1)
 		Expect(diffFile(ctx, without).stdout).To(HavePrefix("# Application web in namespace " + namespace + ` after "kubectl apply --server-side --field-manager=author", as it was applied before`))
 		Expect(diffFile(ctx, without, "--server-side=false")).To(Equal(result{}), "nothing was applied so, and so nothing is removed")
@@ -213,7 +213,7 @@ var _ = Describe("diff", func() {
 	})
 
 	It("warns of a conflict about the Application itself, and shows what would come of the file", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		r := pluginWithInput(ctx, manifest(strings.Replace(ourSpec, "web:ours", "web:next", 1)), "diff", "--filename=-", "--field-manager=somebody")
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stderr).To(And(ContainSubstring("would conflict"), ContainSubstring(`.spec.image by "author" (Apply)`)))
@@ -221,8 +221,8 @@ var _ = Describe("diff", func() {
 	})
 
 	It("says that a paused Application does nothing yet", func(ctx SpecContext) {
-		given(ctx, ourSpec)
-		write(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
+		givenSynced(ctx, ourSpec)
+		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		r := plugin(ctx, "diff", "web")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("is paused: what is shown happens once spec.paused is false"))
@@ -238,7 +238,7 @@ var _ = Describe("diff", func() {
 	})
 
 	It("hides values of variables when told to, and yet tells that they differ", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		r := diffFile(ctx, strings.Replace(ourSpec, "it's ours", "it's next", 1), "--redact")
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("\n-          value: '*** (before)'\n+          value: '*** (after)'\n"),
@@ -246,7 +246,7 @@ var _ = Describe("diff", func() {
 	})
 
 	It("lets a program of the user's own show the difference, as kubectl diff does", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		path := filepath.Join(GinkgoT().TempDir(), "differ")
 		Expect(os.WriteFile(path, []byte("#!/bin/sh\nhead -n 1 \"$1\"/* \"$2\"/*\nexit 1\n"), 0o700)).To(Succeed())
 		GinkgoT().Setenv("KUBECTL_EXTERNAL_DIFF", path)
@@ -256,10 +256,10 @@ var _ = Describe("diff", func() {
 	})
 
 	It("ends with 2 and the reason", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		for _, c := range []struct {
-			why, message, spec string
-			args               []string
+			name, message, spec string
+			args                []string
 		}{
 			{"a field that is none", `unknown field "spec.imagee"`, "{imagee: x}", nil},
 			{"a value that the API server refuses", "spec.image must not begin or end with white space", "{image: ' x'}", nil},
@@ -267,15 +267,15 @@ var _ = Describe("diff", func() {
 			{"an Application and a file at once", "name either an Application or, with --filename, a file", ourSpec, []string{"web"}},
 		} {
 			r := diffFile(ctx, c.spec, c.args...)
-			Expect(r.code).To(Equal(2), c.why)
-			Expect(r.stdout).To(BeEmpty(), c.why)
-			Expect(r.stderr).To(ContainSubstring(c.message), c.why)
+			Expect(r.code).To(Equal(2), c.name)
+			Expect(r.stdout).To(BeEmpty(), c.name)
+			Expect(r.stderr).To(ContainSubstring(c.message), c.name)
 		}
 	})
 
 	It("names the right to patch that a dry run takes", func(ctx SpecContext) {
-		given(ctx, ourSpec)
-		write(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
+		givenSynced(ctx, ourSpec)
+		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		grant(ctx, "reader", "get")
 		r := plugin(ctx, "diff", "web", "--as=reader")
 		Expect(r.code).To(Equal(2))
@@ -285,7 +285,7 @@ var _ = Describe("diff", func() {
 
 var _ = Describe("render", func() {
 	It("prints what the operator applies: to apply it again under its name changes nothing", func(ctx SpecContext) {
-		given(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
+		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
 		// Both stay what they are, to the time of the last apply. What others do to them meanwhile does not count.
 		claim := func(object client.Object) []any {
 			owned := slices.DeleteFunc(entries(object), func(e managedfields.Entry) bool { return e.Manager != operator })

@@ -29,7 +29,7 @@ var _ = Describe("diff predicts that the operator holds a child back", func() {
 		Expect(r.stdout).To(ContainSubstring("# " + reference + " in namespace " + namespace + " would be left as it is, because it " + reason))
 		Expect(r.stdout).NotTo(ContainSubstring("@@"), "no other child changes")
 
-		write(ctx, "{"+spec+"}")
+		applySpec(ctx, "{"+spec+"}")
 		Eventually(ctx, synced).Should(BeEquivalentTo("False"))
 		Expect(meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message).To(ContainSubstring(child + " " + reason))
 		Expect(state()).To(Equal(before))
@@ -39,36 +39,36 @@ var _ = Describe("diff predicts that the operator holds a child back", func() {
 	It("if a route and its Service cannot change their port together", func(ctx SpecContext) {
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		mustKubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")
-		given(ctx, "{"+routed+"}")
+		givenSynced(ctx, "{"+routed+"}")
 
 		By("blocking the route")
 		mustKubectl(ctx, "patch", "httproute/web", "--type=merge", `--patch={"spec": {"hostnames": ["b.example"]}}`)
-		contested(ctx)
+		awaitConflicts(ctx)
 		expectWaiting(ctx, routed+", servicePort: 81", 1, "Service web", "is not updated until HTTPRoute web can follow")
 
 		By("blocking the Service instead")
 		agreed := strings.Replace(routed, "a.example", "b.example", 1)
-		given(ctx, "{"+agreed+"}")
+		givenSynced(ctx, "{"+agreed+"}")
 		mustKubectl(ctx, "patch", "service/web", `--patch={"spec": {"type": "NodePort"}}`)
-		contested(ctx)
+		awaitConflicts(ctx)
 		expectWaiting(ctx, agreed+", servicePort: 81", 1, "HTTPRoute web", "is not applied until Service web has its port")
 	})
 
 	It("if another child is invalid", func(ctx SpecContext) {
 		const balanced = "port: 8080, expose: LoadBalancer, service: {spec: {loadBalancerClass: example.com/"
-		given(ctx, "{image: 'a:1', "+balanced+"a}}}")
+		givenSynced(ctx, "{image: 'a:1', "+balanced+"a}}}")
 		expectWaiting(ctx, "image: 'a:2', "+balanced+"b}}", 2, "Deployment web", "is not changed until the spec is valid")
 	})
 
 	It("if its deletion comes with an invalid spec", func(ctx SpecContext) {
-		given(ctx, "{"+exposed+", disruptionBudget: {}}")
+		givenSynced(ctx, "{"+exposed+", disruptionBudget: {}}")
 		expectWaiting(ctx, exposed+", service: {spec: {externalIPs: [nonsense]}}", 2, "PodDisruptionBudget web", "is not changed until the spec is valid")
 	})
 
 	It("if the Deployment cannot take over the replicas from an autoscaler", func(ctx SpecContext) {
-		given(ctx, "{image: 'a:1', autoscaling: {maxReplicas: 4}}")
+		givenSynced(ctx, "{image: 'a:1', autoscaling: {maxReplicas: 4}}")
 		mustKubectl(ctx, "set", "image", "deployment/web", "app=a:hotfix")
-		contested(ctx)
+		awaitConflicts(ctx)
 		expectWaiting(ctx, "image: 'a:1', replicas: 3", 1, "HorizontalPodAutoscaler web", "is not deleted until the Deployment is updated")
 	})
 

@@ -14,72 +14,72 @@ import (
 
 // An exclusion is how something comes to stand in the way of a wanted field that itself nobody contests.
 type exclusion struct {
-	spec  string
-	begin func(ctx context.Context)
+	spec    string
+	provoke func(ctx context.Context)
 	// excludes is the wanted field, and wanted what is wanted of it.
 	excludes string
-	wanted   any
-	// is reads what stands there: it tells live from wanted.
-	is                   func(ctx context.Context) any
-	whenLive, whenWanted any
-	// other reads the port of the other child, if that has one: it stays 8080.
-	other func(ctx context.Context) int32
+	desired  any
+	// read reads what stands there: it tells live from wanted.
+	read                 func(ctx context.Context) any
+	afterKeep, afterTake any
+	// otherPort reads the port of the other child, if that has one: it stays 8080.
+	otherPort func(ctx context.Context) int32
 }
 
-func thePort(ctx context.Context) int32 { return theService(ctx).Spec.Ports[0].Port }
+func servicePort(ctx context.Context) int32 { return theService(ctx).Spec.Ports[0].Port }
 
-func theContainerPort(ctx context.Context) int32 { return theContainer(ctx).Ports[0].ContainerPort }
+func containerPort(ctx context.Context) int32 { return theContainer(ctx).Ports[0].ContainerPort }
 
 const containerApp = `.spec.template.spec.containers[name="app"]`
 
 var (
 	portEdited = exclusion{
 		spec: `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			paste(ctx, `KUBE_EDITOR="sed -i -e 's/port: 8080/port: 9090/'" kubectl edit service/web --namespace=`+namespace)
 		},
-		excludes: `.spec.ports[port=8080,protocol="TCP"]`,
-		wanted:   map[string]any{"name": "app", "port": 8080.0, "targetPort": "app"},
-		is:       func(ctx context.Context) any { return thePort(ctx) },
-		whenLive: 9090, whenWanted: 8080,
-		other: theContainerPort,
+		excludes:  `.spec.ports[port=8080,protocol="TCP"]`,
+		desired:   map[string]any{"name": "app", "port": 8080.0, "targetPort": "app"},
+		read:      func(ctx context.Context) any { return servicePort(ctx) },
+		afterKeep: 9090, afterTake: 8080,
+		otherPort: containerPort,
 	}
 	containerPortEdited = exclusion{
 		spec: `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			paste(ctx, `KUBE_EDITOR="sed -i -e 's/containerPort: 8080/containerPort: 9090/'" kubectl edit deployment/web --namespace=`+namespace)
 		},
-		excludes: containerApp + `.ports[containerPort=8080,protocol="TCP"]`,
-		wanted:   map[string]any{"name": "app", "containerPort": 8080.0},
-		is:       func(ctx context.Context) any { return theContainerPort(ctx) },
-		whenLive: 9090,
-		other:    thePort,
+		excludes:  containerApp + `.ports[containerPort=8080,protocol="TCP"]`,
+		desired:   map[string]any{"name": "app", "containerPort": 8080.0},
+		read:      func(ctx context.Context) any { return containerPort(ctx) },
+		afterKeep: 9090,
+		otherPort: servicePort,
 	}
 	sourceForValue = exclusion{
 		spec: ourSpec,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx),
 				`{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: null, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}]}}}}`)
 		},
-		excludes: modeField, wanted: "it's ours",
-		is: func(ctx context.Context) any {
+		excludes: modeField, desired: "it's ours",
+		read: func(ctx context.Context) any {
 			variable := theContainer(ctx).Env[1]
 			return []any{variable.Value, variable.ValueFrom != nil}
 		},
-		whenLive: []any{"", true}, whenWanted: []any{"it's ours", false},
+		afterKeep: []any{"", true}, afterTake: []any{"it's ours", false},
 	}
 	otherHandler = exclusion{
 		spec: `{image: "registry.example/web:ours", livenessProbe: {httpGet: {path: /, port: 8080}}}`,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx),
 				`{spec: {template: {spec: {containers: [{name: app, livenessProbe: {httpGet: null, exec: {command: ["true"]}}}]}}}}`)
 		},
-		excludes: containerApp + ".livenessProbe.httpGet", wanted: map[string]any{"path": "/", "port": 8080.0},
-		is: func(ctx context.Context) any {
+		excludes: containerApp + ".livenessProbe.httpGet", desired: map[string]any{"path": "/", "port": 8080.0},
+		read: func(ctx context.Context) any {
 			probe := theContainer(ctx).LivenessProbe
 			return []any{probe.Exec != nil, probe.HTTPGet != nil}
 		},
-		whenLive: []any{true, false},
+		afterKeep: []any{true, false},
 	}
 )
 
@@ -99,44 +99,44 @@ func portsOf(ctx context.Context) any {
 // portOfPartialEdited is about one of two ports of one number.
 var portOfPartialEdited = exclusion{
 	spec: partialPorts,
-	begin: func(ctx context.Context) {
+	provoke: func(ctx context.Context) {
 		Expect(kubectl(ctx, "", "patch", "service/web", "--namespace="+namespace, "--field-manager=kubectl-edit", "--type=json",
 			`--patch=[{"op": "test", "path": "/spec/ports/2/protocol", "value": "UDP"}, {"op": "replace", "path": "/spec/ports/2/port", "value": 5353}]`).code).To(BeZero())
 	},
-	excludes: `.spec.ports[port=53,protocol="UDP"]`,
-	wanted:   map[string]any{"name": "dns-udp", "port": 53.0, "protocol": "UDP"},
-	is:       portsOf,
-	whenLive: "app 8080 TCP, dns 53 TCP, dns-udp 5353 UDP", whenWanted: "app 8080 TCP, dns 53 TCP, dns-udp 53 UDP",
+	excludes:  `.spec.ports[port=53,protocol="UDP"]`,
+	desired:   map[string]any{"name": "dns-udp", "port": 53.0, "protocol": "UDP"},
+	read:      portsOf,
+	afterKeep: "app 8080 TCP, dns 53 TCP, dns-udp 5353 UDP", afterTake: "app 8080 TCP, dns 53 TCP, dns-udp 53 UDP",
 }
 
 var _ = Describe("What excludes a wanted field", func() {
 	DescribeTable("is told with what is wanted there, and each printed way ends the conflict:", func(ctx SpecContext, e exclusion, outcome string, n int) {
-		given(ctx, e.spec)
-		e.begin(ctx)
-		contested(ctx)
+		givenSynced(ctx, e.spec)
+		e.provoke(ctx)
+		awaitConflicts(ctx)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(HaveLen(1))
 		Expect(found[0].Excludes).To(Equal(e.excludes))
-		Expect(found[0].Wanted).To(Equal(e.wanted))
+		Expect(found[0].Wanted).To(Equal(e.desired))
 		Expect(found[0].Owners).To(ConsistOf(HaveField("Manager", "kubectl-edit")))
 
 		By("pasting what it prints for one way, and nothing else")
-		var ways []resolution
+		var resolutions []resolution
 		for _, r := range found[0].Resolutions {
 			if r.Outcome == outcome && len(r.Commands) > 0 {
-				ways = append(ways, r)
+				resolutions = append(resolutions, r)
 			}
 		}
-		Expect(len(ways)).To(BeNumerically(">", n))
-		for _, command := range ways[n].Commands {
+		Expect(len(resolutions)).To(BeNumerically(">", n))
+		for _, command := range resolutions[n].Commands {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
 		}
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
-		want := map[string]any{"KeepLive": e.whenLive, "GetWanted": e.whenWanted}[outcome]
-		Expect(e.is(ctx)).To(BeEquivalentTo(want))
-		if e.other != nil {
-			Expect(e.other(ctx)).To(BeEquivalentTo(8080))
+		want := map[string]any{"KeepLive": e.afterKeep, "GetWanted": e.afterTake}[outcome]
+		Expect(e.read(ctx)).To(BeEquivalentTo(want))
+		if e.otherPort != nil {
+			Expect(e.otherPort(ctx)).To(BeEquivalentTo(8080))
 		}
 		Expect(plugin(ctx, "diff", "web")).To(Equal(result{}))
 	},

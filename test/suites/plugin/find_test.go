@@ -16,8 +16,8 @@ var _ = Describe("kubectl", func() {
 	})
 
 	It("U8: is told what was probably meant", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 1}")
-		for meant, args := range map[string][]string{
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
+		for suggestion, args := range map[string][]string{
 			"take":                 {"tkae", "web"},
 			"web":                  {"status", "wbe"},
 			".spec.replicas":       {"owners", "web", "--field=.spec.replica"},
@@ -26,12 +26,12 @@ var _ = Describe("kubectl", func() {
 		} {
 			r := plugin(ctx, args...)
 			Expect(r.code).NotTo(BeZero())
-			Expect(r.stderr).To(ContainSubstring("; did you mean " + meant + "?"))
+			Expect(r.stderr).To(ContainSubstring("; did you mean " + suggestion + "?"))
 		}
 	})
 
 	It("completes the plugin's command line", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 1}")
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		completed := func(args ...string) []string {
 			GinkgoHelper()
 			r := kubectl(ctx, "", append([]string{"__complete", "application"}, args...)...)

@@ -38,7 +38,7 @@ var shapes = []string{
 		parts: [{id: fixed}, <{id: a, weight: #},>]}}`,
 }
 
-func fill(random *rand.Rand, shape, name string) string {
+func fillShape(random *rand.Rand, shape, name string) string {
 	var b strings.Builder
 	skip := false
 	for _, c := range strings.ReplaceAll(shape, "NAME", name) {
@@ -93,8 +93,8 @@ func allowReading(ctx context.Context) {
 	}).Should(BeZero())
 }
 
-// ownedBy returns the owners of each field of all objects of the shapes, by NAME FIELD.
-func ownedBy(ctx context.Context) map[string][]string {
+// ownersByField returns the owners of each field of all objects of the shapes, by NAME FIELD.
+func ownersByField(ctx context.Context) map[string][]string {
 	GinkgoHelper()
 	owners := map[string][]string{}
 	for _, item := range listOwners(ctx, "--type=configmaps,services,deployments,widgets").Items {
@@ -115,9 +115,9 @@ var _ = Describe("conflicts --filename", func() {
 		var manifests, rejected []string
 		for seed := range 7 * len(shapes) {
 			random, shape, name := rand.New(rand.NewPCG(38, uint64(seed))), shapes[seed%len(shapes)], fmt.Sprint("seed-", seed)
-			Eventually(ctx, func() error { return env.ApplyYAML(ctx, "git", namespace, fill(random, shape, name)) }).Should(Succeed())
+			Eventually(ctx, func() error { return env.ApplyYAML(ctx, "git", namespace, fillShape(random, shape, name)) }).Should(Succeed())
 			for range 1 + random.IntN(2) {
-				edited, object := fill(random, shape, name), &unstructured.Unstructured{}
+				edited, object := fillShape(random, shape, name), &unstructured.Unstructured{}
 				Expect(yaml.Unmarshal([]byte(edited), object)).To(Succeed())
 				if object.SetNamespace(namespace); random.IntN(2) == 0 {
 					Expect(env.MergeYAML(ctx, "kubectl-edit", object, edited)).To(Succeed())
@@ -125,7 +125,7 @@ var _ = Describe("conflicts --filename", func() {
 					Expect(env.ApplyYAML(ctx, "former", namespace, edited, client.ForceOwnership)).To(Succeed())
 				}
 			}
-			next := fill(random, shape, name)
+			next := fillShape(random, shape, name)
 			manifests = append(manifests, next)
 			var status *apierrors.StatusError
 			if err := env.ApplyYAML(ctx, "git", namespace, next, client.DryRunAll); errors.As(err, &status) {
@@ -146,10 +146,10 @@ var _ = Describe("conflicts --filename", func() {
 		Expect(fieldsOf(estimate, true)).To(And(Equal(fieldsOf(exact, true)), Not(BeEmpty())))
 		Expect(exact).To(HaveEach(HaveField("Estimate", false)))
 		Expect(estimate).To(HaveEach(HaveField("Estimate", true)))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
 		By("running the printed commands, and applying without force")
-		before := ownedBy(ctx)
+		before := ownersByField(ctx)
 		for _, command := range commandsIn(plugin(ctx, "conflicts", "--filename="+file, "--field-manager=git").stdout) {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
 		}
@@ -157,7 +157,7 @@ var _ = Describe("conflicts --filename", func() {
 		for _, next := range manifests {
 			Expect(env.ApplyYAML(ctx, "git", namespace, next)).To(Succeed())
 		}
-		for field, owners := range ownedBy(ctx) {
+		for field, owners := range ownersByField(ctx) {
 			if slices.Contains(before[field], "git") {
 				Expect(owners).To(ContainElement("git"), "%s has left the manifest, and stays", field)
 			}

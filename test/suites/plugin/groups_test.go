@@ -9,8 +9,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// theirCRD is what matters of Argo CD's kind of the same name.
-const theirCRD = `
+// argoCRD is what matters of Argo CD's kind of the same name.
+const argoCRD = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: applications.argoproj.io}
@@ -25,13 +25,13 @@ spec:
     schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}
 `
 
-const theirApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {project: theirs}}`
+const argoApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {project: theirs}}`
 
 // Serial: while there are two kinds of the name, other specs could meet the wrong one. That none does is what this proves.
 var _ = Describe("FR-48: beside another kind called Application", Serial, Ordered, func() {
 	BeforeAll(func(ctx SpecContext) {
 		file := filepath.Join(GinkgoT().TempDir(), "crd.yaml")
-		Expect(os.WriteFile(file, []byte(theirCRD), 0o600)).To(Succeed())
+		Expect(os.WriteFile(file, []byte(argoCRD), 0o600)).To(Succeed())
 		Expect(kubectl(ctx, "", "apply", "--server-side", "--filename="+file).code).To(BeZero())
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(kubectl(ctx, "", "delete", "crd", "applications.argoproj.io").code).To(BeZero())
@@ -40,8 +40,8 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 	})
 
 	BeforeEach(func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1}")
-		Eventually(ctx, func(ctx context.Context) error { return env.ApplyYAML(ctx, "argocd", namespace, theirApplication) }).Should(Succeed())
+		givenSynced(ctx, "{image: registry.example/web:1}")
+		Eventually(ctx, func(ctx context.Context) error { return env.ApplyYAML(ctx, "argocd", namespace, argoApplication) }).Should(Succeed())
 	})
 
 	It("the plugin means ours", func(ctx SpecContext) {
@@ -66,11 +66,11 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 	})
 
 	It("kubectl takes the first group of the alphabet, as the manual says", func(ctx SpecContext) {
-		meant := func(name string) string {
+		apiVersionOf := func(name string) string {
 			return kubectl(ctx, "", "get", name, "web", "--namespace="+namespace, "--output=jsonpath={.apiVersion}").stdout
 		}
-		Expect(meant("application")).To(Equal("application.mycompany.io/v1alpha1"))
-		Expect(meant("applications.argoproj.io")).To(Equal("argoproj.io/v1alpha1"))
+		Expect(apiVersionOf("application")).To(Equal("application.mycompany.io/v1alpha1"))
+		Expect(apiVersionOf("applications.argoproj.io")).To(Equal("argoproj.io/v1alpha1"))
 	})
 
 	It("ours claims none of their short names, and a child names its Application's group", func(ctx SpecContext) {

@@ -69,8 +69,8 @@ metadata: {name: web}
 spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 9}
 `
 
-// isSettled waits until the Deployment has rolled out, so that whatever replaces its pods later is told from that.
-func isSettled(ctx context.Context) {
+// awaitTwoReplicas waits until the Deployment has rolled out, so that whatever replaces its pods later is told from that.
+func awaitTwoReplicas(ctx context.Context) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) int32 { return theDeployment(ctx).Status.AvailableReplicas }).Should(BeEquivalentTo(2))
 }
@@ -114,7 +114,7 @@ var _ = Describe("import", func() {
 	DescribeTable("adopts live objects without a change, and the next release and field removals roll out", withControllers, func(ctx SpecContext, args ...string) {
 		args = append(args, "--filename=-", "--namespace="+namespace)
 		Expect(kubectl(ctx, shop, args...).code).To(BeZero())
-		isSettled(ctx)
+		awaitTwoReplicas(ctx)
 		deployment, service, before := theDeployment(ctx).Spec, theService(ctx).Spec, replicaSets(ctx)
 
 		By("previewing the import")
@@ -165,11 +165,11 @@ var _ = Describe("import", func() {
 		Entry("with Helm 4, which applies on the server's side", "apply", "--server-side", "--field-manager=helm"),
 	)
 
-	DescribeTable("leaves the number of pods to an autoscaler", func(ctx SpecContext, replicas, what string) {
+	DescribeTable("leaves the number of pods to an autoscaler", func(ctx SpecContext, replicas, source string) {
 		manifests := strings.Replace(shop, "  replicas: 2\n", replicas, 1)
 		Expect(kubectl(ctx, manifests+hpa, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		scale(ctx, "kube-controller-manager", 5)
-		adopted := pluginWithInput(ctx, manifests, "import", what, "--adopt", "--yes")
+		adopted := pluginWithInput(ctx, manifests, "import", source, "--adopt", "--yes")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(succeeds(ctx, "export", "web")).NotTo(ContainSubstring("replicas:"))
@@ -289,7 +289,7 @@ var _ = Describe("import", func() {
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(ContainSubstring(`deployment/web: .spec.replicas has another value, and is owned by "kubectl-client-side-apply" (Update)`),
 			ContainSubstring("nothing was changed, because the adoption would change values")))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
 	It("adopts the objects of kubectl create and expose, with their own owner label, and can remove the load balancer", func(ctx SpecContext) {
@@ -333,7 +333,7 @@ var _ = Describe("import", func() {
 	)
 
 	It("adopts a namespace after one confirmation, and names the Deployments that it cannot import", func(ctx SpecContext) {
-		given(ctx, "{image: 'registry.example/web:1'}")
+		givenSynced(ctx, "{image: 'registry.example/web:1'}")
 		for _, name := range []string{"2048-game", "a", "b"} {
 			createDeployment(ctx, name)
 		}
@@ -341,7 +341,7 @@ var _ = Describe("import", func() {
 		Expect(preview.code).To(Equal(1))
 		Expect(strings.Count(preview.stdout, "\nkind: Application\n")).To(Equal(2))
 		Expect(pluginWithInput(ctx, "n\n", "import", "--all", "--adopt").code).To(Equal(1))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
 		r := pluginWithInput(ctx, "y\n", "import", "--all", "--adopt")
 		Expect(r.code).To(Equal(1))
@@ -388,11 +388,11 @@ var _ = Describe("import", func() {
 
 	It("does not let an unrelated Application of the same name adopt the Deployment", func(ctx SpecContext) {
 		createDeployment(ctx, "web")
-		write(ctx, "{image: 'registry.example/other:1'}")
+		applySpec(ctx, "{image: 'registry.example/other:1'}")
 		r := plugin(ctx, "import", "web", "--adopt", "--yes")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(ContainSubstring("there is an Application web already"))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
 	It("does not offer an adoption that the operator would refuse", func(ctx SpecContext) {
@@ -404,7 +404,7 @@ var _ = Describe("import", func() {
 		r := pluginWithInput(ctx, "y\n", "import", "deployment/web", "--adopt")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(ContainSubstring("deployment/web cannot be adopted: it is already controlled by ConfigMap owner"), Not(ContainSubstring("Proceed?"))))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
 	It("keeps the objects when the adoption is reverted", func(ctx SpecContext) {
@@ -456,7 +456,7 @@ var _ = Describe("import", func() {
 		section, _, _ = strings.Cut(section, "```")
 		printed := ""
 		for line := range strings.Lines(section) {
-			if command, is := strings.CutPrefix(line, "$ "); is {
+			if command, found := strings.CutPrefix(line, "$ "); found {
 				r := paste(ctx, strings.TrimSpace(command)+" --namespace="+namespace)
 				Expect(r.code).To(BeZero(), r.stderr)
 				printed = r.stderr
@@ -478,8 +478,8 @@ var _ = Describe("import", func() {
 
 var _ = Describe("export", func() {
 	It("is the way back", withControllers, func(ctx SpecContext) {
-		given(ctx, "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}")
-		isSettled(ctx)
+		givenSynced(ctx, "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}")
+		awaitTwoReplicas(ctx)
 		before := replicaSets(ctx)
 		exported := plugin(ctx, "export", "web")
 		Expect(exported.code).To(BeZero(), exported.stderr)

@@ -38,8 +38,8 @@ spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
 `
 
 var creators = []struct {
-	name, marks string
-	command     []string
+	name, metadata string
+	command        []string
 }{
 	{"kubectl create", "", []string{"create"}},
 	{"client-side apply", "", []string{"apply"}},
@@ -78,7 +78,7 @@ func (j *journey) release(ctx context.Context, edit func(*v1alpha1.ApplicationSp
 		Spec     *v1alpha1.ApplicationSpec `json:"spec"`
 	}{j.app.TypeMeta, map[string]string{"name": "web"}, spec})
 	Expect(err).NotTo(HaveOccurred())
-	inNamespace(ctx, string(file), append(j.apply, "--filename=-")...)
+	kubectlInNamespace(ctx, string(file), append(j.apply, "--filename=-")...)
 
 	Eventually(ctx, synced).ShouldNot(Equal(metav1.ConditionUnknown))
 	Expect(synced(ctx)).To(Equal(metav1.ConditionTrue), syncedMessage(ctx))
@@ -95,7 +95,7 @@ func (j *journey) release(ctx context.Context, edit func(*v1alpha1.ApplicationSp
 }
 
 // followStatus runs the plugin commands that status prints, until it prints no more.
-func followStatus(ctx context.Context, answer string) {
+func followStatus(ctx context.Context, choice string) {
 	GinkgoHelper()
 	for range 4 {
 		var command string
@@ -106,11 +106,11 @@ func followStatus(ctx context.Context, answer string) {
 		if !strings.HasPrefix(command, "kubectl application ") {
 			return
 		}
-		answers := "y\n"
+		input := "y\n"
 		if strings.HasPrefix(command, "kubectl application resolve") {
-			answers = answer + "\n" + answers
+			input = choice + "\n" + input
 		}
-		r := pasteAnswering(ctx, command, answers)
+		r := pasteWithInput(ctx, command, input)
 		Expect(r.code).To(BeZero(), r.stderr)
 		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "status", "web").code }).Should(BeZero())
 	}
@@ -122,10 +122,10 @@ var _ = Describe("I12: after an adoption and an intervention, the printed comman
 	for c, creator := range creators {
 		for i, intervention := range interventions {
 			policy := []v1alpha1.ConflictPolicy{v1alpha1.ConflictAbort, v1alpha1.ConflictYield}[(c+i)%2]
-			answer := []string{"K", "T"}[(c+i)/2%2]
+			choice := []string{"K", "T"}[(c+i)/2%2]
 			apply := [][]string{{"apply"}, {"apply", "--server-side"}}[(c/2+i/2+i)%2]
 			run := func(ctx SpecContext) {
-				inNamespace(ctx, fmt.Sprintf(workload, creator.marks), append(creator.command, "--filename=-")...)
+				kubectlInNamespace(ctx, fmt.Sprintf(workload, creator.metadata), append(creator.command, "--filename=-")...)
 				j := &journey{apply: apply}
 				Expect(yaml.Unmarshal([]byte(succeeds(ctx, "import", "web", "--adopt", "--yes")), &j.app)).To(Succeed())
 				j.release(ctx, func(spec *v1alpha1.ApplicationSpec) {
@@ -135,11 +135,11 @@ var _ = Describe("I12: after an adoption and an intervention, the printed comman
 					Eventually(ctx, theDeployment).Should(HaveField("Annotations", HaveKeyWithValue("deployment.kubernetes.io/revision", "2")))
 				}
 
-				inNamespace(ctx, "", intervention.command...)
+				kubectlInNamespace(ctx, "", intervention.command...)
 				if intervention.name != "a restart" {
-					contested(ctx)
+					awaitConflicts(ctx)
 				}
-				followStatus(ctx, answer)
+				followStatus(ctx, choice)
 
 				for n := int32(3); n <= 4; n++ {
 					j.release(ctx, func(spec *v1alpha1.ApplicationSpec) {
@@ -148,7 +148,7 @@ var _ = Describe("I12: after an adoption and an intervention, the printed comman
 				}
 				j.release(ctx, func(spec *v1alpha1.ApplicationSpec) { spec.Env, spec.ReadinessProbe = nil, nil })
 			}
-			name := fmt.Sprintf("%s, %s, %s, %s, %s", creator.name, intervention.name, policy, answer, strings.Join(apply, " "))
+			name := fmt.Sprintf("%s, %s, %s, %s, %s", creator.name, intervention.name, policy, choice, strings.Join(apply, " "))
 			if intervention.name == "an undo" {
 				It(name, withControllers, run)
 			} else {

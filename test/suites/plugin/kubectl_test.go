@@ -28,10 +28,10 @@ func plugin(ctx context.Context, args ...string) result {
 // pluginWithInput is plugin with something on standard input.
 func pluginWithInput(ctx context.Context, input string, args ...string) result {
 	GinkgoHelper()
-	like, err := env.KubectlCommand(ctx)
+	kubectlCommand, err := env.KubectlCommand(ctx)
 	Expect(err).NotTo(HaveOccurred())
 	command := exec.CommandContext(ctx, pluginPath, append(args, "--namespace="+namespace)...)
-	command.Env = like.Env
+	command.Env = kubectlCommand.Env
 	return run(command, input)
 }
 

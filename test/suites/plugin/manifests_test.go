@@ -18,23 +18,23 @@ import (
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
-// program is what there is of one of the manifests.
-type program struct {
+// workloadSpecs is what there is of one of the manifests.
+type workloadSpecs struct {
 	deployment appsv1.DeploymentSpec
 	service    corev1.ServiceSpec
 }
 
-func programs(ctx context.Context) map[string]program {
+func listWorkloadSpecs(ctx context.Context) map[string]workloadSpecs {
 	GinkgoHelper()
 	deployments, services := &appsv1.DeploymentList{}, &corev1.ServiceList{}
 	Expect(env.Client.List(ctx, deployments, client.InNamespace(namespace))).To(Succeed())
 	Expect(env.Client.List(ctx, services, client.InNamespace(namespace))).To(Succeed())
-	all := map[string]program{}
+	all := map[string]workloadSpecs{}
 	for _, deployment := range deployments.Items {
-		all[deployment.Name] = program{deployment: deployment.Spec}
+		all[deployment.Name] = workloadSpecs{deployment: deployment.Spec}
 	}
 	for _, service := range services.Items {
-		if p, is := all[service.Name]; is {
+		if p, found := all[service.Name]; found {
 			p.service = service.Spec
 			all[service.Name] = p
 		}
@@ -53,8 +53,8 @@ func podUIDs(ctx context.Context) []apitypes.UID {
 	return uids
 }
 
-// applies counts how often the operator has applied to each Deployment. A lost race does not count.
-func applies(mark cluster.Mark) map[string]int {
+// countApplies counts how often the operator has applied to each Deployment. A lost race does not count.
+func countApplies(mark cluster.Mark) map[string]int {
 	GinkgoHelper()
 	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
 	Expect(err).NotTo(HaveOccurred())
@@ -77,7 +77,7 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 		}
 		r := kubectl(ctx, strings.Join(texts, "\n---\n"), "apply", "--filename=-", "--namespace="+namespace)
 		Expect(r.code).To(BeZero(), r.stderr)
-		before := programs(ctx)
+		before := listWorkloadSpecs(ctx)
 		Expect(before).To(HaveLen(len(chosen)))
 		rolling := 0
 		for _, p := range before {
@@ -94,12 +94,12 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 		r = plugin(ctx, "import", "--all", "--adopt", "--yes", "--timeout=1m")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stderr).To(ContainSubstring("(8 adopted, 0 pending"))
-		eachIsSynced(ctx, len(before))
-		Expect(programs(ctx)).To(Equal(before), "no value has changed")
+		awaitAllSynced(ctx, len(before))
+		Expect(listWorkloadSpecs(ctx)).To(Equal(before), "no value has changed")
 		Expect(replicaSets(ctx)).To(ConsistOf(sets))
 		Expect(podUIDs(ctx)).To(ContainElements(running), "the same pods")
 		for name := range before {
-			Expect(applies(mark)).To(HaveKeyWithValue(name, 1))
+			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 1))
 		}
 
 		By("changing the image")
@@ -108,16 +108,16 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 			Expect(env.MergeYAML(ctx, "kubectl", app, "{spec: {image: 'registry.example/next:1'}}")).To(Succeed())
 		}
 		Eventually(ctx, replicaSets).Should(HaveLen(2 * rolling))
-		eachIsSynced(ctx, len(before))
+		awaitAllSynced(ctx, len(before))
 		Expect(replicaSets(ctx)).To(HaveLen(2*rolling), "one roll-out of each")
 		for name := range before {
-			Expect(applies(mark)).To(HaveKeyWithValue(name, 2))
+			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 2))
 		}
 	})
 })
 
-// eachIsSynced waits until all Applications are, as of their newest generation.
-func eachIsSynced(ctx context.Context, count int) {
+// awaitAllSynced waits until all Applications are, as of their newest generation.
+func awaitAllSynced(ctx context.Context, count int) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) ([]v1alpha1.Application, error) {
 		list := &v1alpha1.ApplicationList{}

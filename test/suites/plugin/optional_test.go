@@ -21,7 +21,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 	}
 
 	It("are shown, and their conflicts end with keep and take", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
+		givenSynced(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"), MatchRegexp(`HorizontalPodAutoscaler/web +2 to 4 replicas`), ContainSubstring("PodDisruptionBudget/web")))
 		Expect(succeeds(ctx, "owners", "web", "--object=horizontalpodautoscaler")).To(ContainSubstring("maxReplicas: 4"))
@@ -37,7 +37,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		spec := theApplication(ctx).Spec
 		Expect(spec.Autoscaling.MaxReplicas).To(BeEquivalentTo(9))
 		Expect(spec.DisruptionBudget.MaxUnavailable.IntVal).To(BeEquivalentTo(2))
-		released(ctx, rest+"autoscaling: {maxReplicas: 5}, disruptionBudget: {minAvailable: 100%}")
+		expectNextRelease(ctx, rest+"autoscaling: {maxReplicas: 5}, disruptionBudget: {minAvailable: 100%}")
 		Eventually(ctx, statusText).Should(And(ContainSubstring("poddisruptionbudget/web never allows the eviction"), Not(ContainSubstring("nothing to do"))))
 
 		By("predicting the switch to spec.replicas")
@@ -48,9 +48,9 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 	})
 
 	It("are on the page that owners makes of files", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
+		givenSynced(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
 		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
-		contested(ctx)
+		awaitConflicts(ctx)
 		saved := kubectl(ctx, "", "get", "appl/web", "deployment/web", "service/front", "pdb/web", "--show-managed-fields", "--output=yaml", "--namespace="+namespace)
 		Expect(saved.code).To(BeZero(), saved.stderr)
 
@@ -62,7 +62,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 	})
 
 	It("are watched, also if they are added later and the operator is down", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1"}`)
+		givenSynced(ctx, `{image: "a:1"}`)
 		command, err := env.KubectlCommand(ctx, "application", "conflicts", "web", "--watch", "--output=table", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
 		shown := gbytes.NewBuffer()
@@ -71,7 +71,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		DeferCleanup(func() { _ = command.Wait() })
 		Eventually(ctx, shown).Should(gbytes.Say("No conflicts"))
 
-		given(ctx, `{image: "a:1", disruptionBudget: {}}`)
+		givenSynced(ctx, `{image: "a:1", disruptionBudget: {}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(env.StopOperator()).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.StartOperator(ctx)).To(Succeed()) })

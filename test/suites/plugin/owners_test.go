@@ -70,7 +70,7 @@ var _ = Describe("owners", func() {
 	const app = `.spec.template.spec.containers[name="app"]`
 
 	It("FR-46: names exactly the owners of what is in keyed lists, from the cluster, a file and a pipe", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1", replicas: 1, port: 53, expose: ClusterIP, args: [serve], env: [{name: A, value: "1"}, {name: C, value: "3"}]}`)
+		givenSynced(ctx, `{image: "registry.example/web:1", replicas: 1, port: 53, expose: ClusterIP, args: [serve], env: [{name: A, value: "1"}, {name: C, value: "3"}]}`)
 		edit(ctx, "envtool", theDeployment(ctx), `{metadata: {annotations: {example.com/a.b: x}, finalizers: [example.com/hold]},
 			spec: {template: {spec: {tolerations: [{key: a, operator: Exists}], containers: [{name: app, env: [{name: B, value: "2"}]}]}}}}`)
 		edit(ctx, "envtool", theDeployment(ctx), `{metadata: {finalizers: null}}`)
@@ -124,7 +124,7 @@ var _ = Describe("owners", func() {
 	})
 
 	It("FR-46: gives the same answer for the Application", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "1"}], readinessProbe: {grpc: {port: 8080}}}`)
+		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "1"}], readinessProbe: {grpc: {port: 8080}}}`)
 		Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx), `{metadata: {finalizers: [example.com/hold]}, spec: {env: [{name: A, value: "1"}, {name: B, value: "2"}]}}`)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx), `{metadata: {finalizers: null}}`)).To(Succeed())
@@ -146,9 +146,9 @@ var _ = Describe("owners", func() {
 	})
 
 	It("prints YAML that is the object, with the owners beside it", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1", replicas: 1}`)
+		givenSynced(ctx, `{image: "registry.example/web:1", replicas: 1}`)
 		scale(ctx, "hpa", 2)
-		contested(ctx)
+		awaitConflicts(ctx)
 		output := succeeds(ctx, "owners", "web", "--object=deployment")
 		Expect(output).To(MatchRegexp(`(?m)^  replicas: 2 +# hpa \(Update scale\)$`))
 		Expect(output).To(MatchRegexp(`(?m)^        image: registry.example/web:1 +# application-operator \(Apply, \d+\w+\)$`))
@@ -171,7 +171,7 @@ var _ = Describe("owners", func() {
 	})
 
 	It("hides values of variables and Secrets", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "s3cr3t"}]}`)
+		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "s3cr3t"}]}`)
 		Expect(env.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "pool", Namespace: namespace}, StringData: map[string]string{"password": "s3cr3t"}})).To(Succeed())
 		Expect(succeeds(ctx, "owners", "web")).To(ContainSubstring("s3cr3t"))
 		for _, hidden := range [][]string{{"web", "--redact"}, {"web", "--output=html"}, {"web", "--object=application", "--redact"}, {"secret/pool", "--redact"}, {"secret/pool", "--output=html"}} {
@@ -181,7 +181,7 @@ var _ = Describe("owners", func() {
 	})
 
 	It("says what to do when it cannot answer", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1"}`)
+		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		for _, test := range []struct {
 			args []string
 			want string

@@ -22,43 +22,43 @@ const (
  service: {spec: {sessionAffinity: ClientIP, ports: [{port: 9000, name: ours}]}}}`
 )
 
-// A dispute is about one field of spec.deployment or spec.service.
-type dispute struct {
+// A partialConflict is about one field of spec.deployment or spec.service.
+type partialConflict struct {
 	// manager applies config, by force.
 	object, manager, config string
 	field                   string
-	wanted, live            any
+	desired, live           any
 }
 
 var (
-	ofSidecar = dispute{
+	sidecarImageConflict = partialConflict{
 		"deployment", "injector", `metadata: {name: web}, spec: {template: {spec: {containers: [{name: proxy, image: "registry.example/proxy:theirs"}]}}}`,
 		proxyImage, "registry.example/proxy:ours", "registry.example/proxy:theirs",
 	}
-	ofMainContainer = dispute{
+	mainContainerConflict = partialConflict{
 		"deployment", "injector", `metadata: {name: web}, spec: {template: {spec: {containers: [{name: app, resources: {limits: {cpu: "2"}}}]}}}`,
 		`.spec.template.spec.containers[name="app"].resources.limits.cpu`, "1", "2",
 	}
-	ofPort = dispute{
+	portConflict = partialConflict{
 		"deployment", "injector", `metadata: {name: web}, spec: {template: {spec: {containers: [{name: proxy, ports: [{containerPort: 9000, protocol: TCP, name: theirs}]}]}}}`,
 		`.spec.template.spec.containers[name="proxy"].ports[containerPort=9000,protocol="TCP"].name`, "ours", "theirs",
 	}
-	ofAnnotation = dispute{
+	annotationConflict = partialConflict{
 		"deployment", "injector", `metadata: {name: web, annotations: {example.com/note: theirs}}`,
 		".metadata.annotations.example.com/note", "ours", "theirs",
 	}
-	ofService = dispute{
+	serviceConflict = partialConflict{
 		"service", "injector", `metadata: {name: web}, spec: {sessionAffinity: None}`,
 		".spec.sessionAffinity", "ClientIP", "None",
 	}
 )
 
-func (d dispute) begun(ctx context.Context, spec string) {
+func (d partialConflict) setUp(ctx context.Context, spec string) {
 	GinkgoHelper()
-	given(ctx, spec)
+	givenSynced(ctx, spec)
 	manifest := map[string]string{"deployment": "apiVersion: apps/v1, kind: Deployment", "service": "apiVersion: v1, kind: Service"}[d.object]
 	Expect(env.ApplyYAML(ctx, d.manager, namespace, "{"+manifest+", "+d.config+"}", client.ForceOwnership)).To(Succeed())
-	contested(ctx)
+	awaitConflicts(ctx)
 }
 
 // ownersIn names the owners of a field of the Deployment or the Service.
@@ -71,15 +71,15 @@ func ownersIn(ctx context.Context, object, field string) []string {
 }
 
 var _ = Describe("A field of spec.deployment or spec.service", func() {
-	DescribeTable("is contested like any other, and each printed way ends that:", func(ctx SpecContext, d dispute, way, outcome string) {
-		d.begun(ctx, partialSpec)
+	DescribeTable("is contested like any other, and each printed way ends that:", func(ctx SpecContext, d partialConflict, description, outcome string) {
+		d.setUp(ctx, partialSpec)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(HaveLen(1))
 		Expect(found[0].Field).To(Equal(d.field))
-		Expect(found[0].Wanted).To(Equal(d.wanted))
+		Expect(found[0].Wanted).To(Equal(d.desired))
 		Expect(found[0].Live).To(Equal(d.live))
 
-		chosen := theWay(found[0].Resolutions, way)
+		chosen := findResolution(found[0].Resolutions, description)
 		Expect(chosen.Outcome).To(Equal(outcome))
 		for _, command := range chosen.Commands {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
@@ -90,42 +90,42 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 			"Set the spec to the live value": {"application-operator Apply", d.manager + " Apply"},
 			"Remove the field from the spec": {d.manager + " Apply"},
 			"Take the field":                 {"application-operator Apply"},
-		}[way]
+		}[description]
 		Expect(ownersIn(ctx, d.object, d.field)).To(ConsistOf(owners))
 	},
-		Entry("a sidecar's image, wanted as it is", ofSidecar, "Set the spec to the live value", "KeepLive"),
-		Entry("a sidecar's image, left to its owner", ofSidecar, "Remove the field from the spec", "KeepLive"),
-		Entry("a sidecar's image, taken", ofSidecar, "Take the field", "GetWanted"),
-		Entry("a field of the main container, wanted as it is", ofMainContainer, "Set the spec to the live value", "KeepLive"),
-		Entry("a port without its protocol, wanted as it is", ofPort, "Set the spec to the live value", "KeepLive"),
-		Entry("a port without its protocol, left to its owner", ofPort, "Remove the field from the spec", "KeepLive"),
-		Entry("an annotation, left to its owner", ofAnnotation, "Remove the field from the spec", "KeepLive"),
-		Entry("a Service's field, wanted as it is", ofService, "Set the spec to the live value", "KeepLive"),
+		Entry("a sidecar's image, wanted as it is", sidecarImageConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("a sidecar's image, left to its owner", sidecarImageConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("a sidecar's image, taken", sidecarImageConflict, "Take the field", "GetWanted"),
+		Entry("a field of the main container, wanted as it is", mainContainerConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("a port without its protocol, wanted as it is", portConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("a port without its protocol, left to its owner", portConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("an annotation, left to its owner", annotationConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("a Service's field, wanted as it is", serviceConflict, "Set the spec to the live value", "KeepLive"),
 	)
 
 	It("is written to the right one of two ports of one number, and can be left out of the spec", func(ctx SpecContext) {
 		const udp = `.spec.ports[port=53,protocol="UDP"].name`
-		theirs := dispute{"service", "injector", `metadata: {name: web}, spec: {ports: [{port: 53, protocol: UDP, name: theirs}]}`, udp, "dns-udp", "theirs"}
-		theirs.begun(ctx, partialPorts)
-		for _, command := range theWay(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands {
+		theirs := partialConflict{"service", "injector", `metadata: {name: web}, spec: {ports: [{port: 53, protocol: UDP, name: theirs}]}`, udp, "dns-udp", "theirs"}
+		theirs.setUp(ctx, partialPorts)
+		for _, command := range findResolution(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
 		}
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(portsOf(ctx)).To(Equal("app 8080 TCP, dns 53 TCP, dns-udp 53 UDP"))
 	})
 
-	DescribeTable("gives way once what excludes it goes, as printed:", func(ctx SpecContext, way, strategy string) {
+	DescribeTable("gives way once what excludes it goes, as printed:", func(ctx SpecContext, description, strategy string) {
 		const spec = `{image: "registry.example/web:ours"%}`
-		given(ctx, strings.Replace(spec, "%", "", 1))
+		givenSynced(ctx, strings.Replace(spec, "%", "", 1))
 		Expect(env.ApplyYAML(ctx, "tuner", namespace,
 			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {strategy: {rollingUpdate: {maxSurge: 2}}}}")).To(Succeed())
-		write(ctx, strings.Replace(spec, "%", ", deployment: {spec: {strategy: {type: Recreate}}}", 1))
-		contested(ctx)
+		applySpec(ctx, strings.Replace(spec, "%", ", deployment: {spec: {strategy: {type: Recreate}}}", 1))
+		awaitConflicts(ctx)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(HaveLen(1))
 		Expect(found[0].Field).To(Equal(".spec.strategy.rollingUpdate.maxSurge"))
 
-		for _, command := range theWay(found[0].Resolutions, way).Commands {
+		for _, command := range findResolution(found[0].Resolutions, description).Commands {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
 		}
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
@@ -138,13 +138,13 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 	)
 
 	DescribeTable("a variable's source goes for its value, and a port for another of its name, as printed:", func(ctx SpecContext, object, config, spec string) {
-		given(ctx, `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`)
+		givenSynced(ctx, `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`)
 		Expect(env.ApplyYAML(ctx, "rival", namespace, config)).To(Succeed())
-		write(ctx, spec)
-		contested(ctx)
+		applySpec(ctx, spec)
+		awaitConflicts(ctx)
 		for _, c := range listConflicts(ctx, "web") {
 			Expect(c.Kind).To(Equal(object))
-			for _, command := range theWay(c.Resolutions, "Take the field").Commands {
+			for _, command := range findResolution(c.Resolutions, "Take the field").Commands {
 				Expect(paste(ctx, command).code).To(BeZero(), command)
 			}
 		}
@@ -165,7 +165,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(rendered.stdout).To(And(ContainSubstring("registry.example/proxy:ours"), ContainSubstring("sessionAffinity: ClientIP")))
 		Expect(pluginWithInput(ctx, manifest(partialSpec), "render", "--filename=-", "--redact").stdout).NotTo(ContainSubstring("secret"))
 
-		given(ctx, partialSpec)
+		givenSynced(ctx, partialSpec)
 		Expect(succeeds(ctx, "owners", "web", "--object=deployment", "--field="+proxyImage)).To(MatchRegexp(`proxy:ours.*application-operator`))
 		for _, object := range []string{"deployment", "application"} {
 			shown := succeeds(ctx, "owners", "web", "--object="+object, "--redact")
@@ -174,9 +174,9 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		}
 		Expect(plugin(ctx, "diff", "web")).To(Equal(result{}))
 		next := strings.Replace(strings.Replace(partialSpec, "our-secret", "next-secret", 1), "proxy:ours", "proxy:next", 1)
-		foretold := pluginWithInput(ctx, manifest(next), "diff", "--filename=-", "--field-manager=author", "--redact")
-		Expect(foretold.code).To(Equal(1), foretold.stderr)
-		Expect(foretold.stdout).To(And(ContainSubstring("proxy:next"), Not(ContainSubstring("-secret"))))
+		predicted := pluginWithInput(ctx, manifest(next), "diff", "--filename=-", "--field-manager=author", "--redact")
+		Expect(predicted.code).To(Equal(1), predicted.stderr)
+		Expect(predicted.stdout).To(And(ContainSubstring("proxy:next"), Not(ContainSubstring("-secret"))))
 
 		By("releasing it to somebody")
 		r := plugin(ctx, "release", "web", "--field="+proxyToken, "--to=vault", "--yes")
@@ -189,7 +189,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 	})
 
 	It("is told to be invalid, which hides no conflict of others", func(ctx SpecContext) {
-		write(ctx, `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {contianers: []}}}}}`)
+		applySpec(ctx, `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {contianers: []}}}}}`)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		r := plugin(ctx, "conflicts")
 		Expect(r.code).To(BeZero(), r.stderr)

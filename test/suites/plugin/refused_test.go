@@ -14,51 +14,51 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// refused is a spec that the API server refuses, because of what another manager owns of the Deployment.
-type refused struct {
+// rejectedSpec is a spec that the API server refuses, because of what another manager owns of the Deployment.
+type rejectedSpec struct {
 	// before and after are the rest of the spec. In between the manager "other" writes theirs to the Deployment.
 	before, theirs, after string
 	// updates: it does so as kubectl edit would, and not by an apply.
 	updates bool
 	// conflict is what the operator reports, and with are the claims that make no sense without it.
-	conflict string
-	with     []string
+	conflict   string
+	dependents []string
 }
 
-func (r *refused) manager() managedfields.Manager {
+func (r *rejectedSpec) manager() managedfields.Manager {
 	if r.updates {
 		return managedfields.Manager{Name: "other", Operation: metav1.ManagedFieldsOperationUpdate}
 	}
 	return managedfields.Applier("other")
 }
 
-func (r *refused) begun(ctx context.Context) {
+func (r *rejectedSpec) setUp(ctx context.Context) {
 	GinkgoHelper()
-	given(ctx, "{image: registry.example/web:1, "+r.before+"}")
+	givenSynced(ctx, "{image: registry.example/web:1, "+r.before+"}")
 	if r.updates {
 		edit(ctx, "other", theDeployment(ctx), "{spec: "+r.theirs+"}")
 	} else {
 		Expect(env.ApplyYAML(ctx, "other", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "+r.theirs+"}")).To(Succeed())
 	}
-	write(ctx, "{image: registry.example/web:1, "+r.after+"}")
-	contested(ctx)
+	applySpec(ctx, "{image: registry.example/web:1, "+r.after+"}")
+	awaitConflicts(ctx)
 }
 
-// limited is a limit below the request that the spec wants, beside another limit.
-var limited = refused{
+// limitBelowRequest is a limit below the request that the spec wants, beside another limit.
+var limitBelowRequest = rejectedSpec{
 	theirs:   `{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi, cpu: "2"}}}]}}}`,
 	after:    "resources: {requests: {memory: 128Mi}}",
 	conflict: containerApp + ".resources.limits.memory",
 }
 
-func (r refused) byUpdate() refused {
+func (r rejectedSpec) byUpdate() rejectedSpec {
 	r.updates = true
 	return r
 }
 
 var _ = Describe("A conflict that only an apply meets", func() {
-	DescribeTable("is shown, and ended by a take that leaves its owner all else:", func(ctx SpecContext, r refused, choice string) {
-		r.begun(ctx)
+	DescribeTable("is shown, and ended by a take that leaves its owner all else:", func(ctx SpecContext, r rejectedSpec, choice string) {
+		r.setUp(ctx)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(ConsistOf(HaveField("Field", r.conflict)))
 		Expect(found[0].Owners).To(ConsistOf(HaveField("Manager", "other")))
@@ -71,39 +71,39 @@ var _ = Describe("A conflict that only an apply meets", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
 		taken := fieldpath.NewSet(fixture.Path(r.conflict))
-		for _, field := range r.with {
+		for _, field := range r.dependents {
 			taken.Insert(fixture.Path(field))
 		}
 		Expect(entries(theDeployment(ctx)).Fields(r.manager()).String()).To(Equal(before.Difference(taken).String()))
 	},
-		Entry("all", limited, "--all"),
-		Entry("by its field", limited, "--field="+limited.conflict),
-		Entry("by its manager", limited, "--manager=other"),
-		Entry("all, of a manager that updates", limited.byUpdate(), "--all"),
-		Entry("by its field, of a manager that updates", limited.byUpdate(), "--field="+limited.conflict),
-		Entry("a mount of a volume that leaves the spec", refused{
+		Entry("all", limitBelowRequest, "--all"),
+		Entry("by its field", limitBelowRequest, "--field="+limitBelowRequest.conflict),
+		Entry("by its manager", limitBelowRequest, "--manager=other"),
+		Entry("all, of a manager that updates", limitBelowRequest.byUpdate(), "--all"),
+		Entry("by its field, of a manager that updates", limitBelowRequest.byUpdate(), "--field="+limitBelowRequest.conflict),
+		Entry("a mount of a volume that leaves the spec", rejectedSpec{
 			before:   "deployment: {spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}}",
 			theirs:   `{template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]}}}`,
 			conflict: `.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].name`,
-			with: []string{
+			dependents: []string{
 				`.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"]`,
 				`.spec.template.spec.containers[name="sidecar"].volumeMounts[mountPath="/data"].mountPath`,
 			},
 		}, "--all"),
-		Entry("a limit of a container that leaves the spec", refused{
-			before:   "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
-			theirs:   `{template: {spec: {containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]}}}`,
-			conflict: `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
-			with:     []string{`.spec.template.spec.containers[name="sidecar"]`, `.spec.template.spec.containers[name="sidecar"].name`},
+		Entry("a limit of a container that leaves the spec", rejectedSpec{
+			before:     "deployment: {spec: {template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar}]}}}}",
+			theirs:     `{template: {spec: {containers: [{name: sidecar, resources: {limits: {memory: 64Mi}}}]}}}`,
+			conflict:   `.spec.template.spec.containers[name="sidecar"].resources.limits.memory`,
+			dependents: []string{`.spec.template.spec.containers[name="sidecar"]`, `.spec.template.spec.containers[name="sidecar"].name`},
 		}, "--all"),
-		Entry("a container that moves to the init containers", refused{
-			before:   "deployment: {spec: {template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}}",
-			theirs:   `{template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}`,
-			after:    "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
-			conflict: `.spec.template.spec.containers[name="proxy"]`,
-			with:     []string{`.spec.template.spec.containers[name="proxy"].name`, `.spec.template.spec.containers[name="proxy"].image`},
+		Entry("a container that moves to the init containers", rejectedSpec{
+			before:     "deployment: {spec: {template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}}",
+			theirs:     `{template: {spec: {containers: [{name: proxy, image: registry.example/proxy}]}}}`,
+			after:      "deployment: {spec: {template: {spec: {initContainers: [{name: proxy, image: registry.example/proxy, restartPolicy: Always}]}}}}",
+			conflict:   `.spec.template.spec.containers[name="proxy"]`,
+			dependents: []string{`.spec.template.spec.containers[name="proxy"].name`, `.spec.template.spec.containers[name="proxy"].image`},
 		}, "--all"),
-		Entry("no surge where none may be unavailable", refused{
+		Entry("no surge where none may be unavailable", rejectedSpec{
 			theirs:   "{strategy: {rollingUpdate: {maxSurge: 0}}}",
 			after:    "deployment: {spec: {strategy: {rollingUpdate: {maxUnavailable: 0}}}}",
 			conflict: ".spec.strategy.rollingUpdate.maxSurge",
@@ -111,21 +111,21 @@ var _ = Describe("A conflict that only an apply meets", func() {
 	)
 
 	DescribeTable("is ended by a keep, which removes from the spec what is refused beside the live value:", func(ctx SpecContext, args ...string) {
-		limited.begun(ctx)
+		limitBelowRequest.setUp(ctx)
 		succeeds(ctx, append([]string{"keep", "web", "--yes"}, args...)...)
 		Expect(theApplication(ctx).Spec.Resources).To(Or(BeNil(), HaveField("Requests", BeEmpty())))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theContainer(ctx).Resources.Limits).To(HaveKeyWithValue(corev1.ResourceMemory, resource.MustParse("64Mi")))
 	},
 		Entry("all", "--all"),
-		Entry("by its field", "--field="+limited.conflict),
+		Entry("by its field", "--field="+limitBelowRequest.conflict),
 	)
 
 	It("is shown and ended under Yield as well", func(ctx SpecContext) {
-		yielding := limited
+		yielding := limitBelowRequest
 		yielding.after += ", conflictPolicy: Yield"
-		yielding.begun(ctx)
-		Expect(listConflicts(ctx, "web")).To(ConsistOf(HaveField("Field", limited.conflict)))
+		yielding.setUp(ctx)
+		Expect(listConflicts(ctx, "web")).To(ConsistOf(HaveField("Field", limitBelowRequest.conflict)))
 		Expect(plugin(ctx, "status", "web").code).To(BeZero())
 		succeeds(ctx, "take", "web", "--all", "--yes")
 		Eventually(ctx, theContainer).Should(HaveField("Resources.Requests", HaveKeyWithValue(corev1.ResourceMemory, resource.MustParse("128Mi"))))

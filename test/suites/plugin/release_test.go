@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// inNamespace runs kubectl in the spec's namespace, and expects success.
-func inNamespace(ctx context.Context, input string, args ...string) string {
+// kubectlInNamespace runs kubectl in the spec's namespace, and expects success.
+func kubectlInNamespace(ctx context.Context, input string, args ...string) string {
 	GinkgoHelper()
 	r := kubectl(ctx, input, append(args, "--namespace="+namespace)...)
 	Expect(r.code).To(BeZero(), r.stderr)
@@ -28,14 +28,14 @@ func inNamespace(ctx context.Context, input string, args ...string) string {
 // hotfix sets the image of the Deployment to a:2, and waits for the operator's report.
 func hotfix(ctx context.Context) {
 	GinkgoHelper()
-	inNamespace(ctx, "", "set", "image", "deployment/web", "app=a:2")
-	contested(ctx)
+	kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=a:2")
+	awaitConflicts(ctx)
 }
 
-// released writes a spec with the image a:3, and expects the Deployment to get it without a conflict.
-func released(ctx context.Context, more string) {
+// expectNextRelease writes a spec with the image a:3, and expects the Deployment to get it without a conflict.
+func expectNextRelease(ctx context.Context, more string) {
 	GinkgoHelper()
-	given(ctx, `{image: "a:3", `+more+`}`)
+	givenSynced(ctx, `{image: "a:3", `+more+`}`)
 	Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty())
 	Expect(theContainer(ctx).Image).To(Equal("a:3"))
 }
@@ -44,8 +44,8 @@ func syncedMessage(ctx context.Context) string {
 	return meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message
 }
 
-// pasteOnly runs the one command that a text prints.
-func pasteOnly(ctx context.Context, text string) result {
+// pasteOnlyCommand runs the one command that a text prints.
+func pasteOnlyCommand(ctx context.Context, text string) result {
 	GinkgoHelper()
 	commands := commandsIn(text)
 	Expect(commands).To(HaveLen(1), text)
@@ -62,7 +62,7 @@ func managersOf(object client.Object) (names []string) {
 }
 
 var _ = Describe("The release after a hotfix", func() {
-	BeforeEach(func(ctx SpecContext) { given(ctx, `{image: "a:1"}`) })
+	BeforeEach(func(ctx SpecContext) { givenSynced(ctx, `{image: "a:1"}`) })
 
 	It("C2: goes out after keep, which never restores the old image", func(ctx SpecContext) {
 		hotfix(ctx)
@@ -70,35 +70,35 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(commandsIn(succeeds(ctx, "keep", "web", "--all", "--yes"))).To(BeEmpty())
 		Expect(managersOf(theDeployment(ctx))).NotTo(ContainElement("kubectl-set"))
 		Expect(theDeployment(ctx).Generation).To(Equal(generation))
-		released(ctx, "")
+		expectNextRelease(ctx, "")
 	})
 
 	It("C3: is announced as blocked if the hotfix was copied into the spec by hand, and goes out after the printed command", func(ctx SpecContext) {
 		hotfix(ctx)
-		given(ctx, `{image: "a:2"}`)
+		givenSynced(ctx, `{image: "a:2"}`)
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(ContainSubstring("next change in the spec would conflict"))
 		shown := succeeds(ctx, "status", "web")
 		Expect(shown).To(And(ContainSubstring("would conflict: "+imageField), Not(ContainSubstring("nothing to do"))))
-		pasteOnly(ctx, shown)
+		pasteOnlyCommand(ctx, shown)
 		Eventually(ctx, syncedMessage).ShouldNot(ContainSubstring("shared"))
-		released(ctx, "")
+		expectNextRelease(ctx, "")
 	})
 
 	It("removes a variable and a probe that a hotfix had added", func(ctx SpecContext) {
 		edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}]}}}}`)
-		given(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}`)
-		pasteOnly(ctx, succeeds(ctx, "status", "web"))
-		released(ctx, "")
+		givenSynced(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}`)
+		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
+		expectNextRelease(ctx, "")
 		Expect(theContainer(ctx)).To(And(HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
 	It("C5: says that the image is yielded, and goes out after the printed command", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", conflictPolicy: Yield}`)
+		givenSynced(ctx, `{image: "a:1", conflictPolicy: Yield}`)
 		hotfix(ctx)
-		given(ctx, `{image: "a:3", conflictPolicy: Yield}`)
+		givenSynced(ctx, `{image: "a:3", conflictPolicy: Yield}`)
 		Expect(theApplication(ctx).Status.Message).To(ContainSubstring(`the image is yielded, because it is owned by "kubectl-set"`))
-		Expect(pasteAnswering(ctx, commandsIn(succeeds(ctx, "status", "web"))[0], "t\n").code).To(BeZero())
+		Expect(pasteWithInput(ctx, commandsIn(succeeds(ctx, "status", "web"))[0], "t\n").code).To(BeZero())
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})
 
@@ -113,14 +113,14 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(succeeds(ctx, "take", "web", "--shared", "--yes")).To(Equal("Nothing needs to be changed.\n"))
 
 		By("resetting the spec")
-		write(ctx, `{image: "a:1"}`)
-		contested(ctx)
+		applySpec(ctx, `{image: "a:1"}`)
+		awaitConflicts(ctx)
 		Expect(syncedMessage(ctx)).To(ContainSubstring("put the kept value into Git"))
 		Expect(theContainer(ctx).Image).To(Equal("a:2"))
 
-		given(ctx, `{image: "a:2"}`)
-		pasteOnly(ctx, printed)
-		released(ctx, "")
+		givenSynced(ctx, `{image: "a:2"}`)
+		pasteOnlyCommand(ctx, printed)
+		expectNextRelease(ctx, "")
 	},
 		Entry("Argo CD", `{metadata: {annotations: {argocd.argoproj.io/tracking-id: "shop:application.mycompany.io/Application:shop/web"}}}`),
 		Entry("Flux", `{metadata: {labels: {kustomize.toolkit.fluxcd.io/name: shop}}}`),
@@ -135,8 +135,8 @@ var _ = Describe("The release after a hotfix", func() {
 		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "conflicts", "web", "--as=author").code }).Should(Equal(1))
 		printed := succeeds(ctx, "keep", "web", "--all", "--yes", "--as=author")
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:2"))
-		pasteOnly(ctx, strings.ReplaceAll(printed, "--as=author", ""))
-		released(ctx, "")
+		pasteOnlyCommand(ctx, strings.ReplaceAll(printed, "--as=author", ""))
+		expectNextRelease(ctx, "")
 	})
 
 	It("goes out after the step that keep prints if no operator runs", func(ctx SpecContext) {
@@ -147,34 +147,34 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(r.code).To(BeZero())
 		Expect(r.stderr).To(ContainSubstring("the operator has not observed the spec"))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
-		pasteOnly(ctx, r.stdout)
-		released(ctx, "")
+		pasteOnlyCommand(ctx, r.stdout)
+		expectNextRelease(ctx, "")
 	})
 
 	It("C10: goes out after resolve, which prints one true summary", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", replicas: 2}`)
-		inNamespace(ctx, "", "scale", "deployment/web", "--replicas=4")
+		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
+		kubectlInNamespace(ctx, "", "scale", "deployment/web", "--replicas=4")
 		hotfix(ctx)
 		r := pluginWithInput(ctx, "k\nT\n", "resolve", "web")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stdout).NotTo(ContainSubstring("still conflict"))
 		Expect(strings.Count(r.stdout, "Done.")).To(Equal(1))
 		Expect(theApplication(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
-		released(ctx, "replicas: 5")
+		expectNextRelease(ctx, "replicas: 5")
 	})
 
 	It("C11: is not blocked by another value of the label owner", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", port: 80, expose: ClusterIP}`)
-		inNamespace(ctx, "", "label", "deployment/web", "service/web", "owner=payments", "--overwrite")
-		released(ctx, "port: 81, expose: ClusterIP")
+		givenSynced(ctx, `{image: "a:1", port: 80, expose: ClusterIP}`)
+		kubectlInNamespace(ctx, "", "label", "deployment/web", "service/web", "owner=payments", "--overwrite")
+		expectNextRelease(ctx, "port: 81, expose: ClusterIP")
 		Expect(theDeployment(ctx).Labels).To(HaveKeyWithValue("owner", "payments"))
 		Expect(theService(ctx)).To(And(HaveField("Labels", HaveKeyWithValue("owner", "payments")), HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(81))))))
 	})
 
 	It("C12: shows the last entry of a repeated variable as the live value", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", env: [{name: L, value: x}]}`)
+		givenSynced(ctx, `{image: "a:1", env: [{name: L, value: x}]}`)
 		patched("json", "deployment/web", `[{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": "L", "value": "z"}}]`)(ctx)
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(listConflicts(ctx, "web")).To(ConsistOf(And(HaveField("Live", HaveKeyWithValue("value", "z")), HaveField("Wanted", HaveKeyWithValue("value", "x")))))
 		Expect(succeeds(ctx, "take", "web", "--all", "--yes")).To(ContainSubstring(`{"name":"L","value":"z"} -> {"name":"L","value":"x"}`))
 		Eventually(ctx, theContainer).Should(HaveField("Env", Equal([]corev1.EnvVar{{Name: "L", Value: "x"}})))
@@ -183,21 +183,21 @@ var _ = Describe("The release after a hotfix", func() {
 
 var _ = Describe("C6: the fields that rollout undo brings back", withControllers, func() {
 	DescribeTable("are removed by one command, which is printed by", func(ctx SpecContext, printer, first string) {
-		given(ctx, first)
-		inNamespace(ctx, "", "rollout", "status", "deployment/web")
-		given(ctx, `{image: "a:2"}`)
-		inNamespace(ctx, "", "rollout", "status", "deployment/web")
-		inNamespace(ctx, "", "rollout", "undo", "deployment/web")
-		write(ctx, `{image: "a:3"}`)
-		contested(ctx)
+		givenSynced(ctx, first)
+		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
+		givenSynced(ctx, `{image: "a:2"}`)
+		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
+		kubectlInNamespace(ctx, "", "rollout", "undo", "deployment/web")
+		applySpec(ctx, `{image: "a:3"}`)
+		awaitConflicts(ctx)
 		printed := succeeds(ctx, "take", "web", "--all", "--manager=kubectl", "--yes")
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		if printer == "status" {
 			printed = succeeds(ctx, "status", "web")
 		}
-		pasteOnly(ctx, printed)
+		pasteOnlyCommand(ctx, printed)
 		Eventually(ctx, theContainer).Should(And(HaveField("Env", BeEmpty()), HaveField("Args", BeEmpty()), HaveField("ReadinessProbe", BeNil())))
-		inNamespace(ctx, "", "rollout", "status", "deployment/web")
+		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
 		Eventually(ctx, func(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }).Should(ContainSubstring("nothing to do"))
 	},
 		Entry("status", "status", `{image: "a:1", env: [{name: OLD, value: "1"}]}`),
@@ -208,19 +208,19 @@ var _ = Describe("C6: the fields that rollout undo brings back", withControllers
 var _ = Describe("C7: a controller that keeps writing", func() {
 	DescribeTable("is left alone by the printed Yield:", func(ctx SpecContext, write func(ctx context.Context, round int)) {
 		const rest = "port: 80, expose: ClusterIP, replicas: 2"
-		given(ctx, `{image: "a:1", `+rest+`}`)
+		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 		write(ctx, 0)
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(syncedMessage(ctx)).To(ContainSubstring("if its manager has stopped writing it; if not, set spec.conflictPolicy to Yield"))
 		Expect(succeeds(ctx, "keep", "web", "--all", "--yes")).To(ContainSubstring(`"conflictPolicy":"Yield"`))
 		write(ctx, 1)
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(syncedMessage(ctx)).NotTo(ContainSubstring("remove it from spec.service"))
 		Expect(commandsIn(plugin(ctx, "conflicts", "web").stdout)).To(ContainElement(Satisfy(func(command string) bool {
 			return strings.Contains(command, "Yield") && paste(ctx, command).code == 0
 		})))
 		write(ctx, 2)
-		given(ctx, `{image: "a:3", `+rest+`}`)
+		givenSynced(ctx, `{image: "a:3", `+rest+`}`)
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 	},
 		Entry("a selector", func(ctx context.Context, round int) {
@@ -234,16 +234,16 @@ var _ = Describe("C7: a controller that keeps writing", func() {
 
 var _ = Describe("An autoscaler that competes with spec.replicas", func() {
 	It("is named before it scales, and by the operator once it has", func(ctx SpecContext) {
-		given(ctx, `{image: "a:1", replicas: 2}`)
-		inNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
+		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
+		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
 		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
 
 		scale(ctx, "kube-controller-manager", 3)
-		given(ctx, `{image: "a:1", replicas: 3}`)
+		givenSynced(ctx, `{image: "a:1", replicas: 3}`)
 		Expect(syncedMessage(ctx)).To(ContainSubstring("An autoscaler also sets the replicas of Deployment web"))
-		pasteOnly(ctx, succeeds(ctx, "status", "web"))
+		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
 		scale(ctx, "kube-controller-manager", 4)
-		released(ctx, "")
+		expectNextRelease(ctx, "")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(4)))
 	})
 })
@@ -255,14 +255,14 @@ var _ = Describe("take for many Applications", func() {
 		}
 		awaitImages := func(images string) {
 			Eventually(ctx, func(ctx context.Context) string {
-				return inNamespace(ctx, "", "get", "deployments", "--output=jsonpath={..image}")
+				return kubectlInNamespace(ctx, "", "get", "deployments", "--output=jsonpath={..image}")
 			}).Should(Equal(images))
 		}
 		for _, name := range []string{"one", "two", "web"} {
 			apply(name, "a:1")
 		}
 		awaitImages("a:1 a:1 a:1")
-		inNamespace(ctx, "", "set", "image", "deployments", "--all", "app=a:2")
+		kubectlInNamespace(ctx, "", "set", "image", "deployments", "--all", "app=a:2")
 		apply("one", "a:2")
 		apply("two", "a:2")
 

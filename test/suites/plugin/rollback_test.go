@@ -11,7 +11,7 @@ import (
 // releaseRevision applies a spec and waits until the Deployment controller has created its ReplicaSet.
 func releaseRevision(ctx context.Context, spec string) {
 	GinkgoHelper()
-	given(ctx, spec)
+	givenSynced(ctx, spec)
 	awaitReplicaSet(ctx)
 }
 
@@ -69,19 +69,19 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 	It("returns to a hotfix that has blocked the release, and the next release goes out", func(ctx SpecContext) {
 		releaseRevision(ctx, "{image: 'a:1'}")
 		hotfix(ctx)
-		write(ctx, "{image: 'a:broken'}")
-		contested(ctx)
-		inNamespace(ctx, "", "rollout", "status", "deployment/web")
+		applySpec(ctx, "{image: 'a:broken'}")
+		awaitConflicts(ctx)
+		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
 		for _, command := range commandsIn(succeeds(ctx, "rollback", "web", "--yes")) {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
 		}
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:2"))
 		Expect(replicaSets(ctx)).To(HaveLen(2))
-		released(ctx, "")
+		expectNextRelease(ctx, "")
 	})
 
 	It("previews the revision that still has pods, and writes only after confirmation", func(ctx SpecContext) {
-		write(ctx, "{image: 'a:1', env: [{name: TOKEN, value: secret}]}")
+		applySpec(ctx, "{image: 'a:1', env: [{name: TOKEN, value: secret}]}")
 		awaitRollout(ctx)
 		Expect(plugin(ctx, "rollback", "web").stderr).To(ContainSubstring("no earlier revision"))
 		releaseRevision(ctx, "{image: '"+unpullableImage+":2'}")
@@ -95,31 +95,31 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		Expect(succeeds(ctx, "rollback", "web", "--to-revision=2", "--dry-run=client")).To(ContainSubstring(unpullableImage + ":2"))
 		Expect(plugin(ctx, "rollback", "web", "--to-revision=9").stderr).To(ContainSubstring("kubectl rollout history deployment/web"))
 		Expect(pluginWithInput(ctx, "n\n", "rollback", "web").code).To(Equal(1))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
-		question := ask(ctx, "rollback", "web")
-		write(ctx, "{image: 'a:4'}")
-		Expect(question.answer("y").stderr).To(ContainSubstring("changed after the preview"))
+		prompt := runUntilPrompt(ctx, "rollback", "web")
+		applySpec(ctx, "{image: 'a:4'}")
+		Expect(prompt.reply("y").stderr).To(ContainSubstring("changed after the preview"))
 		Expect(theApplication(ctx).Spec.Image).To(Equal("a:4"))
 	})
 
 	It("skips fields of other managers, drops a shared one-time claim, and does not block the next release", func(ctx SpecContext) {
 		releaseRevision(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
-		contested(ctx)
+		awaitConflicts(ctx)
 		awaitReplicaSet(ctx)
 		Expect(succeeds(ctx, "rollback", "web", "--yes")).To(And(
 			ContainSubstring(`skipped: owned by "kubectl-set"`), ContainSubstring("kubectl application take web")))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
-		given(ctx, "{image: 'a:2'}")
+		givenSynced(ctx, "{image: 'a:2'}")
 		kubectlSucceedsHere(ctx, "set", "env", "deployment/web", "DEBUG=1")
 		Expect(succeeds(ctx, "rollback", "web", "--to-revision=1", "--yes")).To(And(
 			ContainSubstring(`one-time claims of "kubectl-set"`), ContainSubstring(`env[name="DEBUG"]`)))
 		awaitRollout(ctx)
 		Expect(theApplication(ctx).Spec.Env).To(BeEmpty())
 		Expect(theContainer(ctx)).To(And(HaveField("Image", "a:1"), HaveField("Env", ConsistOf(corev1.EnvVar{Name: "DEBUG", Value: "1"}))))
-		given(ctx, "{image: 'a:3'}")
+		givenSynced(ctx, "{image: 'a:3'}")
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 	})
 })

@@ -17,12 +17,12 @@ func statusText(ctx context.Context) string { return plugin(ctx, "status", "web"
 
 var _ = Describe("The cause of an Application that does not serve", withControllers, func() {
 	It("D2: is the scheduler's text for an unschedulable pod", func(ctx SpecContext) {
-		given(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
+		givenSynced(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
 		Eventually(ctx, statusText).Should(And(ContainSubstring("1 pod Unschedulable"), ContainSubstring("Insufficient cpu")))
 	})
 
 	It("is the Event of a pod whose container is not created", func(ctx SpecContext) {
-		given(ctx, `{image: `+cluster.BrokenImage+`}`)
+		givenSynced(ctx, `{image: `+cluster.BrokenImage+`}`)
 		pods := &corev1.PodList{}
 		Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
 		Expect(env.Client.List(ctx, pods, client.InNamespace(namespace))).To(Succeed())
@@ -37,7 +37,7 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 	})
 
 	It("D3: is a pending load balancer, for which wait waits unless it is told not to", func(ctx SpecContext) {
-		given(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
+		givenSynced(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
 		succeeds(ctx, "wait", "web", "--allow-unreachable")
 		Expect(plugin(ctx, "wait", "web", "--timeout=0").code).To(Equal(1))
 		Eventually(ctx, statusText).Should(And(ContainSubstring("no address, 1/1 endpoints ready, LoadBalancerPending"), Not(ContainSubstring("nothing to do"))))
@@ -51,11 +51,11 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 	})
 
 	It("D4: is a yielded selector, which the printed command restores", func(ctx SpecContext) {
-		given(ctx, `{image: a, port: 80, expose: ClusterIP, conflictPolicy: Yield}`)
+		givenSynced(ctx, `{image: a, port: 80, expose: ClusterIP, conflictPolicy: Yield}`)
 		succeeds(ctx, "wait", "web")
 		edit(ctx, "other", theService(ctx), "{spec: {selector: {app: primary}}}")
 		Eventually(ctx, statusText).Should(And(ContainSubstring("0/0 endpoints ready, SelectorMismatch"), ContainSubstring("selects none of this Application's pods")))
-		Expect(pasteAnswering(ctx, nextCommand(ctx), "t\n").code).To(BeZero())
+		Expect(pasteWithInput(ctx, nextCommand(ctx), "t\n").code).To(BeZero())
 		succeeds(ctx, "wait", "web")
 	})
 })
@@ -63,7 +63,7 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 var _ = Describe("D8, D9: A restore while the operator runs", withControllers, func() {
 	DescribeTable("keeps all pods, and one command lets the next release through", func(ctx SpecContext, keepsManagedFields bool) {
 		const rest = "port: 80, expose: ClusterIP"
-		given(ctx, `{image: "a:1", `+rest+`}`)
+		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 		scale(ctx, "kubectl", 5)
 		Eventually(ctx, theDeployment).Should(HaveField("Status.AvailableReplicas", BeEquivalentTo(5)))
 		deployment, service, replicaSets := theDeployment(ctx), theService(ctx), &appsv1.ReplicaSetList{}
@@ -93,7 +93,7 @@ var _ = Describe("D8, D9: A restore while the operator runs", withControllers, f
 		pods := podUIDs(ctx)
 		service.Spec.ClusterIP, service.Spec.ClusterIPs = "", nil
 		restore(service)
-		write(ctx, `{image: "a:1", `+rest+`}`)
+		applySpec(ctx, `{image: "a:1", `+rest+`}`)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring("looks restored"), Not(ContainSubstring("delete it"))))
 		early := plugin(ctx, "adopt", "--all", "--yes")
@@ -106,7 +106,7 @@ var _ = Describe("D8, D9: A restore while the operator runs", withControllers, f
 		succeeds(ctx, "wait", "web")
 		Expect(podUIDs(ctx)).To(ConsistOf(pods))
 		Expect(succeeds(ctx, "adopt", "--all")).To(Equal("Total: 0 adopted, 1 unchanged, 0 failed.\n"))
-		released(ctx, "port: 81, expose: NodePort")
+		expectNextRelease(ctx, "port: 81, expose: NodePort")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 	},
 		Entry("with managedFields", true),

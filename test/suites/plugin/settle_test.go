@@ -21,10 +21,10 @@ import (
 
 // A kind of conflict, by the way in which it begins.
 type kindOfConflict struct {
-	spec  string
-	begin func(ctx context.Context)
-	// then is the spec from which on it is contested, if another one than before.
-	then string
+	spec    string
+	provoke func(ctx context.Context)
+	// nextSpec is the spec from which on it is contested, if another one than before.
+	nextSpec string
 	// onlyTake: no spec can agree with what is live.
 	onlyTake bool
 }
@@ -46,32 +46,32 @@ func appliedBlank(fields string) func(context.Context) {
 const exposed = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`
 
 var kindsOfConflict = map[string]kindOfConflict{
-	"P3: an atomic map that follows from the name": {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
-	"where a port leads":                           {spec: exposed, begin: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
-	"a type that the spec cannot have":             {spec: exposed, begin: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
+	"P3: an atomic map that follows from the name": {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
+	"where a port leads":                           {spec: exposed, provoke: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
+	"a type that the spec cannot have":             {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
 	"P3: an atomic map of the spec": {
-		spec:  `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {nodeSelector: {disk: ssd}}}}}}`,
-		begin: patched("merge", "deployment/web", `{"spec":{"template":{"spec":{"nodeSelector":{"zone":"a"}}}}}`),
+		spec:    `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {nodeSelector: {disk: ssd}}}}}}`,
+		provoke: patched("merge", "deployment/web", `{"spec":{"template":{"spec":{"nodeSelector":{"zone":"a"}}}}}`),
 	},
 	"P4: a value in place of a source": {
 		spec: `{image: "registry.example/web:ours", env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}`,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs, valueFrom: null}]}]}}}}`)
 		},
 	},
 	"a whole list": {
 		spec: `{image: "registry.example/web:ours", args: [--quiet]}`,
-		begin: func(ctx context.Context) {
+		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, args: [--loud, --louder]}]}}}}`)
 		},
 	},
 	"P10: a keyed list that another manager owns as such": {
-		spec: `{image: "registry.example/web:ours"}`, begin: appliedBlank("}, spec: {template: {spec: {containers: [{name: app, env: }]}}}"),
-		then: `{image: "registry.example/web:ours", env: [{name: A, value: ours}]}`,
+		spec: `{image: "registry.example/web:ours"}`, provoke: appliedBlank("}, spec: {template: {spec: {containers: [{name: app, env: }]}}}"),
+		nextSpec: `{image: "registry.example/web:ours", env: [{name: A, value: ours}]}`,
 	},
 	"P10: a map that another manager owns as such": {
-		spec: `{image: "registry.example/web:ours"}`, begin: appliedBlank("}, spec: {template: {metadata: {annotations: }}}"),
-		then: `{image: "registry.example/web:ours", deployment: {spec: {template: {metadata: {annotations: {example.com/a: b}}}}}}`,
+		spec: `{image: "registry.example/web:ours"}`, provoke: appliedBlank("}, spec: {template: {metadata: {annotations: }}}"),
+		nextSpec: `{image: "registry.example/web:ours", deployment: {spec: {template: {metadata: {annotations: {example.com/a: b}}}}}}`,
 	},
 }
 
@@ -79,12 +79,12 @@ var _ = Describe("Each command that is printed", func() {
 	for name, kind := range kindsOfConflict {
 		for _, verb := range []string{"keep", "take"} {
 			It("ends the conflict about "+name+": "+verb, func(ctx SpecContext) {
-				given(ctx, kind.spec)
-				kind.begin(ctx)
-				if kind.then != "" {
-					write(ctx, kind.then)
+				givenSynced(ctx, kind.spec)
+				kind.provoke(ctx)
+				if kind.nextSpec != "" {
+					applySpec(ctx, kind.nextSpec)
 				}
-				contested(ctx)
+				awaitConflicts(ctx)
 				printed := commandsIn(plugin(ctx, "conflicts", "web").stdout)
 				printed = slices.DeleteFunc(printed, func(command string) bool { return strings.Contains(command, "Yield") })
 				Expect(printed).To(HaveLen(map[bool]int{false: 2, true: 1}[kind.onlyTake]))
@@ -110,10 +110,10 @@ var _ = Describe("Each command that is printed", func() {
 const sevenFields = `{image: "registry.example/web:ours", replicas: 2, args: [--quiet], imagePullPolicy: Always,
  env: [{name: A, value: ours}, {name: B, value: ours}], resources: {limits: {cpu: "1"}}}`
 
-// contestSeven lets two managers contest seven fields.
-func contestSeven(ctx context.Context) {
+// provokeSevenConflicts lets two managers contest seven fields.
+func provokeSevenConflicts(ctx context.Context) {
 	GinkgoHelper()
-	given(ctx, sevenFields)
+	givenSynced(ctx, sevenFields)
 	edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {replicas: 3, template: {spec: {containers: [{name: app, image: "registry.example/web:theirs", args: [--loud], imagePullPolicy: Never}]}}}}`)
 	Expect(env.ApplyYAML(ctx, "helm", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
  spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs}, {name: B, value: theirs}], resources: {limits: {cpu: "2"}}}]}}}}`, client.ForceOwnership)).To(Succeed())
@@ -122,15 +122,15 @@ func contestSeven(ctx context.Context) {
 }
 
 var _ = Describe("P9: seven contested fields", func() {
-	BeforeEach(func(ctx SpecContext) { contestSeven(ctx) })
+	BeforeEach(func(ctx SpecContext) { provokeSevenConflicts(ctx) })
 
-	DescribeTable("are settled by the one command that status prints:", func(ctx SpecContext, answers string, image string, replicas int) {
+	DescribeTable("are settled by the one command that status prints:", func(ctx SpecContext, input string, image string, replicas int) {
 		shown := plugin(ctx, "status", "web")
 		Expect(shown.code).To(Equal(1))
 		Expect(strings.Count(shown.stdout, "\n")).To(BeNumerically("<", 40))
 		next := commandsIn(shown.stdout)
 		Expect(next).To(HaveLen(1))
-		r := pasteAnswering(ctx, next[0], answers)
+		r := pasteWithInput(ctx, next[0], input)
 		Expect(r.code).To(BeZero(), r.stderr)
 
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
@@ -138,7 +138,7 @@ var _ = Describe("P9: seven contested fields", func() {
 		Expect(liveValue(ctx, imageField)).To(Equal(image))
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(replicas))
 		// One patch of each object, but for lost races.
-		accepted := realWrites(begin, cluster.WithCode(http.StatusOK))
+		accepted := realWrites(auditStart, cluster.WithCode(http.StatusOK))
 		Expect(len(accepted)).To(BeNumerically("<=", 6), "%s", accepted)
 	},
 		Entry("all kept", "K\n", "registry.example/web:theirs", 3),
@@ -158,7 +158,7 @@ var _ = Describe("P9: seven contested fields", func() {
 			Expect(r.stdout).To(ContainSubstring("Nothing was changed (server dry run)"))
 		}
 		Expect(pluginWithInput(ctx, "s\ns\n", "resolve", "web").code).To(Equal(1), "not all questions are answered")
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 
 		By("taking what one manager has changed, and keeping the rest")
 		Expect(plugin(ctx, "take", "web", "--manager=helm", "--yes").code).To(BeZero())
@@ -172,9 +172,9 @@ var _ = Describe("P9: seven contested fields", func() {
 
 var _ = Describe("An autoscaler", func() {
 	It("goes on scaling once its count is kept", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		scale(ctx, "kube-controller-manager", 5)
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theApplication(ctx).Spec.Replicas).To(BeNil())
@@ -185,9 +185,9 @@ var _ = Describe("An autoscaler", func() {
 
 var _ = Describe("Who may read no Services", func() {
 	It("settles the conflicts of an Application that has none", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		scale(ctx, "kubectl", 7)
-		contested(ctx)
+		awaitConflicts(ctx)
 		allow(ctx, "settler",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "list", "patch"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"}, Verbs: []string{"get", "list", "patch"}},
@@ -203,12 +203,12 @@ var _ = Describe("Who may read no Services", func() {
 		}
 		next := commandsIn(shown.stdout)
 		Expect(next).To(HaveLen(1))
-		Expect(pasteAnswering(ctx, next[0], "T\n").code).To(BeZero())
+		Expect(pasteWithInput(ctx, next[0], "T\n").code).To(BeZero())
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
 	It("is shown the rest of one that has a Service, and then told so", func(ctx SpecContext) {
-		given(ctx, exposed)
+		givenSynced(ctx, exposed)
 		allow(ctx, "half",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}},
@@ -225,30 +225,30 @@ var _ = Describe("Who may read no Services", func() {
 
 var _ = Describe("A file that is applied", func() {
 	It("goes on deciding about what was kept", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:ours"}`)
+		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		Expect(kubectl(ctx, "", "set", "image", "deployment/web", "app=registry.example/web:theirs", "--namespace="+namespace).code).To(BeZero())
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
-		given(ctx, `{image: "registry.example/web:theirs"}`)
-		write(ctx, `{image: "registry.example/web:newer"}`)
+		givenSynced(ctx, `{image: "registry.example/web:theirs"}`)
+		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
 	It("goes on deciding once keep is repeated that was cut off before it gave the fields back", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:ours"}`)
+		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		cutOff := client.RawPatch(apitypes.MergePatchType, []byte(`{"spec": {"image": "registry.example/web:theirs"}}`))
 		Expect(env.Client.Patch(ctx, theApplication(ctx), cutOff, client.FieldOwner("kubectl-application"))).To(Succeed())
 		again := plugin(ctx, "keep", "web", "--all", "--yes")
 		Expect(again.code).To(BeZero(), again.stderr)
-		write(ctx, `{image: "registry.example/web:newer"}`)
+		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
 	It("replaces what was kept in the place of a field of its own", func(ctx SpecContext) {
-		given(ctx, sourceForValue.spec)
-		sourceForValue.begin(ctx)
-		contested(ctx)
+		givenSynced(ctx, sourceForValue.spec)
+		sourceForValue.provoke(ctx)
+		awaitConflicts(ctx)
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
 		Expect(theApplication(ctx).Spec.Env[1].ValueFrom).NotTo(BeNil())
-		write(ctx, sourceForValue.spec)
+		applySpec(ctx, sourceForValue.spec)
 		Expect(theApplication(ctx).Spec.Env[1].ValueFrom).To(BeNil())
 	})
 })
@@ -258,15 +258,15 @@ var _ = Describe("P7: what kubectl apply made", func() {
 		Expect(env.CreateYAML(ctx, "kubectl-client-side-apply", namespace, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: %s}, spec: {
  replicas: 3, selector: {matchLabels: {app: web, owner: application-operator}},
  template: {metadata: {labels: {app: web, owner: application-operator}}, spec: {containers: [{name: app, image: "registry.example/web:old", env: [{name: MODE, value: old}]}]}}}}`, namespace))).To(Succeed())
-		write(ctx, ourSpec)
+		applySpec(ctx, ourSpec)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		for range 2 {
 			next := commandsIn(plugin(ctx, "status", "web").stdout)
 			Expect(next).To(HaveLen(1))
 			if strings.Contains(next[0], "resolve") {
-				Expect(pasteAnswering(ctx, next[0], "T\n").code).NotTo(BeZero(), "it asks about what else the spec wants")
+				Expect(pasteWithInput(ctx, next[0], "T\n").code).NotTo(BeZero(), "it asks about what else the spec wants")
 			}
-			Expect(pasteAnswering(ctx, next[0], "T\ny\n").code).To(BeZero())
+			Expect(pasteWithInput(ctx, next[0], "T\ny\n").code).To(BeZero())
 			Eventually(ctx, func(ctx context.Context) []string { return commandsIn(plugin(ctx, "status", "web").stdout) }).ShouldNot(Equal(next))
 		}
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
@@ -289,7 +289,7 @@ var _ = Describe("P8: what admission changes at each write", func() {
 		Eventually(ctx, func(ctx context.Context) (string, error) {
 			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace, "--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
 		}).Should(ContainSubstring("mirror.example"))
-		given(ctx, `{image: "registry.example/web:1"}`)
+		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		r := plugin(ctx, "diff", "web") // what the Deployment's controller writes meanwhile is no difference either
 		Expect(r.code).To(BeZero(), r.stdout)
 		Expect(r.stdout).To(BeEmpty())

@@ -16,19 +16,19 @@ import (
 // paste runs a command line as a person would who has copied it into a shell, and answers questions with yes.
 func paste(ctx context.Context, line string) result {
 	GinkgoHelper()
-	return pasteAnswering(ctx, line, "y\n")
+	return pasteWithInput(ctx, line, "y\n")
 }
 
-// pasteAnswering is paste with other answers.
-func pasteAnswering(ctx context.Context, line, answers string) result {
+// pasteWithInput is paste with other answers.
+func pasteWithInput(ctx context.Context, line, input string) result {
 	GinkgoHelper()
 	kubectl, err := cluster.KubectlPath()
 	Expect(err).NotTo(HaveOccurred())
-	like, err := env.KubectlCommand(ctx)
+	kubectlCommand, err := env.KubectlCommand(ctx)
 	Expect(err).NotTo(HaveOccurred())
 	command := exec.CommandContext(ctx, "sh", "-c", "PATH="+filepath.Dir(kubectl)+":$PATH\n"+line)
-	command.Env = like.Env
-	return run(command, answers)
+	command.Env = kubectlCommand.Env
+	return run(command, input)
 }
 
 // conflict is what "conflicts --output=json" prints, read by somebody who knows the documentation only.

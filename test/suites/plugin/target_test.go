@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeconfigOfAnother writes a kubeconfig whose current context leads nowhere, and whose cluster and user "good" are the suite's.
-func kubeconfigOfAnother() string {
+// kubeconfigWithBrokenContext writes a kubeconfig whose current context leads nowhere, and whose cluster and user "good" are the suite's.
+func kubeconfigWithBrokenContext() string {
 	GinkgoHelper()
 	config, err := clientcmd.LoadFromFile(env.Kubeconfig())
 	Expect(err).NotTo(HaveOccurred())
@@ -24,13 +24,13 @@ func kubeconfigOfAnother() string {
 }
 
 var _ = DescribeTable("A printed command is about the cluster that was looked at:", func(ctx SpecContext, args ...string) {
-	given(ctx, ourSpec)
+	givenSynced(ctx, ourSpec)
 	scale(ctx, "kubectl", 7)
-	contested(ctx)
-	r := plugin(ctx, append(args, "--kubeconfig="+kubeconfigOfAnother(), "--cluster=good", "--user=good")...)
+	awaitConflicts(ctx)
+	r := plugin(ctx, append(args, "--kubeconfig="+kubeconfigWithBrokenContext(), "--cluster=good", "--user=good")...)
 	printed := commandsIn(r.stdout + r.stderr)
 	Expect(printed).NotTo(BeEmpty())
-	Expect(pasteAnswering(ctx, printed[0], "T\n").code).To(BeZero())
+	Expect(pasteWithInput(ctx, printed[0], "T\n").code).To(BeZero())
 },
 	Entry("status", "status", "web"),
 	Entry("export", "export", "web"),

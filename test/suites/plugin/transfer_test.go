@@ -31,11 +31,11 @@ var _ = Describe("take", func() {
 	}
 
 	It("takes a count back that was scaled to zero, and has no owner", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:ours, replicas: 3}")
+		givenSynced(ctx, "{image: registry.example/web:ours, replicas: 3}")
 		Expect(kubectl(ctx, "", "scale", "deployment/web", "--replicas=0", "--namespace="+namespace).code).To(BeZero())
-		contested(ctx)
-		told := plugin(ctx, "conflicts", "web", "--output=wide")
-		Expect(told.stdout).To(And(
+		awaitConflicts(ctx)
+		shown := plugin(ctx, "conflicts", "web", "--output=wide")
+		Expect(shown.stdout).To(And(
 			ContainSubstring("<nobody> (scaled to zero)"),
 			ContainSubstring("kubectl application take web --all")))
 
@@ -46,14 +46,14 @@ var _ = Describe("take", func() {
 	})
 
 	It("removes exactly one field from exactly the other managers, and says so in an Event", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		// Two managers that agree with each other, one of which owns more.
 		for _, manager := range []string{"gitops", "helm"} {
 			Expect(env.ApplyYAML(ctx, manager, namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
  spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs", imagePullPolicy: Always}]}}}}`, client.ForceOwnership)).To(Succeed())
 		}
-		contested(ctx)
+		awaitConflicts(ctx)
 		before := entries(theDeployment(ctx))
 
 		r := take(ctx, "--field="+imageField, "--yes")
@@ -82,24 +82,24 @@ var _ = Describe("take", func() {
 	})
 
 	It("has nothing to do for a field that the operator has to itself", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		r := take(ctx, "--field=spec.replicas", "--yes") // without the dot, as kubectl explain writes it
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stdout).To(ContainSubstring("Nothing needs to be changed."))
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
 	It("ends a claim on a value that both want, so that the next change of the spec is no conflict", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
-		given(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 5", 1))
+		scaled.setUp(ctx, ourSpec)
+		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 5", 1))
 		Expect(take(ctx, "--field=.spec.replicas", "--yes").stdout).To(ContainSubstring("value: 5 (stays)"))
-		given(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 4", 1))
+		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 4", 1))
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(4))
 	})
 
 	It("shows what would happen, and lets it be", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
-		for _, way := range []struct {
+		scaled.setUp(ctx, ourSpec)
+		for _, attempt := range []struct {
 			name, input string
 			args        []string
 		}{
@@ -108,56 +108,56 @@ var _ = Describe("take", func() {
 			{name: "no answer at all"},
 			{name: "a dry run there", args: []string{"--dry-run=server"}}, // the last: it alone sends something
 		} {
-			Expect(pluginWrites(begin, cluster.OnResource("deployments"))).To(BeEmpty())
-			By(way.name)
-			r := pluginWithInput(ctx, way.input, append([]string{"take", "web", "--field=.spec.replicas"}, way.args...)...)
+			Expect(pluginWrites(auditStart, cluster.OnResource("deployments"))).To(BeEmpty())
+			By(attempt.name)
+			r := pluginWithInput(ctx, attempt.input, append([]string{"take", "web", "--field=.spec.replicas"}, attempt.args...)...)
 			Expect(r.stdout).To(And(ContainSubstring("value: 5 -> 2, by its next apply"), Not(ContainSubstring("Done."))))
-			Expect(realWrites(begin)).To(BeEmpty())
-			if len(way.args) > 0 {
+			Expect(realWrites(auditStart)).To(BeEmpty())
+			if len(attempt.args) > 0 {
 				Expect(r.code).To(BeZero(), r.stderr)
 				continue
 			}
 			Expect(r.code).To(Equal(1))
 			Expect(r.stderr).To(ContainSubstring("cancelled, nothing was changed; --yes skips the question"))
 		}
-		Expect(pluginWrites(begin, cluster.OnResource("deployments"))).NotTo(BeEmpty())
+		Expect(pluginWrites(auditStart, cluster.OnResource("deployments"))).NotTo(BeEmpty())
 		Expect(ownersOf(theDeployment(ctx), ".spec.replicas")).To(ConsistOf("kubectl Update scale"))
 		Expect(listConflicts(ctx)).To(HaveLen(1))
 	})
 
 	It("makes its patch anew when the object has changed in some other way", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
-		asked := ask(ctx, "take", "web", "--field=.spec.replicas")
+		scaled.setUp(ctx, ourSpec)
+		prompt := runUntilPrompt(ctx, "take", "web", "--field=.spec.replicas")
 		kubectl(ctx, "", "annotate", "deployment/web", "note=changed", "--namespace="+namespace)
-		Expect(asked.answer("y").code).To(BeZero())
+		Expect(prompt.reply("y").code).To(BeZero())
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
-		writes := realWrites(begin, cluster.OnResource("deployments"))
+		writes := realWrites(auditStart, cluster.OnResource("deployments"))
 		// The Deployment controller may have changed it as well.
-		answers := codes(writes)
-		Expect(len(answers)).To(BeNumerically(">=", 2), writes.String())
-		Expect(answers[:len(answers)-1]).To(HaveEach(422), writes.String())
-		Expect(answers[len(answers)-1]).To(Equal(200), writes.String())
+		statusCodes := codes(writes)
+		Expect(len(statusCodes)).To(BeNumerically(">=", 2), writes.String())
+		Expect(statusCodes[:len(statusCodes)-1]).To(HaveEach(422), writes.String())
+		Expect(statusCodes[len(statusCodes)-1]).To(Equal(200), writes.String())
 	})
 
 	It("does nothing but explain when what was agreed to is no longer what it would do", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
-		asked := ask(ctx, "take", "web", "--field=.spec.replicas")
+		scaled.setUp(ctx, ourSpec)
+		prompt := runUntilPrompt(ctx, "take", "web", "--field=.spec.replicas")
 		kubectl(ctx, "", "scale", "deployment/web", "--replicas=6", "--namespace="+namespace)
-		r := asked.answer("y")
+		r := prompt.reply("y")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(ContainSubstring("value: 6 -> 2"))
 		Expect(r.stderr).To(ContainSubstring("has changed meanwhile"))
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(6))
-		Expect(codes(realWrites(begin, cluster.OnResource("deployments")))).To(Equal([]int{422}))
+		Expect(codes(realWrites(auditStart, cluster.OnResource("deployments")))).To(Equal([]int{422}))
 	})
 
 	It("says which object was changed before one that is no longer as it was shown", func(ctx SpecContext) {
-		given(ctx, exposed)
-		imageSet.begin(ctx)
+		givenSynced(ctx, exposed)
+		imageSet.provoke(ctx)
 		edit(ctx, "kubectl-edit", theService(ctx), `{spec: {type: NodePort}}`)
-		asked := ask(ctx, "take", "web", "--all")
+		prompt := runUntilPrompt(ctx, "take", "web", "--all")
 		edit(ctx, "kubectl-edit", theService(ctx), `{spec: {type: LoadBalancer}}`)
-		r := asked.answer("y")
+		r := prompt.reply("y")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(
 			ContainSubstring("deployment/web was changed as agreed, but then: service/web has changed meanwhile"),
@@ -167,8 +167,8 @@ var _ = Describe("take", func() {
 	})
 
 	It("refuses what makes no sense, and says what does", func(ctx SpecContext) {
-		given(ctx, ourSpec)
-		for _, c := range []struct{ what, message, field string }{
+		givenSynced(ctx, ourSpec)
+		for _, c := range []struct{ name, message, field string }{
 			{"no field", "no field: name one with --field", ""},
 			{"a field of no child", "no child of an Application has such a field", ".spec.nothing"},
 			{"a field of both", "choose one with --object", ".metadata.labels.app"},
@@ -181,14 +181,14 @@ var _ = Describe("take", func() {
 				args = append(args, "--field="+c.field)
 			}
 			r := take(ctx, args...)
-			Expect(r.code).To(Equal(1), c.what)
-			Expect(r.stderr).To(ContainSubstring(c.message), c.what)
+			Expect(r.code).To(Equal(1), c.name)
+			Expect(r.stderr).To(ContainSubstring(c.message), c.name)
 		}
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
 	It("names the right that is missing; without the right to write Events it warns", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
+		scaled.setUp(ctx, ourSpec)
 		grant(ctx, "reader", "get")
 		r := take(ctx, "--field=.spec.replicas", "--yes", "--as=reader")
 		Expect(r.code).To(Equal(1))
@@ -202,7 +202,7 @@ var _ = Describe("take", func() {
 	})
 
 	It("completes contested fields, and the other managers", func(ctx SpecContext) {
-		scaled.begun(ctx, ourSpec)
+		scaled.setUp(ctx, ourSpec)
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {app: web}}}`)).To(Succeed())
 		offered := strings.Split(kubectl(ctx, "", "__complete", "application", "take", "web", "--namespace="+namespace, "--field", "").stdout, "\n")
@@ -214,15 +214,15 @@ var _ = Describe("take", func() {
 })
 
 var _ = Describe("release", func() {
-	release := func(ctx context.Context, args ...string) result {
+	give := func(ctx context.Context, args ...string) result {
 		GinkgoHelper()
 		return plugin(ctx, append([]string{"release", "web", "--yes"}, args...)...)
 	}
 
 	DescribeTable("hands a field to another manager without a change of its value:", func(ctx SpecContext, field string, theirs string) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		value := liveValue(ctx, field)
-		r := release(ctx, "--field="+field, "--to=gitops")
+		r := give(ctx, "--field="+field, "--to=gitops")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(ownersOf(theDeployment(ctx), field)).To(ConsistOf("application-operator Apply", "gitops Apply"))
 		Eventually(ctx, eventsOf).WithArguments("FieldReleased").Should(ConsistOf(HaveField("Note", fmt.Sprintf(`admin released fields of Deployment web: %s to "gitops" (Apply)`, field))))
@@ -244,9 +244,9 @@ var _ = Describe("release", func() {
 	)
 
 	It("hands it to a manager that updates, which may write what it likes from then on", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		edit(ctx, "autoscaler", theDeployment(ctx), `{metadata: {annotations: {seen: "yes"}}}`)
-		r := release(ctx, "--field=.spec.replicas", "--to=autoscaler")
+		r := give(ctx, "--field=.spec.replicas", "--to=autoscaler")
 		Expect(ownersOf(theDeployment(ctx), ".spec.replicas")).To(ConsistOf("application-operator Apply", "autoscaler Update"))
 		Expect(paste(ctx, lastLine(r.stdout)).code).To(BeZero())
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), ".spec.replicas") }).Should(ConsistOf("autoscaler Update"))
@@ -255,30 +255,30 @@ var _ = Describe("release", func() {
 	})
 
 	It("says how far it goes with a field that has to be in the spec", func(ctx SpecContext) {
-		given(ctx, ourSpec)
-		r := release(ctx, "--field="+imageField, "--to=gitops")
+		givenSynced(ctx, ourSpec)
+		r := give(ctx, "--field="+imageField, "--to=gitops")
 		Expect(r.code).To(BeZero())
 		Expect(r.stdout).To(ContainSubstring("it cannot be removed from the Application's spec. Under conflictPolicy Abort another value is a conflict"))
 	})
 
 	It("gives up at once what the spec does not want any more", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		paused := "{paused: true, image: 'registry.example/web:ours', env: [{name: FIRST, value: x}]}"
-		write(ctx, paused)
+		applySpec(ctx, paused)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
-		Expect(release(ctx, "--field=.spec.replicas", "--field="+modeField).code).To(BeZero())
+		Expect(give(ctx, "--field=.spec.replicas", "--field="+modeField).code).To(BeZero())
 		Expect(ownersOf(theDeployment(ctx), ".spec.replicas")).To(BeEmpty())
 
-		given(ctx, strings.Replace(paused, "paused: true, ", "", 1))
+		givenSynced(ctx, strings.Replace(paused, "paused: true, ", "", 1))
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(2))
 		Expect(liveValue(ctx, modeField)).To(Equal("it's ours"))
 		Expect(entries(theDeployment(ctx)).Fields(operator).Has(fixture.Path(modeField))).To(BeFalse())
 	})
 
 	It("refuses what would come to nothing, and says what to do", func(ctx SpecContext) {
-		given(ctx, ourSpec)
+		givenSynced(ctx, ourSpec)
 		for _, c := range []struct {
-			what, message string
+			name, message string
 			args          []string
 		}{
 			{"replicas for nobody", "remove .spec.replicas from the Application, and the operator hands it over", []string{"--field=.spec.replicas"}},
@@ -287,27 +287,27 @@ var _ = Describe("release", func() {
 			{"the operator as recipient", "is the operator itself", []string{"--field=.spec.replicas", "--to=application-operator"}},
 			{"an operation that is none", "must be Apply or Update", []string{"--field=.spec.replicas", "--to=gitops", "--to-operation=Force"}},
 		} {
-			r := release(ctx, c.args...)
-			Expect(r.code).To(Equal(1), c.what)
-			Expect(r.stderr).To(ContainSubstring(c.message), c.what)
+			r := give(ctx, c.args...)
+			Expect(r.code).To(Equal(1), c.name)
+			Expect(r.stderr).To(ContainSubstring(c.message), c.name)
 		}
-		Expect(realWrites(begin)).To(BeEmpty())
+		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 })
 
-// asked is a run of the plugin that waits for an answer.
-type asked struct {
+// pendingPrompt is a run of the plugin that waits for an answer.
+type pendingPrompt struct {
 	stdin          io.WriteCloser
 	stdout, stderr *bytes.Buffer
 	wait           func() int
 }
 
-// ask runs the plugin until it asks a question.
-func ask(ctx context.Context, args ...string) *asked {
+// runUntilPrompt runs the plugin until it asks a question.
+func runUntilPrompt(ctx context.Context, args ...string) *pendingPrompt {
 	GinkgoHelper()
 	command, err := env.KubectlCommand(ctx, append([]string{"application"}, append(args, "--namespace="+namespace)...)...)
 	Expect(err).NotTo(HaveOccurred())
-	a := &asked{stdout: &bytes.Buffer{}, stderr: &bytes.Buffer{}}
+	a := &pendingPrompt{stdout: &bytes.Buffer{}, stderr: &bytes.Buffer{}}
 	prompt := gbytes.NewBuffer()
 	command.Stdout, command.Stderr = a.stdout, io.MultiWriter(a.stderr, prompt)
 	a.stdin, err = command.StdinPipe()
@@ -321,7 +321,7 @@ func ask(ctx context.Context, args ...string) *asked {
 	return a
 }
 
-func (a *asked) answer(word string) result {
+func (a *pendingPrompt) reply(word string) result {
 	GinkgoHelper()
 	_, err := io.WriteString(a.stdin, word+"\n")
 	Expect(err).NotTo(HaveOccurred())

@@ -14,8 +14,8 @@ import (
 
 var _ = Describe("tree", withControllers, func() {
 	It("shows what came of an Application", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
-		isSettled(ctx)
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
+		awaitTwoReplicas(ctx)
 		Eventually(func() string { return succeeds(ctx, "tree", "web") }).Should(MatchRegexp(`^NAME +READY +STATUS +CONFLICTS +AGE
 Application/web +True +Running, Synced +0 +\w+
 ├─ Deployment/web +2/2 +Available +0 +\w+
@@ -26,7 +26,7 @@ Application/web +True +Running, Synced +0 +\w+
 $`))
 
 		scale(ctx, "hpa", 3)
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(succeeds(ctx, "tree", "web")).To(And(
 			MatchRegexp(`(?m)^Application/web +False +\w+, FieldConflict +1 `),
 			MatchRegexp(`(?m)^├─ Deployment/web +\d/3 +.* +1 `),
@@ -34,7 +34,7 @@ $`))
 	})
 
 	It("of all Applications of the namespace, and again after each change", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, replicas: 1}")
+		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		Expect(succeeds(ctx, "tree")).To(ContainSubstring("\nApplication/web "))
 		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
@@ -49,7 +49,7 @@ $`))
 	})
 
 	It("shows what the user may see, and says what is missing", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
+		givenSynced(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		allow(ctx, "reader",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"}, Verbs: []string{"get", "list"}},

@@ -34,8 +34,8 @@ func openUI(ctx context.Context, args ...string) string {
 	return strings.TrimSpace(address)
 }
 
-// follow returns the pages that come as events, until the spec ends.
-func follow(ctx context.Context, address string) <-chan string {
+// streamPages returns the pages that come as events, until the spec ends.
+func streamPages(ctx context.Context, address string) <-chan string {
 	GinkgoHelper()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	Expect(err).NotTo(HaveOccurred())
@@ -52,7 +52,7 @@ func follow(ctx context.Context, address string) <-chan string {
 				return
 			}
 			var page string
-			if data, is := strings.CutPrefix(line, "data: "); is && json.Unmarshal([]byte(data), &page) == nil {
+			if data, found := strings.CutPrefix(line, "data: "); found && json.Unmarshal([]byte(data), &page) == nil {
 				pages <- page
 			}
 		}
@@ -62,8 +62,8 @@ func follow(ctx context.Context, address string) <-chan string {
 
 var _ = Describe("kubectl application ui", func() {
 	It("shows changes within a second, also after a restart of the API server", withControllers, func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1", replicas: 2}`)
-		isSettled(ctx)
+		givenSynced(ctx, `{image: "registry.example/web:1", replicas: 2}`)
+		awaitTwoReplicas(ctx)
 		address := openUI(ctx, "web")
 		response, err := http.Get(address)
 		Expect(err).NotTo(HaveOccurred())
@@ -72,7 +72,7 @@ var _ = Describe("kubectl application ui", func() {
 		Expect(response.Body.Close()).To(Succeed())
 		Expect(string(body)).To(And(ContainSubstring("No conflicts."), ContainSubstring("registry.example/web:1"), ContainSubstring("ReplicaSet")))
 
-		pages := follow(context.WithoutCancel(ctx), address)
+		pages := streamPages(context.WithoutCancel(ctx), address)
 		Eventually(pages).Should(Receive())
 		scaled := time.Now()
 		scale(ctx, "hpa", 5)
@@ -89,7 +89,7 @@ var _ = Describe("kubectl application ui", func() {
 	})
 
 	It("has no more rights than its user", func(ctx SpecContext) {
-		given(ctx, `{image: "registry.example/web:1"}`)
+		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		r := plugin(ctx, "ui", "web", "--as=nobody")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(HavePrefix("error: you may not get applications.application.mycompany.io"))

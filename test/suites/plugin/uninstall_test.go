@@ -11,20 +11,20 @@ import (
 
 var _ = Describe("uninstall", func() {
 	It("counts an Application without children", func(ctx SpecContext) {
-		write(ctx, "{image: registry.example/web:1, paused: true}")
+		applySpec(ctx, "{image: registry.example/web:1, paused: true}")
 		r := plugin(ctx, "uninstall", "--check")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(MatchRegexp(namespace + ` +web *\n`))
 	})
 
 	It("prints commands that delete nothing in another cluster, wherever they are pasted", func(ctx SpecContext) {
-		write(ctx, "{image: registry.example/web:1}")
+		applySpec(ctx, "{image: registry.example/web:1}")
 		Expect(strings.Count(plugin(ctx, "uninstall").stdout, "\n  KUBECONFIG="+env.Kubeconfig()+" kubectl delete ")).To(Equal(2))
 		Expect(commandsIn(plugin(ctx, "uninstall", "--kubeconfig="+env.Kubeconfig()).stdout)).To(HaveEach(ContainSubstring(" --kubeconfig=" + env.Kubeconfig())))
 	})
 
 	It("counts what the garbage collector has yet to delete", func(ctx SpecContext) {
-		given(ctx, "{image: registry.example/web:1}")
+		givenSynced(ctx, "{image: registry.example/web:1}")
 		r := plugin(ctx, "uninstall", "--check")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(MatchRegexp(namespace + ` +web +deployment/web +deleted *\n`))

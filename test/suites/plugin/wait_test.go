@@ -63,7 +63,7 @@ var _ = Describe("the wait command", withControllers, func() {
 		DeferCleanup(func(ctx context.Context) error {
 			return env.Client.DeleteAllOf(ctx, &v1alpha1.Application{}, client.InNamespace(other))
 		})
-		write(ctx, "{image: 'a:1', replicas: 2}")
+		applySpec(ctx, "{image: 'a:1', replicas: 2}")
 		folder := GinkgoT().TempDir()
 		foreign := "{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: absent}}"
 		for name, content := range map[string]string{"a.yaml": foreign, "b.yaml": manifest("{image: 'a:1'}") + "\n---\n" + idle} {
@@ -83,12 +83,12 @@ var _ = Describe("the wait command", withControllers, func() {
 	})
 
 	It("fails at once on a conflict, a yielded image and a pause, and succeeds after the printed command", func(ctx SpecContext) {
-		given(ctx, "{image: 'a:1'}")
+		givenSynced(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
-		write(ctx, "{image: 'a:3'}")
+		applySpec(ctx, "{image: 'a:3'}")
 		Expect(waitFails(ctx)).To(And(ContainSubstring("FieldConflict"), ContainSubstring("kubectl-set"), ContainSubstring("application resolve web")))
 
-		write(ctx, "{image: 'a:3', conflictPolicy: Yield}")
+		applySpec(ctx, "{image: 'a:3', conflictPolicy: Yield}")
 		message := waitFails(ctx)
 		Expect(message).To(And(ContainSubstring(`yielded to "kubectl-set"`), ContainSubstring("runs a:2 instead of a:3")))
 		Expect(awaitRollout(ctx, "--allow-yielded")).To(ContainSubstring("except for its image"))
@@ -96,19 +96,19 @@ var _ = Describe("the wait command", withControllers, func() {
 		awaitRollout(ctx)
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 
-		write(ctx, "{image: 'a:4', paused: true}")
+		applySpec(ctx, "{image: 'a:4', paused: true}")
 		Expect(waitFails(ctx)).To(ContainSubstring("spec.paused is true"))
 		kubectlSucceedsHere(ctx, "rollout", "pause", "deployment/web")
-		write(ctx, "{image: 'a:4'}")
+		applySpec(ctx, "{image: 'a:4'}")
 		Expect(paste(ctx, lastLine(waitFails(ctx))).stdout).To(ContainSubstring("resumed"))
 		awaitRollout(ctx)
 	})
 
 	It("fails at the progress deadline, and ignores that deadline for the next generation", func(ctx SpecContext) {
 		const spec = "{image: '%s', replicas: %d, deployment: {spec: {progressDeadlineSeconds: 3}}}"
-		write(ctx, fmt.Sprintf(spec, unpullableImage, 1))
+		applySpec(ctx, fmt.Sprintf(spec, unpullableImage, 1))
 		Expect(waitFails(ctx)).To(And(ContainSubstring("ProgressDeadlineExceeded"), ContainSubstring("ImagePullBackOff in container app")))
-		write(ctx, fmt.Sprintf(spec, unpullableImage, 0))
+		applySpec(ctx, fmt.Sprintf(spec, unpullableImage, 0))
 		awaitRollout(ctx)
 	})
 
@@ -116,10 +116,10 @@ var _ = Describe("the wait command", withControllers, func() {
 		allow(ctx, "pipeline",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}})
-		write(ctx, "{image: '"+unpullableImage+":1'}")
+		applySpec(ctx, "{image: '"+unpullableImage+":1'}")
 		session := startWait(ctx, "web")
 		Eventually(ctx, session.Out).Should(gbytes.Say(`pod web-\S+: ImagePullBackOff in container app`))
-		write(ctx, "{image: '"+unpullableImage+":2'}")
+		applySpec(ctx, "{image: '"+unpullableImage+":2'}")
 		Eventually(ctx, session).Should(gexec.Exit(1))
 		Expect(session.Err).To(gbytes.Say("superseded"))
 
@@ -140,14 +140,14 @@ var _ = Describe("the wait command", withControllers, func() {
 		DeferCleanup(proxy.Close)
 		kubeconfig, err := env.KubeconfigOf("wait", &rest.Config{Host: proxy.URL()})
 		Expect(err).NotTo(HaveOccurred())
-		write(ctx, "{image: '"+unpullableImage+"', replicas: 1}")
+		applySpec(ctx, "{image: '"+unpullableImage+"', replicas: 1}")
 		session := startWait(ctx, "web", "--kubeconfig="+kubeconfig)
 		Eventually(ctx, session.Out).Should(gbytes.Say("ImagePullBackOff"))
 
 		proxy.Add(faultproxy.Match{}, faultproxy.Status(http.StatusBadGateway))
 		proxy.CutOff(faultproxy.Match{})
 		Eventually(ctx, session.Err).Should(gbytes.Say("retrying"))
-		write(ctx, "{image: '"+unpullableImage+"', replicas: 0}")
+		applySpec(ctx, "{image: '"+unpullableImage+"', replicas: 0}")
 		proxy.Clear()
 		Eventually(ctx, session).Should(gexec.Exit(0))
 	})

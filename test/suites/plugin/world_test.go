@@ -23,21 +23,21 @@ func manifest(spec string) string {
 	return fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, namespace: %s}, spec: %s}`, namespace, spec)
 }
 
-// write applies the Application web as the manager "author".
-func write(ctx context.Context, spec string) {
+// applySpec applies the Application web as the manager "author".
+func applySpec(ctx context.Context, spec string) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, "author", namespace, manifest(spec))).To(Succeed())
 }
 
-// given writes the Application and waits until the operator has made it true.
-func given(ctx context.Context, spec string) {
+// givenSynced writes the Application and waits until the operator has made it true.
+func givenSynced(ctx context.Context, spec string) {
 	GinkgoHelper()
-	write(ctx, spec)
+	applySpec(ctx, spec)
 	Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 }
 
-// contested waits until the operator has reported conflicts about the newest spec.
-func contested(ctx context.Context) {
+// awaitConflicts waits until the operator has reported conflicts about the newest spec.
+func awaitConflicts(ctx context.Context) {
 	GinkgoHelper()
 	Eventually(ctx, func(g Gomega, ctx context.Context) {
 		app := theApplication(ctx)

@@ -36,7 +36,7 @@ func restoreManagedFields(ctx context.Context) {
 
 var _ = Describe("the commands that change ownership", func() {
 	It("fail, and record no Event, if admission restores the old managedFields", func(ctx SpecContext) {
-		given(ctx, "{image: 'a:1', replicas: 2}")
+		givenSynced(ctx, "{image: 'a:1', replicas: 2}")
 		Expect(env.ApplyYAML(ctx, "helm", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}")).
 			To(Succeed())
 		restoreManagedFields(ctx)
@@ -57,9 +57,9 @@ var _ = Describe("the commands that change ownership", func() {
 	})
 
 	It("leave the replica count of any autoscaler alone with take --shared", func(ctx SpecContext) {
-		given(ctx, "{image: 'a:1', replicas: 2}")
+		givenSynced(ctx, "{image: 'a:1', replicas: 2}")
 		scale(ctx, "keda", 4)
-		given(ctx, "{image: 'a:1', replicas: 4}")
+		givenSynced(ctx, "{image: 'a:1', replicas: 4}")
 		Expect(succeeds(ctx, "take", "web", "--shared", "--yes")).To(ContainSubstring("Nothing needs to be changed"))
 		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring("remove replicas from the spec"), ContainSubstring(`if "keda" no longer scales it`)))
@@ -67,7 +67,7 @@ var _ = Describe("the commands that change ownership", func() {
 		By("taking the count once the command names the autoscaler, as status suggests")
 		Expect(plugin(ctx, "status", "web").stdout).To(ContainSubstring("take web --shared --manager=keda"))
 		succeeds(ctx, "take", "web", "--shared", "--manager=keda", "--yes")
-		given(ctx, "{image: 'a:1', replicas: 5}")
+		givenSynced(ctx, "{image: 'a:1', replicas: 5}")
 	})
 
 	It("warn and succeed if import --adopt or keep has taken the manager's fields already", func(ctx SpecContext) {
@@ -84,7 +84,7 @@ var _ = Describe("the commands that change ownership", func() {
 		expectWarning("kubectl-create")
 
 		mustKubectl(ctx, "set", "image", "deployment/web", "*=registry.example/hotfix:1")
-		contested(ctx)
+		awaitConflicts(ctx)
 		Expect(plugin(ctx, "take", "web", "--all", "--manager=kubectl-st", "--yes").code).To(Equal(1), "a misspelt manager")
 		succeeds(ctx, "keep", "web", "--all", "--yes")
 		expectWarning("kubectl-set")
