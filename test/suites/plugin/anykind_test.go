@@ -58,7 +58,7 @@ var _ = Describe("Objects of any kind", func() {
 	})
 })
 
-// E5: the memory of a command must not grow with the objects beside those that it shows.
+// A command's memory must not grow with the number of unrelated objects, so each list must be paged or have a selector.
 var _ = AfterEach(func() {
 	lists, err := env.Audit().Since(auditStart, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(), cluster.WithVerb("list"))
 	Expect(err).NotTo(HaveOccurred())

@@ -10,7 +10,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// auditStart is where the audit log of the running spec begins.
+// auditStart is the position in the audit log at which the running spec started.
 var auditStart cluster.Mark
 
 var _ = BeforeEach(func() {
@@ -19,13 +19,14 @@ var _ = BeforeEach(func() {
 	Expect(err).NotTo(HaveOccurred())
 })
 
-// Whatever a spec is about: the plugin forces nothing, and the one thing that it writes to a child is who owns a field. Of an
-// Application it also writes the spec. It writes nothing to an object that has changed since it was read. An import creates an
-// Application, and lets it adopt the very objects that were shown.
+// After every spec, the audit log must show that the plugin never forced a write, changed only the managedFields of
+// children and only the spec or managedFields of Applications, and made each patch conditional on the resourceVersion
+// that it had read. The exception is an import, which creates an Application and sets the consent annotation on the
+// previewed objects, identified by UID.
 var _ = AfterEach(func() {
 	for _, e := range pluginWrites(auditStart) {
 		if e.Query().Get("dryRun") == "All" || e.Code() == 403 {
-			continue // nothing was written, and of a forbidden request no body is logged
+			continue // nothing was written, and the audit log has no body for a forbidden request
 		}
 		if isImport(e) {
 			continue
@@ -36,7 +37,7 @@ var _ = AfterEach(func() {
 		case "selfsubjectreviews":
 		case "applications":
 			if patch := (struct{ Metadata, Spec map[string]any }{}); json.Unmarshal([]byte(e.RequestBody()), &patch) == nil {
-				if annotations, exists := patch.Metadata["annotations"]; exists { // a rollback updates the record of client-side apply
+				if annotations, exists := patch.Metadata["annotations"]; exists { // a rollback updates the last-applied annotation
 					Expect(annotations).To(And(HaveLen(1), HaveKey(corev1.LastAppliedConfigAnnotation)), e.String())
 					delete(patch.Metadata, "annotations")
 				}
@@ -57,7 +58,7 @@ var _ = AfterEach(func() {
 	}
 })
 
-// pluginWrites are the plugin's own writes since m, dry runs included. None is ever forced.
+// pluginWrites returns the plugin's write requests since m, including dry runs. It fails the spec if any was forced.
 func pluginWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	writes, err := env.Audit().Since(m, append(filters, cluster.ByUserAgent("kubectl-application/"), cluster.Complete(),
@@ -69,7 +70,7 @@ func pluginWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return writes
 }
 
-// realWrites are those that change something.
+// realWrites is pluginWrites without dry runs and SelfSubjectReviews, which store nothing.
 func realWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	return pluginWrites(m, append(filters, func(e cluster.Event) bool { return e.Query().Get("dryRun") == "" }, cluster.Except(cluster.OnResource("selfsubjectreviews")))...)

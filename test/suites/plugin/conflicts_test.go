@@ -19,7 +19,7 @@ const (
 	ourSpec    = `{image: "registry.example/web:ours", replicas: 2, env: [{name: FIRST, value: x}, {name: MODE, value: it's ours}, {name: FLAG, value: ''}]}`
 )
 
-// A conflictCause is how a field comes to be contested, and what it is then.
+// A conflictCause is a write by another manager that conflicts with ourSpec, and the conflict that the plugin must report.
 type conflictCause struct {
 	provoke       func(ctx context.Context)
 	field, owner  string
@@ -59,7 +59,7 @@ var (
 	}
 )
 
-// setUp makes an Application and lets somebody contest one field of its Deployment.
+// setUp creates an Application, provokes the conflict on its Deployment, and waits until the operator reports it.
 func (q conflictCause) setUp(ctx context.Context, spec string) {
 	GinkgoHelper()
 	givenSynced(ctx, spec)
@@ -155,7 +155,7 @@ var _ = Describe("conflicts", func() {
 	It("helps where a client has wiped the record of owners", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		DeferCleanup(func(ctx SpecContext) {
-			if env.OperatorPid() == 0 { // nor would it run for other specs
+			if env.OperatorPid() == 0 { // later specs need a running operator
 				Expect(env.StartOperator(ctx)).To(Succeed())
 			}
 		})
@@ -210,7 +210,7 @@ var _ = Describe("conflicts", func() {
 	})
 })
 
-// findResolution returns the resolution that begins so.
+// findResolution returns the first resolution whose description starts with prefix, or fails the spec.
 func findResolution(resolutions []resolution, prefix string) resolution {
 	GinkgoHelper()
 	for _, r := range resolutions {
@@ -222,7 +222,7 @@ func findResolution(resolutions []resolution, prefix string) resolution {
 	return resolution{}
 }
 
-// liveValue reads one of the fields that quarrels are about.
+// liveValue returns the Deployment's value of imageField, modeField or flagField, or its replicas for any other field.
 func liveValue(ctx context.Context, field string) any {
 	GinkgoHelper()
 	deployment := theDeployment(ctx)

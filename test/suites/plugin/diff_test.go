@@ -37,7 +37,8 @@ var _ = Describe("diff", func() {
 		}
 	})
 
-	// What a diff foretells is what happens: after it, the same diff is empty, and each line that was to come is there.
+	// Each prediction is checked by applying the spec: the diff must then be empty, and each added line must be in the
+	// live objects. An expected text that starts with "not: " must be absent from the diff.
 	DescribeTable("foretells", func(ctx SpecContext, before, after string, expected ...string) {
 		givenSynced(ctx, before)
 		r := diffFile(ctx, after)
@@ -286,7 +287,8 @@ var _ = Describe("diff", func() {
 var _ = Describe("render", func() {
 	It("prints what the operator applies: to apply it again under its name changes nothing", func(ctx SpecContext) {
 		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
-		// Both stay what they are, to the time of the last apply. What others do to them meanwhile does not count.
+		// Compare only the generation and the operator's entry with its time, because controllers may write other
+		// fields meanwhile.
 		claim := func(object client.Object) []any {
 			owned := slices.DeleteFunc(entries(object), func(e managedfields.Entry) bool { return e.Manager != operator })
 			Expect(owned).To(HaveLen(1))

@@ -16,7 +16,8 @@ var _ = Describe("diff predicts that the operator holds a child back", func() {
 		exposed = "image: 'a:1', port: 8080, expose: ClusterIP"
 		routed  = exposed + ", route: {parentRefs: [{name: public}], hostnames: [a.example]}"
 	)
-	// expectWaiting compares the diff of a spec with the operator's result for it. The child is named as in the status.
+	// expectWaiting expects diff, and then the operator, to leave a child unchanged for the same reason. The child is
+	// written as in the status message, such as "Service web".
 	expectWaiting := func(ctx context.Context, spec string, code int, child, reason string) {
 		GinkgoHelper()
 		reference := strings.ToLower(strings.Replace(child, " ", "/", 1))
@@ -35,7 +36,7 @@ var _ = Describe("diff predicts that the operator holds a child back", func() {
 		Expect(state()).To(Equal(before))
 	}
 
-	// The CRD and the operator's right to it stay, because the operator keeps watching a kind.
+	// The CRD and the operator's permission for it are not cleaned up, because the operator never stops watching a kind.
 	It("if a route and its Service cannot change their port together", func(ctx SpecContext) {
 		Expect(env.InstallRouteCRD(ctx)).To(Succeed())
 		mustKubectl(ctx, "patch", "clusterrole/application-operator", "--type=json", "--patch-file=../../../deploy/components/routes/rule.yaml")

@@ -12,17 +12,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An exclusion is how something comes to stand in the way of a wanted field that itself nobody contests.
+// An exclusion is a write by another manager that sets a field which is mutually exclusive with a desired field. The
+// desired field itself has no other owner.
 type exclusion struct {
 	spec    string
 	provoke func(ctx context.Context)
-	// excludes is the wanted field, and wanted what is wanted of it.
+	// excludes is the path of the desired field, and desired is its value.
 	excludes string
 	desired  any
-	// read reads what stands there: it tells live from wanted.
+	// read returns the live state, which must equal afterKeep or afterTake once the conflict has ended.
 	read                 func(ctx context.Context) any
 	afterKeep, afterTake any
-	// otherPort reads the port of the other child, if that has one: it stays 8080.
+	// otherPort, if set, returns the port of the child that was not edited, which must stay 8080.
 	otherPort func(ctx context.Context) int32
 }
 
@@ -83,7 +84,7 @@ var (
 	}
 )
 
-// partialPorts has ports that only spec.service has, two of them of one number.
+// partialPorts is a spec whose spec.service adds a TCP and a UDP port with the same number.
 const partialPorts = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP,
  service: {spec: {ports: [{name: dns, port: 53}, {name: dns-udp, port: 53, protocol: UDP}]}}}`
 
@@ -96,7 +97,7 @@ func portsOf(ctx context.Context) any {
 	return strings.Join(ports, ", ")
 }
 
-// portOfPartialEdited is about one of two ports of one number.
+// portOfPartialEdited changes the UDP port of partialPorts, which has the same number as its TCP port.
 var portOfPartialEdited = exclusion{
 	spec: partialPorts,
 	provoke: func(ctx context.Context) {

@@ -38,6 +38,7 @@ var shapes = []string{
 		parts: [{id: fixed}, <{id: a, weight: #},>]}}`,
 }
 
+// fillShape returns a manifest made from one of the shapes, with random optional parts and digits.
 func fillShape(random *rand.Rand, shape, name string) string {
 	var b strings.Builder
 	skip := false
@@ -93,7 +94,7 @@ func allowReading(ctx context.Context) {
 	}).Should(BeZero())
 }
 
-// ownersByField returns the owners of each field of all objects of the shapes, by NAME FIELD.
+// ownersByField returns the managers of each field of all objects made from the shapes, keyed by "NAME FIELD".
 func ownersByField(ctx context.Context) map[string][]string {
 	GinkgoHelper()
 	owners := map[string][]string{}

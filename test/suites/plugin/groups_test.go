@@ -9,7 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// argoCRD is what matters of Argo CD's kind of the same name.
+// argoCRD is a minimal version of Argo CD's CRD, whose kind is also called Application.
 const argoCRD = `
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -27,7 +27,7 @@ spec:
 
 const argoApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {project: theirs}}`
 
-// Serial: while there are two kinds of the name, other specs could meet the wrong one. That none does is what this proves.
+// The specs are serial, because other specs could resolve the name to the wrong kind while the second CRD is installed.
 var _ = Describe("FR-48: beside another kind called Application", Serial, Ordered, func() {
 	BeforeAll(func(ctx SpecContext) {
 		file := filepath.Join(GinkgoT().TempDir(), "crd.yaml")

@@ -36,7 +36,8 @@ const withNamedPort = `
 {apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api, owner: application-operator}, ports: [{name: http, port: 80, targetPort: http}]}}
 `
 
-// switchToRelease gives the rest of the spec a cluster with the CRD of a recorded release, and no operator.
+// switchToRelease points env and namespace, for the rest of the spec, at a new cluster that has the CRD of a recorded
+// release and no operator.
 func switchToRelease(ctx context.Context, release string) {
 	GinkgoHelper()
 	older, err := harness.Start(ctx, harness.Options{Shipped: true, Manifests: filepath.Join("..", "upgrade", "testdata", release, "install.yaml")})

@@ -23,7 +23,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// shop is a program with names, ports and a selector of its own, and a Service for it.
+// shop is a Deployment and a Service whose names, ports and selector differ from the operator's defaults.
 const shop = `
 apiVersion: apps/v1
 kind: Deployment
@@ -60,7 +60,7 @@ spec:
   ports: [{name: web, port: 80, targetPort: http}]
 `
 
-// hpa scales the program, once there are metrics.
+// hpa is an autoscaler for the Deployment of shop. It never scales, because the test cluster has no metrics.
 const hpa = `
 ---
 apiVersion: autoscaling/v1
@@ -69,13 +69,14 @@ metadata: {name: web}
 spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 1, maxReplicas: 9}
 `
 
-// awaitTwoReplicas waits until the Deployment has rolled out, so that whatever replaces its pods later is told from that.
+// awaitTwoReplicas waits until the Deployment has two available pods, so that a later rollout can be distinguished from
+// the first.
 func awaitTwoReplicas(ctx context.Context) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) int32 { return theDeployment(ctx).Status.AvailableReplicas }).Should(BeEquivalentTo(2))
 }
 
-// replicaSets returns the ReplicaSets of the namespace.
+// replicaSets returns the UIDs of the ReplicaSets in the spec's namespace.
 func replicaSets(ctx context.Context) []apitypes.UID {
 	GinkgoHelper()
 	list := &appsv1.ReplicaSetList{}
@@ -246,7 +247,7 @@ var _ = Describe("import", func() {
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: everything},
 			rbacv1.PolicyRule{APIGroups: []string{"", "apps", "autoscaling"}, Resources: []string{"*"}, Verbs: everything},
 		)
-		Eventually(func() string { // rights arrive a little later
+		Eventually(func() string { // RBAC changes take effect after a delay
 			return pluginWithInput(ctx, manifest("{image: 'registry.example/web:1'}"), "diff", "--filename=-", "--as=owner").stdout
 		}).Should(ContainSubstring("blockOwnerDeletion: true"))
 
@@ -271,7 +272,7 @@ var _ = Describe("import", func() {
 		policy = "---\n" + strings.ReplaceAll(policy, "\t", " ")
 		Expect(kubectl(ctx, policy, "create", "--filename=-").code).To(BeZero())
 		DeferCleanup(func(ctx SpecContext) { Expect(kubectl(ctx, policy, "delete", "--filename=-").code).To(BeZero()) })
-		Eventually(func() string { // policies and rights take effect after a delay
+		Eventually(func() string { // policies and RBAC changes take effect after a delay
 			return kubectl(ctx, "", "patch", "deployment/web", `--patch={"spec":{"paused":true}}`, "--dry-run=server", "--as=creator", "--namespace="+namespace).stderr
 		}).Should(ContainSubstring("denied by the test"))
 
@@ -488,7 +489,7 @@ var _ = Describe("export", func() {
 		}
 		pasted := 0
 		for line := range strings.Lines(exported.stderr) {
-			if strings.HasPrefix(line, "  KUBECONFIG="+env.Kubeconfig()+" kubectl ") { // so that it deletes nothing in another cluster
+			if strings.HasPrefix(line, "  KUBECONFIG="+env.Kubeconfig()+" kubectl ") { // KUBECONFIG pins the command to this cluster
 				Expect(paste(ctx, line).code).To(BeZero())
 				pasted++
 			}
@@ -502,7 +503,7 @@ var _ = Describe("export", func() {
 	})
 })
 
-// toolManager is who applies Applications that kubectl does not apply.
+// toolManager is the field manager that specs pass to import --field-manager, in place of the default, kubectl.
 const toolManager = "helm"
 
 // isImport reports whether a write creates an imported Application, or sets or removes the consent.

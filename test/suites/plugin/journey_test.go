@@ -14,7 +14,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// workload is a Deployment and its Service. The verb is replaced by the labels and annotations of the tool that creates them.
+// workload is a format string for a Deployment and its Service. Its argument is the labels and annotations of the tool
+// that creates them.
 const workload = `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web%[1]s}
@@ -60,7 +61,7 @@ var interventions = []struct {
 	{"a restart", []string{"rollout", "restart", "deployment/web"}},
 }
 
-// journey is the file of an adopted Application, and the way in which its team applies it.
+// journey holds the manifest of an adopted Application, and the kubectl command with which its team applies it.
 type journey struct {
 	app   v1alpha1.Application
 	apply []string
@@ -94,12 +95,13 @@ func (j *journey) release(ctx context.Context, edit func(*v1alpha1.ApplicationSp
 	Expect(container.Env).To(ConsistOf(variables))
 }
 
-// followStatus runs the plugin commands that status prints, until it prints no more.
+// followStatus runs the plugin commands that status prints, until it prints no more. choice is the reply to the prompt
+// of resolve.
 func followStatus(ctx context.Context, choice string) {
 	GinkgoHelper()
 	for range 4 {
 		var command string
-		Eventually(ctx, func(ctx context.Context) string { // the operator has not caught up yet
+		Eventually(ctx, func(ctx context.Context) string { // status prints these commands until the operator has caught up
 			command = nextCommand(ctx)
 			return command
 		}).ShouldNot(Or(HavePrefix("kubectl wait"), HavePrefix("kubectl application diff")))
@@ -117,7 +119,8 @@ func followStatus(ctx context.Context, choice string) {
 	Fail("status keeps printing commands")
 }
 
-// Every pair of creator, intervention, policy, answer and kind of apply occurs. The audit of each spec checks that nothing is forced.
+// Every pair of values for creator, intervention, policy, choice and kind of apply occurs. The audit check after each
+// spec verifies that no write is forced.
 var _ = Describe("I12: after an adoption and an intervention, the printed commands let every release through", func() {
 	for c, creator := range creators {
 		for i, intervention := range interventions {

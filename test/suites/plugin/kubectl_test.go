@@ -12,20 +12,20 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// result is what a run of kubectl came to.
+// result is the output and exit code of a command.
 type result struct {
 	stdout, stderr string
 	code           int
 }
 
-// plugin runs `kubectl application ARGS` in the spec's namespace, without kubectl, which would only become the plugin. What kubectl
-// has to do with it is proved by specs that call kubectl itself, or paste.
+// plugin runs `kubectl application ARGS` in the spec's namespace. It starts the plugin's binary directly, since kubectl
+// would only exec it. Specs that call kubectl or paste cover the way through kubectl.
 func plugin(ctx context.Context, args ...string) result {
 	GinkgoHelper()
 	return pluginWithInput(ctx, "", args...)
 }
 
-// pluginWithInput is plugin with something on standard input.
+// pluginWithInput is like plugin, and passes input on standard input.
 func pluginWithInput(ctx context.Context, input string, args ...string) result {
 	GinkgoHelper()
 	kubectlCommand, err := env.KubectlCommand(ctx)
@@ -35,7 +35,7 @@ func pluginWithInput(ctx context.Context, input string, args ...string) result {
 	return run(command, input)
 }
 
-// succeeds runs the plugin, expects success, and returns what it printed.
+// succeeds runs the plugin, expects exit code 0, and returns its standard output.
 func succeeds(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	r := plugin(ctx, args...)
@@ -43,7 +43,7 @@ func succeeds(ctx context.Context, args ...string) string {
 	return r.stdout
 }
 
-// kubectl runs kubectl with exactly these arguments.
+// kubectl runs kubectl against the suite's cluster. Unlike plugin, it does not add the spec's namespace.
 func kubectl(ctx context.Context, input string, args ...string) result {
 	GinkgoHelper()
 	command, err := env.KubectlCommand(ctx, args...)
@@ -51,7 +51,7 @@ func kubectl(ctx context.Context, input string, args ...string) result {
 	return run(command, input)
 }
 
-// run runs a command, and reports what it came to.
+// run runs a command, and logs and returns its result. A non-zero exit code does not fail the spec.
 func run(command *exec.Cmd, input string) result {
 	GinkgoHelper()
 	var stdout, stderr bytes.Buffer

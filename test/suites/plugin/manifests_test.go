@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/test/support/manifests"
 )
 
-// workloadSpecs is what there is of one of the manifests.
+// workloadSpecs holds the live specs of a Deployment and of the Service with the same name, if there is one.
 type workloadSpecs struct {
 	deployment appsv1.DeploymentSpec
 	service    corev1.ServiceSpec
@@ -53,7 +53,8 @@ func podUIDs(ctx context.Context) []apitypes.UID {
 	return uids
 }
 
-// countApplies counts how often the operator has applied to each Deployment. A lost race does not count.
+// countApplies returns the number of the operator's applies to each Deployment since mark, without dry runs and
+// requests that were rejected with 409.
 func countApplies(mark cluster.Mark) map[string]int {
 	GinkgoHelper()
 	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
@@ -67,7 +68,7 @@ func countApplies(mark cluster.Mark) map[string]int {
 
 var _ = Describe("import of typical manifests", withControllers, func() {
 	It("adopts each program as it is, by one apply, and rolls out once when it gets another image", func(ctx SpecContext) {
-		// The unit tests of import have all manifests. These differ most in how they run.
+		// The unit tests of import cover all manifests. This subset differs most in run-time behaviour.
 		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}
 		all := manifests.All()
 		var texts []string
@@ -116,7 +117,7 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 	})
 })
 
-// awaitAllSynced waits until all Applications are, as of their newest generation.
+// awaitAllSynced waits until the namespace has count Applications, each of them Synced at its current generation.
 func awaitAllSynced(ctx context.Context, count int) {
 	GinkgoHelper()
 	Eventually(ctx, func(ctx context.Context) ([]v1alpha1.Application, error) {

@@ -75,7 +75,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		succeeds(ctx, "wait", "web")
 		Expect(env.StopOperator()).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.StartOperator(ctx)).To(Succeed()) })
-		for _, count := range []string{"7", "8"} { // the first may be seen after an earlier change of another kind
+		for _, count := range []string{"7", "8"} { // a pending event of another kind could reveal the first change
 			mustKubectl(ctx, "patch", "pdb/web", `--patch={"spec": {"maxUnavailable": `+count+`}}`)
 			Eventually(ctx, shown).Should(gbytes.Say(`poddisruptionbudget/web +\.spec\.maxUnavailable +1 +` + count))
 		}

@@ -14,7 +14,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// ownerList is what "owners --output=json" prints, read by somebody who knows the documentation only.
+// ownerList is the output of "owners --output=json". It is declared here, from the documentation, so that a change of
+// the plugin's own types breaks the test.
 type ownerList struct {
 	Items []struct {
 		APIVersion, Kind, Namespace, Name string
@@ -74,12 +75,12 @@ var _ = Describe("owners", func() {
 		edit(ctx, "envtool", theDeployment(ctx), `{metadata: {annotations: {example.com/a.b: x}, finalizers: [example.com/hold]},
 			spec: {template: {spec: {tolerations: [{key: a, operator: Exists}], containers: [{name: app, env: [{name: B, value: "2"}]}]}}}}`)
 		edit(ctx, "envtool", theDeployment(ctx), `{metadata: {finalizers: null}}`)
-		// Applied, since a strategic merge takes 53/UDP for 53/TCP.
+		// This uses an apply, because a strategic merge patch would treat 53/UDP and 53/TCP as the same port.
 		Expect(env.ApplyYAML(ctx, "dns", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
 			spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 53, protocol: UDP}]}]}}}}`)).To(Succeed())
 		Expect(env.ApplyYAML(ctx, "dns", namespace, `{apiVersion: v1, kind: Service, metadata: {name: web},
 			spec: {ports: [{port: 53, protocol: UDP, name: udp, targetPort: 53}]}}`)).To(Succeed())
-		// Another value, so that the leaf is this manager's and the item remains the operator's.
+		// Changing the value makes envtool the owner of the value, while the operator still owns the list item.
 		edit(ctx, "envtool", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: C, value: theirs}]}]}}}}`)
 		scale(ctx, "hpa", 2)
 
@@ -112,7 +113,7 @@ var _ = Describe("owners", func() {
 		By("reading the same from files and from a pipe")
 		for _, format := range []string{"yaml", "json"} {
 			var saved string
-			Eventually(func(g Gomega) { // since the Deployment's status changes while it rolls out
+			Eventually(func(g Gomega) { // the Deployment's status changes during the rollout
 				saved = kubectl(ctx, "", "get", "deployment/web", "service/web", "--namespace="+namespace, "--show-managed-fields", "--output="+format).stdout
 				piped := pluginWithInput(ctx, saved, "owners", "--filename=-", "--output=json")
 				g.Expect(readOwners(piped.stdout).ownersOf("Deployment")).To(Equal(listOwners(ctx, "deployment/web").ownersOf("Deployment")))

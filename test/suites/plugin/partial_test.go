@@ -13,7 +13,7 @@ import (
 const (
 	proxyImage = `.spec.template.spec.containers[name="proxy"].image`
 	proxyToken = `.spec.template.spec.containers[name="proxy"].env[name="TOKEN"].value`
-	// partialSpec leaves a key that has a default out of the first port.
+	// partialSpec omits the protocol of the first port. The protocol is a list key, and has a default.
 	partialSpec = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP,
  deployment: {metadata: {annotations: {example.com/note: ours}}, spec: {template: {spec: {containers: [
    {name: proxy, image: "registry.example/proxy:ours", env: [{name: TOKEN, value: our-secret}],
@@ -22,9 +22,9 @@ const (
  service: {spec: {sessionAffinity: ClientIP, ports: [{port: 9000, name: ours}]}}}`
 )
 
-// A partialConflict is about one field of spec.deployment or spec.service.
+// A partialConflict is a conflict on one field of spec.deployment or spec.service.
 type partialConflict struct {
-	// manager applies config, by force.
+	// manager force-applies config to object, which is "deployment" or "service".
 	object, manager, config string
 	field                   string
 	desired, live           any
@@ -61,7 +61,7 @@ func (d partialConflict) setUp(ctx context.Context, spec string) {
 	awaitConflicts(ctx)
 }
 
-// ownersIn names the owners of a field of the Deployment or the Service.
+// ownersIn returns the owners of a field of the Deployment, or of the Service if object is "service".
 func ownersIn(ctx context.Context, object, field string) []string {
 	GinkgoHelper()
 	if object == "service" {

@@ -14,13 +14,14 @@ import (
 	"mycompany.io/application-operator/test/support/fixture"
 )
 
-// rejectedSpec is a spec that the API server refuses, because of what another manager owns of the Deployment.
+// rejectedSpec is a spec whose Deployment the API server rejects as invalid, because of a field that another manager owns.
 type rejectedSpec struct {
-	// before and after are the rest of the spec. In between the manager "other" writes theirs to the Deployment.
+	// before and after are the spec without its image. Between the two, the manager "other" writes theirs to the
+	// Deployment's spec.
 	before, theirs, after string
-	// updates: it does so as kubectl edit would, and not by an apply.
+	// updates makes the other manager write with a patch, as kubectl edit does, instead of an apply.
 	updates bool
-	// conflict is what the operator reports, and with are the claims that make no sense without it.
+	// conflict is the field that the operator reports. dependents are the claims that take must remove along with it.
 	conflict   string
 	dependents []string
 }
@@ -44,7 +45,7 @@ func (r *rejectedSpec) setUp(ctx context.Context) {
 	awaitConflicts(ctx)
 }
 
-// limitBelowRequest is a limit below the request that the spec wants, beside another limit.
+// limitBelowRequest has another manager set a memory limit below the spec's request, and an unrelated CPU limit.
 var limitBelowRequest = rejectedSpec{
 	theirs:   `{template: {spec: {containers: [{name: app, resources: {limits: {memory: 64Mi, cpu: "2"}}}]}}}`,
 	after:    "resources: {requests: {memory: 128Mi}}",

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// kubectlInNamespace runs kubectl in the spec's namespace, and expects success.
+// kubectlInNamespace runs kubectl in the spec's namespace, expects success, and returns its standard output.
 func kubectlInNamespace(ctx context.Context, input string, args ...string) string {
 	GinkgoHelper()
 	r := kubectl(ctx, input, append(args, "--namespace="+namespace)...)
@@ -25,14 +25,15 @@ func kubectlInNamespace(ctx context.Context, input string, args ...string) strin
 	return r.stdout
 }
 
-// hotfix sets the image of the Deployment to a:2, and waits for the operator's report.
+// hotfix sets the image of the Deployment to a:2, and waits until the operator reports the conflict.
 func hotfix(ctx context.Context) {
 	GinkgoHelper()
 	kubectlInNamespace(ctx, "", "set", "image", "deployment/web", "app=a:2")
 	awaitConflicts(ctx)
 }
 
-// expectNextRelease writes a spec with the image a:3, and expects the Deployment to get it without a conflict.
+// expectNextRelease applies a spec with the image a:3 and the fields in more, and expects the Deployment to get that
+// image without a conflict.
 func expectNextRelease(ctx context.Context, more string) {
 	GinkgoHelper()
 	givenSynced(ctx, `{image: "a:3", `+more+`}`)
@@ -44,7 +45,7 @@ func syncedMessage(ctx context.Context) string {
 	return meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message
 }
 
-// pasteOnlyCommand runs the one command that a text prints.
+// pasteOnlyCommand expects text to contain exactly one kubectl command, runs it, and expects success.
 func pasteOnlyCommand(ctx context.Context, text string) result {
 	GinkgoHelper()
 	commands := commandsIn(text)

@@ -19,13 +19,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// A kind of conflict, by the way in which it begins.
+// A kindOfConflict is an initial spec, and a write by another manager that leads to a conflict.
 type kindOfConflict struct {
 	spec    string
 	provoke func(ctx context.Context)
-	// nextSpec is the spec from which on it is contested, if another one than before.
+	// nextSpec, if set, is applied after the other manager's write, and only then does the conflict arise.
 	nextSpec string
-	// onlyTake: no spec can agree with what is live.
+	// onlyTake means that no spec can express the live value, so keep cannot end the conflict.
 	onlyTake bool
 }
 
@@ -110,7 +110,7 @@ var _ = Describe("Each command that is printed", func() {
 const sevenFields = `{image: "registry.example/web:ours", replicas: 2, args: [--quiet], imagePullPolicy: Always,
  env: [{name: A, value: ours}, {name: B, value: ours}], resources: {limits: {cpu: "1"}}}`
 
-// provokeSevenConflicts lets two managers contest seven fields.
+// provokeSevenConflicts creates an Application, and has two other managers change seven fields of its Deployment.
 func provokeSevenConflicts(ctx context.Context) {
 	GinkgoHelper()
 	givenSynced(ctx, sevenFields)
@@ -137,7 +137,7 @@ var _ = Describe("P9: seven contested fields", func() {
 		Eventually(ctx, func(ctx context.Context) int { return plugin(ctx, "status", "web").code }).Should(BeZero())
 		Expect(liveValue(ctx, imageField)).To(Equal(image))
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(replicas))
-		// One patch of each object, but for lost races.
+		// Each object gets one patch. The limit leaves a margin for retries after concurrent writes.
 		accepted := realWrites(auditStart, cluster.WithCode(http.StatusOK))
 		Expect(len(accepted)).To(BeNumerically("<=", 6), "%s", accepted)
 	},
@@ -194,7 +194,7 @@ var _ = Describe("Who may read no Services", func() {
 			rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"pods", "events"}, Verbs: []string{"list"}},
 		)
 		var shown result
-		Eventually(func() int { // rights arrive a little later
+		Eventually(func() int { // RBAC changes take effect after a delay
 			shown = plugin(ctx, "status", "web", "--as=settler")
 			return shown.code
 		}).Should(Equal(1))
@@ -214,7 +214,7 @@ var _ = Describe("Who may read no Services", func() {
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}},
 		)
 		var shown result
-		Eventually(func() string { // rights arrive a little later
+		Eventually(func() string { // RBAC changes take effect after a delay
 			shown = plugin(ctx, "owners", "web", "--as=half")
 			return shown.stdout
 		}).Should(ContainSubstring("# Deployment web"))
@@ -290,7 +290,7 @@ var _ = Describe("P8: what admission changes at each write", func() {
 			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace, "--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
 		}).Should(ContainSubstring("mirror.example"))
 		givenSynced(ctx, `{image: "registry.example/web:1"}`)
-		r := plugin(ctx, "diff", "web") // what the Deployment's controller writes meanwhile is no difference either
+		r := plugin(ctx, "diff", "web") // concurrent writes of the Deployment controller must not show either
 		Expect(r.code).To(BeZero(), r.stdout)
 		Expect(r.stdout).To(BeEmpty())
 		Expect(r.stderr).To(ContainSubstring("a webhook or policy changes at each write"))

@@ -13,13 +13,13 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// paste runs a command line as a person would who has copied it into a shell, and answers questions with yes.
+// paste runs a command line in a shell, as if a user had pasted it, and replies "y" to a prompt.
 func paste(ctx context.Context, line string) result {
 	GinkgoHelper()
 	return pasteWithInput(ctx, line, "y\n")
 }
 
-// pasteWithInput is paste with other answers.
+// pasteWithInput is like paste, and passes input on standard input instead of "y".
 func pasteWithInput(ctx context.Context, line, input string) result {
 	GinkgoHelper()
 	kubectl, err := cluster.KubectlPath()
@@ -31,7 +31,8 @@ func pasteWithInput(ctx context.Context, line, input string) result {
 	return run(command, input)
 }
 
-// conflict is what "conflicts --output=json" prints, read by somebody who knows the documentation only.
+// conflict is an item of "conflicts --output=json". It is declared here, from the documentation, so that a change of
+// the plugin's own types breaks the test.
 type conflict struct {
 	Kind, Name, Field, Excludes, Application, Namespace string
 	Wanted, Live                                        any
@@ -45,7 +46,7 @@ type resolution struct {
 	Commands             []string
 }
 
-// listConflicts asks the plugin what is contested.
+// listConflicts returns the items of "conflicts --output=json", and checks that the exit code matches them.
 func listConflicts(ctx context.Context, args ...string) []conflict {
 	GinkgoHelper()
 	r := plugin(ctx, append([]string{"conflicts", "--output=json"}, args...)...)
@@ -56,7 +57,7 @@ func listConflicts(ctx context.Context, args ...string) []conflict {
 	return list.Items
 }
 
-// commandsIn returns the command lines that a text offers to be pasted, in their order.
+// commandsIn returns the lines of text that are kubectl commands, in order.
 func commandsIn(text string) []string {
 	var commands []string
 	for line := range strings.Lines(text) {

@@ -1,5 +1,5 @@
-// Package plugin proves the kubectl plugin as people use it: the real binary, which kubectl finds on PATH, runs with a user's
-// rights against a real control plane in which the operator's real binary is at work.
+// Package plugin tests the kubectl plugin as people use it: the built binary, which kubectl finds on PATH, runs with a
+// user's permissions against a real control plane and the built operator.
 package plugin
 
 import (
@@ -16,16 +16,16 @@ import (
 )
 
 var (
-	// env runs for the whole suite.
+	// env is the control plane and operator that all specs of this process share.
 	env *harness.Environment
-	// pluginPath is the plugin's binary.
+	// pluginPath is the path of the built plugin.
 	pluginPath string
-	// namespace is the running spec's own.
+	// namespace is created anew for each spec.
 	namespace string
 )
 
-// withControllers marks specs in which Deployments roll out, or the garbage collector has to work. Only the first process of the suite
-// has controllers, and it is the one that plays what is Serial.
+// withControllers marks specs that need the Deployment controller or the garbage collector. Only the suite's first
+// process runs controllers, and Ginkgo runs Serial specs in that process.
 const withControllers = Serial
 
 func TestPlugin(t *testing.T) { suite.Run(t, "Plugin") }

@@ -9,7 +9,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeconfigWithBrokenContext writes a kubeconfig whose current context leads nowhere, and whose cluster and user "good" are the suite's.
+// kubeconfigWithBrokenContext writes a kubeconfig whose current context is unreachable, and returns its path. The
+// cluster and user named "good" are those of the suite.
 func kubeconfigWithBrokenContext() string {
 	GinkgoHelper()
 	config, err := clientcmd.LoadFromFile(env.Kubeconfig())

@@ -47,7 +47,7 @@ var _ = Describe("take", func() {
 
 	It("removes exactly one field from exactly the other managers, and says so in an Event", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
-		// Two managers that agree with each other, one of which owns more.
+		// Both managers apply the same image, and also a pull policy, which they must keep.
 		for _, manager := range []string{"gitops", "helm"} {
 			Expect(env.ApplyYAML(ctx, manager, namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web},
@@ -106,7 +106,7 @@ var _ = Describe("take", func() {
 			{name: "a dry run here", args: []string{"--dry-run=client"}},
 			{name: "no", input: "n\n"},
 			{name: "no answer at all"},
-			{name: "a dry run there", args: []string{"--dry-run=server"}}, // the last: it alone sends something
+			{name: "a dry run there", args: []string{"--dry-run=server"}}, // last, because only this attempt sends a patch
 		} {
 			Expect(pluginWrites(auditStart, cluster.OnResource("deployments"))).To(BeEmpty())
 			By(attempt.name)
@@ -132,7 +132,7 @@ var _ = Describe("take", func() {
 		Expect(prompt.reply("y").code).To(BeZero())
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 		writes := realWrites(auditStart, cluster.OnResource("deployments"))
-		// The Deployment controller may have changed it as well.
+		// The Deployment controller may also have changed the object, so there can be several retries.
 		statusCodes := codes(writes)
 		Expect(len(statusCodes)).To(BeNumerically(">=", 2), writes.String())
 		Expect(statusCodes[:len(statusCodes)-1]).To(HaveEach(422), writes.String())
@@ -295,14 +295,14 @@ var _ = Describe("release", func() {
 	})
 })
 
-// pendingPrompt is a run of the plugin that waits for an answer.
+// pendingPrompt is a running plugin that waits for the reply to its confirmation prompt.
 type pendingPrompt struct {
 	stdin          io.WriteCloser
 	stdout, stderr *bytes.Buffer
 	wait           func() int
 }
 
-// runUntilPrompt runs the plugin until it asks a question.
+// runUntilPrompt starts the plugin, and returns once it has printed its confirmation prompt.
 func runUntilPrompt(ctx context.Context, args ...string) *pendingPrompt {
 	GinkgoHelper()
 	command, err := env.KubectlCommand(ctx, append([]string{"application"}, append(args, "--namespace="+namespace)...)...)
@@ -314,7 +314,7 @@ func runUntilPrompt(ctx context.Context, args ...string) *pendingPrompt {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(command.Start()).To(Succeed())
 	a.wait = func() int {
-		_ = command.Wait() // the code tells
+		_ = command.Wait() // the caller checks the exit code
 		return command.ProcessState.ExitCode()
 	}
 	Eventually(ctx, prompt).Should(gbytes.Say(`\[y/N\]`))
@@ -336,7 +336,7 @@ func entries(object client.Object) managedfields.Entries {
 	return managed
 }
 
-// ownersOf names the owners of a field of a child.
+// ownersOf returns the owners of a child's field, each as "MANAGER OPERATION[ SUBRESOURCE]".
 func ownersOf(child client.Object, field string) []string {
 	GinkgoHelper()
 	var owners []string
@@ -359,7 +359,8 @@ func eventsOf(ctx context.Context, reason string) ([]eventsv1.Event, error) {
 	return found, err
 }
 
-// grant lets a user do this with Applications and Deployments of the spec's namespace, and no more.
+// grant lets a user get Applications, and use the verbs on Deployments, in the spec's namespace. It waits until the
+// permissions take effect.
 func grant(ctx context.Context, user string, verbs ...string) {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &rbacv1.Role{
@@ -374,7 +375,7 @@ func grant(ctx context.Context, user string, verbs ...string) {
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: user},
 		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, APIGroup: rbacv1.GroupName, Name: user}},
 	})).To(Succeed())
-	// The API server's authorizer learns of it by a watch.
+	// The API server's authorizer sees the new binding only after a delay.
 	Eventually(ctx, func(ctx context.Context) int {
 		return kubectl(ctx, "", "auth", "can-i", verbs[len(verbs)-1], "deployments.apps", "--as="+user, "--namespace="+namespace, "--quiet").code
 	}).Should(BeZero())

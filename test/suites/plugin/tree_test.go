@@ -55,7 +55,7 @@ $`))
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"}, Verbs: []string{"get", "list"}},
 		)
 		var r result
-		Eventually(func() string { // rights arrive a little later
+		Eventually(func() string { // RBAC changes take effect after a delay
 			r = plugin(ctx, "tree", "web", "--as=reader")
 			return r.stdout
 		}).Should(ContainSubstring("ReplicaSet/web-"))
@@ -68,7 +68,7 @@ $`))
 	})
 })
 
-// allow grants a user rights in the spec's namespace.
+// allow grants a user the rules in the spec's namespace. It does not wait until they take effect.
 func allow(ctx SpecContext, user string, rules ...rbacv1.PolicyRule) {
 	GinkgoHelper()
 	meta := metav1.ObjectMeta{Name: user, Namespace: namespace}

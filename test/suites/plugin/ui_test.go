@@ -14,8 +14,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// openUI starts `kubectl application ui` as a person would, and returns the address that it prints. It ends with a Ctrl-C, and by that
-// alone.
+// openUI starts `kubectl application ui`, and returns the address that it prints. After the spec, an interrupt (Ctrl-C)
+// alone must stop the command.
 func openUI(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	command, err := env.KubectlCommand(context.WithoutCancel(ctx), append([]string{"application", "ui", "--namespace=" + namespace}, args...)...)
@@ -34,7 +34,7 @@ func openUI(ctx context.Context, args ...string) string {
 	return strings.TrimSpace(address)
 }
 
-// streamPages returns the pages that come as events, until the spec ends.
+// streamPages returns the pages that the UI sends as server-sent events, until the spec ends.
 func streamPages(ctx context.Context, address string) <-chan string {
 	GinkgoHelper()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)

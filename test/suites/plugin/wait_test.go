@@ -32,13 +32,13 @@ func startWait(ctx context.Context, args ...string) *gexec.Session {
 	return session
 }
 
-// awaitRollout expects the Application web to roll out.
+// awaitRollout runs the wait command for the Application web, expects success, and returns its standard output.
 func awaitRollout(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	return succeeds(ctx, append([]string{"wait", "web", "--timeout=45s"}, args...)...)
 }
 
-// waitFails expects exit code 1 before the timeout, and returns the error.
+// waitFails runs the wait command, expects exit code 1 before the timeout, and returns its standard error.
 func waitFails(ctx context.Context) string {
 	GinkgoHelper()
 	r := plugin(ctx, "wait", "web", "--timeout=45s")

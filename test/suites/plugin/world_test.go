@@ -23,20 +23,20 @@ func manifest(spec string) string {
 	return fmt.Sprintf(`{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, namespace: %s}, spec: %s}`, namespace, spec)
 }
 
-// applySpec applies the Application web as the manager "author".
+// applySpec applies the Application web with this spec, as the manager "author".
 func applySpec(ctx context.Context, spec string) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, "author", namespace, manifest(spec))).To(Succeed())
 }
 
-// givenSynced writes the Application and waits until the operator has made it true.
+// givenSynced applies the Application web with this spec, and waits until it is Synced.
 func givenSynced(ctx context.Context, spec string) {
 	GinkgoHelper()
 	applySpec(ctx, spec)
 	Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 }
 
-// awaitConflicts waits until the operator has reported conflicts about the newest spec.
+// awaitConflicts waits until the operator has reported conflicts for the Application's current generation.
 func awaitConflicts(ctx context.Context) {
 	GinkgoHelper()
 	Eventually(ctx, func(g Gomega, ctx context.Context) {
@@ -46,7 +46,7 @@ func awaitConflicts(ctx context.Context) {
 	}).Should(Succeed())
 }
 
-// synced returns the status of the condition Synced, once it is about the newest spec.
+// synced returns the status of the Synced condition, or Unknown if it is not for the current generation.
 func synced(ctx context.Context) metav1.ConditionStatus {
 	app := theApplication(ctx)
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
@@ -71,14 +71,14 @@ func theService(ctx context.Context) *corev1.Service {
 	return get(ctx, &corev1.Service{})
 }
 
-// get reads the object called web.
+// get reads the object named web, in the spec's namespace, into object and returns it.
 func get[T client.Object](ctx context.Context, object T) T {
 	GinkgoHelper()
 	Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "web"}, object)).To(Succeed())
 	return object
 }
 
-// edit changes the object as kubectl edit would, under the manager's name.
+// edit sends a strategic merge patch as manager, as kubectl edit does.
 func edit(ctx context.Context, manager string, object client.Object, patch string) {
 	GinkgoHelper()
 	Expect(env.StrategicMergeYAML(ctx, manager, object, patch)).To(Succeed())
@@ -91,7 +91,7 @@ func scale(ctx context.Context, manager string, replicas int32) {
 	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(ctx), client.WithSubResourceBody(scale), client.FieldOwner(manager))).To(Succeed())
 }
 
-// writeFile writes a manifest for one spec, and returns its path.
+// writeFile writes content to a temporary file that is removed after the spec, and returns its path.
 func writeFile(content string) string {
 	GinkgoHelper()
 	path := filepath.Join(GinkgoT().TempDir(), "object.yaml")
