@@ -16,10 +16,10 @@ func configMapManifest(data string) string {
 	return "{apiVersion: v1, kind: ConfigMap, metadata: {name: web}, data: " + data + "}"
 }
 
-var _ = Describe("Objects of any kind", func() {
+var _ = Describe("On objects of any kind,", func() {
 	data := func(ctx context.Context) map[string]string { return get(ctx, &corev1.ConfigMap{}).Data }
 
-	It("transfer previews, asks, moves only ownership, and names the fields that the next apply deletes", func(ctx SpecContext) {
+	It("transfer previews, asks, moves only ownership, and lists the fields that the next apply deletes", func(ctx SpecContext) {
 		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, configMapManifest("{a: old, b: old, c: old}"))).To(Succeed())
 		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 		next := configMapManifest("{a: new, c: old}")
@@ -42,7 +42,7 @@ var _ = Describe("Objects of any kind", func() {
 		Expect(data(ctx)).To(Equal(map[string]string{"a": "new", "c": "old"}))
 	})
 
-	It("owners --type finds the edits by hand, page by page", func(ctx SpecContext) {
+	It("owners --type finds a manually edited object in a list of several pages", func(ctx SpecContext) {
 		for i := range 120 {
 			Expect(env.ApplyYAML(ctx, "git", namespace, fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())
 		}
@@ -64,6 +64,6 @@ var _ = AfterEach(func() {
 	Expect(err).NotTo(HaveOccurred())
 	for _, e := range lists {
 		query := e.Query()
-		Expect(query.Get("limit")+query.Get("fieldSelector")+query.Get("labelSelector")).NotTo(BeEmpty(), "a list is neither paged nor selected: %s", e)
+		Expect(query.Get("limit")+query.Get("fieldSelector")+query.Get("labelSelector")).NotTo(BeEmpty(), "a list request has neither a limit nor a selector: %s", e)
 	}
 })

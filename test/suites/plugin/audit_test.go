@@ -53,7 +53,7 @@ var _ = AfterEach(func() {
 			Expect(operations).To(ContainElement(And(HaveField("Op", "test"), HaveField("Path", "/metadata/resourceVersion"))), e.String())
 			Expect(operations[1:]).To(HaveEach(HaveField("Path", HavePrefix("/metadata/managedFields"))), e.String())
 		default:
-			Fail("the plugin must not write this: " + e.String())
+			Fail("the plugin must not send this write: " + e.String())
 		}
 	}
 })
@@ -65,7 +65,7 @@ func pluginWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 		cluster.WithVerb("create", "update", "patch", "delete", "deletecollection"))...)
 	Expect(err).NotTo(HaveOccurred())
 	for _, e := range writes {
-		Expect(e.Forced()).To(BeFalse(), "forced: %s", e)
+		Expect(e.Forced()).To(BeFalse(), "the plugin forced a write: %s", e)
 	}
 	return writes
 }

@@ -67,8 +67,8 @@ func (q conflictCause) setUp(ctx context.Context, spec string) {
 	awaitConflicts(ctx)
 }
 
-var _ = Describe("conflicts", func() {
-	It("says that nothing is contested, and ends with 0", func(ctx SpecContext) {
+var _ = Describe("The conflicts command", func() {
+	It("exits with 0 and says so if there are no conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		Expect(listConflicts(ctx)).To(BeEmpty())
 		r := plugin(ctx, "conflicts", "web")
@@ -77,13 +77,13 @@ var _ = Describe("conflicts", func() {
 		Expect(r.stderr).To(Equal("No conflicts.\n"))
 	})
 
-	It("says that there is nothing that could be contested", func(ctx SpecContext) {
+	It("exits with 0 and says so if the namespace has no Applications", func(ctx SpecContext) {
 		r := plugin(ctx, "conflicts")
 		Expect(r.code).To(BeZero())
 		Expect(r.stderr).To(Equal("No Applications found in " + namespace + " namespace.\n"))
 	})
 
-	DescribeTable("tells what is contested, by whom, and what would end it, so that nothing else has to be known:",
+	DescribeTable("reports the field, its values and its owner, and prints commands that end the conflict:",
 		func(ctx SpecContext, q conflictCause, description, outcome string) {
 			q.setUp(ctx, ourSpec)
 			found := listConflicts(ctx, "web")
@@ -96,7 +96,7 @@ var _ = Describe("conflicts", func() {
 			Expect(c.Owners).To(HaveLen(1))
 			Expect(fmt.Sprintf("%s %s %s", c.Owners[0].Manager, c.Owners[0].Operation, c.Owners[0].Subresource)).To(Equal(q.owner))
 
-			By("pasting what it prints for one way, and nothing else")
+			By("running only the printed commands of one resolution")
 			chosen := findResolution(c.Resolutions, description)
 			Expect(chosen.Outcome).To(Equal(outcome))
 			Expect(chosen.Commands).NotTo(BeEmpty())
@@ -110,26 +110,26 @@ var _ = Describe("conflicts", func() {
 			Eventually(ctx, liveValue).WithArguments(q.field).Should(BeEquivalentTo(value))
 			Expect(theApplication(ctx).Status.Conflicts).To(BeEmpty())
 		},
-		Entry("kubectl scale, wanted as it is", scaled, "Set the spec to the live value", "KeepLive"),
-		Entry("kubectl scale, left to its owner", scaled, "Remove the field from the spec", "KeepLive"),
-		Entry("kubectl scale, taken", scaled, "Take the field", "GetWanted"),
-		Entry("kubectl set image, wanted as it is", imageSet, "Set the spec to the live value", "KeepLive"),
-		Entry("kubectl edit, wanted as it is", variableEdited, "Set the spec to the live value", "KeepLive"),
-		Entry("kubectl edit, left to its owner", variableEdited, "Remove the field from the spec", "KeepLive"),
-		Entry("kubectl edit, taken", variableEdited, "Take the field", "GetWanted"),
-		Entry("a value for an empty variable, wanted as it is", emptyValueFilled, "Set the spec to the live value", "KeepLive"),
-		Entry("a value for an empty variable, taken", emptyValueFilled, "Take the field", "GetWanted"),
-		Entry("helm, taken", helmApplied, "Take the field", "GetWanted"),
+		Entry("keeping the count of kubectl scale", scaled, "Set the spec to the live value", "KeepLive"),
+		Entry("removing replicas from the spec after kubectl scale", scaled, "Remove the field from the spec", "KeepLive"),
+		Entry("taking the count back from kubectl scale", scaled, "Take the field", "GetWanted"),
+		Entry("keeping the image of kubectl set image", imageSet, "Set the spec to the live value", "KeepLive"),
+		Entry("keeping a variable's value from kubectl edit", variableEdited, "Set the spec to the live value", "KeepLive"),
+		Entry("removing a variable from the spec after kubectl edit", variableEdited, "Remove the field from the spec", "KeepLive"),
+		Entry("taking a variable back from kubectl edit", variableEdited, "Take the field", "GetWanted"),
+		Entry("keeping another manager's value for an empty variable", emptyValueFilled, "Set the spec to the live value", "KeepLive"),
+		Entry("taking an empty variable back from another manager", emptyValueFilled, "Take the field", "GetWanted"),
+		Entry("taking the count back from Helm", helmApplied, "Take the field", "GetWanted"),
 	)
 
-	It("prints a table for people", func(ctx SpecContext) {
+	It("prints a table with the field, both values and the owner by default", func(ctx SpecContext) {
 		imageSet.setUp(ctx, ourSpec)
 		printed := plugin(ctx, "conflicts", "web")
 		Expect(printed.code).To(Equal(1))
 		Expect(printed.stdout).To(MatchRegexp(`(?m)^web +deployment/web +\.spec\.template\.spec\.containers\[name="app"\]\.image +registry\.example/web:ours +registry\.example/web:theirs +kubectl-set \(Update\) +\d+\w+$`))
 	})
 
-	It("is right while the operator does not run, and about all namespaces", func(ctx SpecContext) {
+	It("finds conflicts while the operator is stopped, also with --all-namespaces", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		Expect(env.StopOperator()).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.StartOperator(ctx)).To(Succeed()) })
@@ -144,7 +144,7 @@ var _ = Describe("conflicts", func() {
 		Expect(r.stdout).To(MatchRegexp(`(?m)^` + namespace + ` +web +deployment/web +\.spec\.replicas +2 +5 +kubectl \(Update, scale\) +<unknown>$`))
 	})
 
-	It("helps under Yield as well, where all else has been applied", func(ctx SpecContext) {
+	It("reports a yielded field, and prints a command that takes it back", func(ctx SpecContext) {
 		scaled.setUp(ctx, strings.Replace(ourSpec, "replicas", "conflictPolicy: Yield, replicas", 1))
 		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring("deployment/web: the operator yields 1 field, and applies the rest (conflictPolicy Yield)"))
 		Expect(paste(ctx, findResolution(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
@@ -152,7 +152,7 @@ var _ = Describe("conflicts", func() {
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), ".spec.replicas") }).Should(ConsistOf("application-operator Apply"))
 	})
 
-	It("helps where a client has wiped the record of owners", func(ctx SpecContext) {
+	It("prints a command that ends the conflict after a client has cleared managedFields", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		DeferCleanup(func(ctx SpecContext) {
 			if env.OperatorPid() == 0 { // later specs need a running operator
@@ -173,7 +173,7 @@ var _ = Describe("conflicts", func() {
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
 	})
 
-	It("hides values of variables when told to, and every command that holds one", func(ctx SpecContext) {
+	It("hides the values of variables with --redact, also in the printed commands", func(ctx SpecContext) {
 		variableEdited.setUp(ctx, ourSpec)
 		for _, format := range []string{"wide", "table", "json", "yaml"} {
 			r := plugin(ctx, "conflicts", "web", "--redact", "--output="+format)
@@ -183,7 +183,7 @@ var _ = Describe("conflicts", func() {
 		}
 	})
 
-	It("P5: tells of the Application's own status, too, and ends all that one manager holds of it by one command", func(ctx SpecContext) {
+	It("reports conflicts in the Application's status, and prints one command that ends all of them", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		kubectl(ctx, "", "patch", "applications.application.mycompany.io/web", "--subresource=status", "--type=merge", "--field-manager=liar",
 			`--patch={"status":{"message":"all is well","phase":"Failed"}}`, "--namespace="+namespace)
@@ -198,7 +198,7 @@ var _ = Describe("conflicts", func() {
 		Eventually(ctx, func(ctx context.Context) string { return theApplication(ctx).Status.Message }).ShouldNot(Equal("all is well"))
 	})
 
-	It("ends with 2 and what to do if it cannot find out", func(ctx SpecContext) {
+	It("exits with 2 for a missing Application, invalid flags or a missing permission", func(ctx SpecContext) {
 		r := plugin(ctx, "conflicts", "nobody")
 		Expect(r.code).To(Equal(2))
 		Expect(r.stderr).To(And(ContainSubstring(`"nobody" not found`), ContainSubstring("kubectl get applications.application.mycompany.io")))
@@ -218,7 +218,7 @@ func findResolution(resolutions []resolution, prefix string) resolution {
 			return r
 		}
 	}
-	Fail(fmt.Sprintf("no way %q among %v", prefix, resolutions))
+	Fail(fmt.Sprintf("no resolution starts with %q among %v", prefix, resolutions))
 	return resolution{}
 }
 

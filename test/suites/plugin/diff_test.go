@@ -20,17 +20,17 @@ import (
 
 const handedOver = `.spec.replicas keeps its value, held by "application-operator-handover" until somebody else writes it: 2`
 
-var _ = Describe("diff", func() {
+var _ = Describe("The diff command", func() {
 	diffFile := func(ctx context.Context, spec string, args ...string) result {
 		GinkgoHelper()
 		return pluginWithInput(ctx, manifest(spec), append([]string{"diff", "--filename=-", "--field-manager=author"}, args...)...)
 	}
 
 	AfterEach(func() {
-		Expect(realWrites(auditStart, cluster.Except(cluster.OnResource("events")))).To(BeEmpty(), "a diff changes nothing")
+		Expect(realWrites(auditStart, cluster.Except(cluster.OnResource("events")))).To(BeEmpty(), "diff must not change the cluster")
 	})
 
-	It("ends with 0 and says nothing if nothing would change", func(ctx SpecContext) {
+	It("exits with 0 and prints nothing if nothing would change", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		for _, r := range []result{plugin(ctx, "diff", "web"), diffFile(ctx, ourSpec)} {
 			Expect(r).To(Equal(result{}))
@@ -39,7 +39,7 @@ var _ = Describe("diff", func() {
 
 	// Each prediction is checked by applying the spec: the diff must then be empty, and each added line must be in the
 	// live objects. An expected text that starts with "not: " must be absent from the diff.
-	DescribeTable("foretells", func(ctx SpecContext, before, after string, expected ...string) {
+	DescribeTable("predicts the result of", func(ctx SpecContext, before, after string, expected ...string) {
 		givenSynced(ctx, before)
 		r := diffFile(ctx, after)
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -59,22 +59,22 @@ var _ = Describe("diff", func() {
 			}
 		}
 	},
-		Entry("another image", ourSpec, strings.Replace(ourSpec, "web:ours", "web:next", 1),
+		Entry("a new image", ourSpec, strings.Replace(ourSpec, "web:ours", "web:next", 1),
 			"deployment/web in namespace ", " would be changed\n", "\n-        image: registry.example/web:ours\n+        image: registry.example/web:next\n", "not: given up", "not: service/web", "not: resourceVersion"),
-		Entry("a new Service", ourSpec, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: NodePort}", 1),
+		Entry("adding a Service", ourSpec, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: NodePort}", 1),
 			"# service/web in namespace ", " would be created\n", "\n@@ -0,0 +1,", "\n+  type: NodePort\n", "not: clusterIP", "not: nodePort"),
-		Entry("a Service that goes", "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}", "{image: 'registry.example/web:1', port: 80}",
+		Entry("removing the Service", "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}", "{image: 'registry.example/web:1', port: 80}",
 			"# service/web in namespace ", " would be deleted\n", "\n-  type: ClusterIP\n", "not: deployment/web"),
-		Entry("replicas that are handed over", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "given up: "+handedOver, "not: replicas: 1"),
-		Entry("a variable that goes", ourSpec, "{image: 'registry.example/web:ours', replicas: 2, env: [{name: FIRST, value: x}]}",
+		Entry("removing replicas from the spec, which hands the count over", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "given up: "+handedOver, "not: replicas: 1"),
+		Entry("removing a variable", ourSpec, "{image: 'registry.example/web:ours', replicas: 2, env: [{name: FIRST, value: x}]}",
 			`given up: `+modeField+" is removed\n", "\n-        - name: MODE\n"),
-		Entry("a default that excludes what is wanted", ourSpec, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, deployment: {spec: {strategy: {type: Recreate}}}", 1),
+		Entry("a strategy type that excludes the defaulted rollingUpdate", ourSpec, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, deployment: {spec: {strategy: {type: Recreate}}}", 1),
 			"\n-  replicas: 2\n+  replicas: 3\n", "\n-    rollingUpdate:\n", "\n+    type: Recreate\n"),
-		Entry("a default that comes back", strings.Replace(ourSpec, "replicas", "imagePullPolicy: Never, replicas", 1), ourSpec,
+		Entry("removing a field that the API server then defaults", strings.Replace(ourSpec, "replicas", "imagePullPolicy: Never, replicas", 1), ourSpec,
 			`imagePullPolicy falls back to the API server's default: "IfNotPresent"`, "\n-        imagePullPolicy: Never\n+        imagePullPolicy: IfNotPresent\n"),
 	)
 
-	It("foretells the way back from a hand-over", func(ctx SpecContext) {
+	It("predicts the new count when replicas returns to the spec after a hand-over", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2, ", "", 1))
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 4", 1))
@@ -82,7 +82,7 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(ContainSubstring("\n-  replicas: 2\n+  replicas: 4\n"))
 	})
 
-	It("foretells how what nobody owns gives way to what excludes it", func(ctx SpecContext) {
+	It("predicts the removal of unowned fields that are mutually exclusive with desired fields", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', port: 8080}")
 		edit(ctx, "gone", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app,
  env: [{name: MODE, valueFrom: {fieldRef: {fieldPath: metadata.name}}}], livenessProbe: {exec: {command: ["true"]}}}]}}}}`)
@@ -103,14 +103,14 @@ var _ = Describe("diff", func() {
 		Expect(theContainer(ctx).Env).To(HaveExactElements(HaveField("ValueFrom", BeNil())))
 	})
 
-	It("foretells all of an Application that is yet to be created", func(ctx SpecContext) {
+	It("predicts the creation of all children of a new Application", func(ctx SpecContext) {
 		r := diffFile(ctx, "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}")
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("# deployment/web in namespace "+namespace+" would be created\n"),
 			ContainSubstring("# service/web in namespace "+namespace+" would be created\n"), Not(ContainSubstring("uid:"))))
 	})
 
-	It("says under Abort that the child is left as it is, and why", func(ctx SpecContext) {
+	It("reports that a conflict blocks the update of a child under Abort", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		const applied = ", once the file is applied"
 		for when, r := range map[string]result{
@@ -128,7 +128,7 @@ var _ = Describe("diff", func() {
 		}
 	})
 
-	It("B1: agrees with the operator that a Deployment waits for its Service", func(ctx SpecContext) {
+	It("agrees with the operator that a Deployment waits for its Service", func(ctx SpecContext) {
 		const spec = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
 		const next = "{image: 'registry.example/web:2', port: 8080, portName: http, expose: ClusterIP}"
 		const waits = "is not updated until the Service can follow"
@@ -145,7 +145,7 @@ var _ = Describe("diff", func() {
 		}).Should(ContainSubstring(waits))
 	})
 
-	It("shows under Yield what is applied, and what is left to others", func(ctx SpecContext) {
+	It("shows the applied changes and the yielded fields under Yield", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, imagePullPolicy: Always, conflictPolicy: Yield", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -154,7 +154,7 @@ var _ = Describe("diff", func() {
 			ContainSubstring("\n+        imagePullPolicy: Always\n"), Not(ContainSubstring("\n-  replicas"))))
 	})
 
-	It("knows what kubectl apply does without --server-side", func(ctx SpecContext) {
+	It("predicts a client-side apply if the Application was last applied client-side", func(ctx SpecContext) {
 		const spec = "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}"
 		Expect(kubectl(ctx, manifest(spec), "apply", "--filename=-").code).To(BeZero())
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
@@ -166,7 +166,7 @@ var _ = Describe("diff", func() {
 			"to choose, set --server-side or --server-side=false\n"))
 		Expect(r.stdout).To(ContainSubstring("service/web in namespace " + namespace + " would be deleted"))
 
-		By("choosing the other way, by which kubectl takes over what it has applied without --server-side")
+		By("choosing --server-side, with which kubectl takes over its client-side fields")
 		other := pluginWithInput(ctx, manifest(without), "diff", "--filename=-", "--server-side")
 		Expect(other.code).To(Equal(1), other.stderr)
 		Expect(other.stdout).To(ContainSubstring("service/web in namespace " + namespace + " would be deleted"))
@@ -174,7 +174,7 @@ var _ = Describe("diff", func() {
 		Expect(theApplication(ctx).Spec.Expose).To(BeEmpty())
 	})
 
-	DescribeTable("knows what the tool removes that has applied the Application", func(ctx SpecContext, after string) {
+	DescribeTable("predicts that the Application's applier removes an omitted field", func(ctx SpecContext, after string) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
 		r := pluginWithInput(ctx, manifest(after), "diff", "--filename=-")
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -182,11 +182,11 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(HavePrefix("# Application web in namespace " + namespace + " after \"kubectl apply --server-side --field-manager=author\", as it was applied before; "))
 		Expect(r.stdout).To(ContainSubstring("\n-        - name: MODE\n"))
 	},
-		Entry("without another change", "{image: 'registry.example/web:1'}"),
-		Entry("beside another value", "{image: 'registry.example/web:2'}"),
+		Entry("if nothing else changes", "{image: 'registry.example/web:1'}"),
+		Entry("if the image changes too", "{image: 'registry.example/web:2'}"),
 	)
 
-	It("knows what is removed of an Application that others contest", func(ctx SpecContext) {
+	It("predicts the removal of a field even if the apply of the Application conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', env: [{name: MODE, value: x}]}")
 		Expect(env.MergeYAML(ctx, "somebody", theApplication(ctx), "{spec: {image: 'registry.example/web:2'}}")).To(Succeed())
 		r := pluginWithInput(ctx, manifest("{image: 'registry.example/web:3'}"), "diff", "--filename=-")
@@ -195,7 +195,7 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(And(ContainSubstring("image: registry.example/web:3\n"), ContainSubstring("\n-        - name: MODE\n")))
 	})
 
-	It("says that it does not know how the Application is applied, if nobody has applied it", func(ctx SpecContext) {
+	It("warns that it must guess the kind of apply if the Application was never applied", func(ctx SpecContext) {
 		Expect(kubectl(ctx, manifest("{image: 'registry.example/web:1', args: [a]}"), "create", "--filename=-").code).To(BeZero())
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		r := pluginWithInput(ctx, manifest("{image: 'registry.example/web:1'}"), "diff", "--filename=-")
@@ -203,17 +203,17 @@ var _ = Describe("diff", func() {
 		Expect(r.stderr).To(ContainSubstring("it has not been applied so far"))
 	})
 
-	It("foretells kubectl apply without --server-side of what has been applied with it, if told to", func(ctx SpecContext) {
+	It("predicts a client-side apply after a server-side apply with --server-side=false", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		without := strings.Replace(ourSpec, "replicas: 2, ", "", 1)
 		Expect(diffFile(ctx, without).stdout).To(HavePrefix("# Application web in namespace " + namespace + ` after "kubectl apply --server-side --field-manager=author", as it was applied before`))
-		Expect(diffFile(ctx, without, "--server-side=false")).To(Equal(result{}), "nothing was applied so, and so nothing is removed")
+		Expect(diffFile(ctx, without, "--server-side=false")).To(Equal(result{}), "without an earlier client-side apply, no field is removed")
 		r := plugin(ctx, "diff", "web", "--server-side")
 		Expect(r.code).To(Equal(2))
 		Expect(r.stderr).To(ContainSubstring("--server-side is about how a file is applied: name one with --filename"))
 	})
 
-	It("warns of a conflict about the Application itself, and shows what would come of the file", func(ctx SpecContext) {
+	It("warns of a conflict on the Application itself, and shows the result of a forced apply", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		r := pluginWithInput(ctx, manifest(strings.Replace(ourSpec, "web:ours", "web:next", 1)), "diff", "--filename=-", "--field-manager=somebody")
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -221,7 +221,7 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(ContainSubstring("\n+        image: registry.example/web:next\n"))
 	})
 
-	It("says that a paused Application does nothing yet", func(ctx SpecContext) {
+	It("warns that the changes of a paused Application wait until it is resumed", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		r := plugin(ctx, "diff", "web")
@@ -230,7 +230,7 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(ContainSubstring("\n+  replicas: 3\n"))
 	})
 
-	It("says that an object of another owner is left alone", func(ctx SpecContext) {
+	It("reports that an existing Deployment that is not the Application's stays unchanged", func(ctx SpecContext) {
 		Expect(kubectl(ctx, "", "create", "deployment", "web", "--image=other", "--namespace="+namespace).code).To(BeZero())
 		r := diffFile(ctx, ourSpec)
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -238,7 +238,7 @@ var _ = Describe("diff", func() {
 			`It cannot be adopted: its selector is "app=web" where the Application's is "app=web,owner=application-operator"`))
 	})
 
-	It("hides values of variables when told to, and yet tells that they differ", func(ctx SpecContext) {
+	It("hides the values of variables with --redact, but shows that they differ", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		r := diffFile(ctx, strings.Replace(ourSpec, "it's ours", "it's next", 1), "--redact")
 		Expect(r.code).To(Equal(1), r.stderr)
@@ -246,7 +246,7 @@ var _ = Describe("diff", func() {
 			Not(ContainSubstring("it's"))))
 	})
 
-	It("lets a program of the user's own show the difference, as kubectl diff does", func(ctx SpecContext) {
+	It("runs the program in KUBECTL_EXTERNAL_DIFF, as kubectl diff does", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		path := filepath.Join(GinkgoT().TempDir(), "differ")
 		Expect(os.WriteFile(path, []byte("#!/bin/sh\nhead -n 1 \"$1\"/* \"$2\"/*\nexit 1\n"), 0o700)).To(Succeed())
@@ -256,15 +256,15 @@ var _ = Describe("diff", func() {
 		Expect(r.stdout).To(And(ContainSubstring("LIVE/deployment.web.yaml"), ContainSubstring("APPLIED/deployment.web.yaml")))
 	})
 
-	It("ends with 2 and the reason", func(ctx SpecContext) {
+	It("exits with 2 and prints the reason for invalid input or a missing permission", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		for _, c := range []struct {
 			name, message, spec string
 			args                []string
 		}{
-			{"a field that is none", `unknown field "spec.imagee"`, "{imagee: x}", nil},
-			{"a value that the API server refuses", "spec.image must not begin or end with white space", "{image: ' x'}", nil},
-			{"no right to ask", "you may not get applications.application.mycompany.io", ourSpec, []string{"--as=stranger"}},
+			{"an unknown field", `unknown field "spec.imagee"`, "{imagee: x}", nil},
+			{"a value that the API server rejects", "spec.image must not begin or end with white space", "{image: ' x'}", nil},
+			{"no permission to read the Application", "you may not get applications.application.mycompany.io", ourSpec, []string{"--as=stranger"}},
 			{"an Application and a file at once", "name either an Application or, with --filename, a file", ourSpec, []string{"web"}},
 		} {
 			r := diffFile(ctx, c.spec, c.args...)
@@ -274,7 +274,7 @@ var _ = Describe("diff", func() {
 		}
 	})
 
-	It("names the right to patch that a dry run takes", func(ctx SpecContext) {
+	It("names the missing patch permission that its dry run needs", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		grant(ctx, "reader", "get")
@@ -284,8 +284,8 @@ var _ = Describe("diff", func() {
 	})
 })
 
-var _ = Describe("render", func() {
-	It("prints what the operator applies: to apply it again under its name changes nothing", func(ctx SpecContext) {
+var _ = Describe("The render command", func() {
+	It("prints the operator's intent: applying it as the operator changes nothing", func(ctx SpecContext) {
 		givenSynced(ctx, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: ClusterIP}", 1))
 		// Compare only the generation and the operator's entry with its time, because controllers may write other
 		// fields meanwhile.
@@ -303,7 +303,7 @@ var _ = Describe("render", func() {
 		Expect([][]any{claim(theDeployment(ctx)), claim(theService(ctx))}).To(Equal(before))
 	})
 
-	It("needs no cluster, and prints what kubectl accepts all the same", func(ctx SpecContext) {
+	It("prints valid manifests without access to a cluster", func(ctx SpecContext) {
 		rendered := kubectl(ctx, manifest("{image: 'registry.example/web:1', port: 80, expose: NodePort}"),
 			"application", "render", "--filename=-", "--kubeconfig=/dev/null")
 		Expect(rendered.code).To(BeZero(), rendered.stderr)

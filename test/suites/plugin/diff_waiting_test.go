@@ -11,7 +11,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("diff predicts that the operator holds a child back", func() {
+var _ = Describe("The diff command predicts that the operator delays the change of a child", func() {
 	const (
 		exposed = "image: 'a:1', port: 8080, expose: ClusterIP"
 		routed  = exposed + ", route: {parentRefs: [{name: public}], hostnames: [a.example]}"
@@ -61,7 +61,7 @@ var _ = Describe("diff predicts that the operator holds a child back", func() {
 		expectWaiting(ctx, "image: 'a:2', "+balanced+"b}}", 2, "Deployment web", "is not changed until the spec is valid")
 	})
 
-	It("if its deletion comes with an invalid spec", func(ctx SpecContext) {
+	It("if the spec that removes the child is invalid", func(ctx SpecContext) {
 		givenSynced(ctx, "{"+exposed+", disruptionBudget: {}}")
 		expectWaiting(ctx, exposed+", service: {spec: {externalIPs: [nonsense]}}", 2, "PodDisruptionBudget web", "is not changed until the spec is valid")
 	})

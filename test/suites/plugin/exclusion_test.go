@@ -110,8 +110,8 @@ var portOfPartialEdited = exclusion{
 	afterKeep: "app 8080 TCP, dns 53 TCP, dns-udp 5353 UDP", afterTake: "app 8080 TCP, dns 53 TCP, dns-udp 53 UDP",
 }
 
-var _ = Describe("What excludes a wanted field", func() {
-	DescribeTable("is told with what is wanted there, and each printed way ends the conflict:", func(ctx SpecContext, e exclusion, outcome string, n int) {
+var _ = Describe("Another manager's field that is mutually exclusive with a desired field", func() {
+	DescribeTable("is reported with the desired value, and each printed resolution ends the conflict:", func(ctx SpecContext, e exclusion, outcome string, n int) {
 		givenSynced(ctx, e.spec)
 		e.provoke(ctx)
 		awaitConflicts(ctx)
@@ -121,7 +121,7 @@ var _ = Describe("What excludes a wanted field", func() {
 		Expect(found[0].Wanted).To(Equal(e.desired))
 		Expect(found[0].Owners).To(ConsistOf(HaveField("Manager", "kubectl-edit")))
 
-		By("pasting what it prints for one way, and nothing else")
+		By("running only the printed commands of one resolution")
 		var resolutions []resolution
 		for _, r := range found[0].Resolutions {
 			if r.Outcome == outcome && len(r.Commands) > 0 {
@@ -141,16 +141,16 @@ var _ = Describe("What excludes a wanted field", func() {
 		}
 		Expect(plugin(ctx, "diff", "web")).To(Equal(result{}))
 	},
-		Entry("a Service's port, kept", portEdited, "KeepLive", 0),
-		Entry("a Service's port, replaced", portEdited, "GetWanted", 0),
-		Entry("a port of spec.service, kept", portOfPartialEdited, "KeepLive", 0),
-		Entry("a port of spec.service, left to its owner", portOfPartialEdited, "KeepLive", 1),
-		Entry("a port of spec.service, of which another protocol stays, replaced", portOfPartialEdited, "GetWanted", 0),
-		Entry("a container's port, kept", containerPortEdited, "KeepLive", 0),
-		Entry("a variable's source, kept", sourceForValue, "KeepLive", 0),
-		Entry("a variable's source, left to its owner", sourceForValue, "KeepLive", 1),
-		Entry("a variable's source, replaced", sourceForValue, "GetWanted", 0),
-		Entry("a probe's handler, kept", otherHandler, "KeepLive", 0),
+		Entry("keeping an edited Service port", portEdited, "KeepLive", 0),
+		Entry("restoring an edited Service port", portEdited, "GetWanted", 0),
+		Entry("keeping an edited port of spec.service", portOfPartialEdited, "KeepLive", 0),
+		Entry("removing an edited port from spec.service", portOfPartialEdited, "KeepLive", 1),
+		Entry("restoring a UDP port of spec.service beside a TCP port with the same number", portOfPartialEdited, "GetWanted", 0),
+		Entry("keeping an edited container port", containerPortEdited, "KeepLive", 0),
+		Entry("keeping a valueFrom that replaced a variable's value", sourceForValue, "KeepLive", 0),
+		Entry("removing a variable from the spec after a valueFrom replaced its value", sourceForValue, "KeepLive", 1),
+		Entry("restoring a variable's value that a valueFrom replaced", sourceForValue, "GetWanted", 0),
+		Entry("keeping another handler of a probe", otherHandler, "KeepLive", 0),
 	)
 })
 

@@ -15,7 +15,7 @@ var _ = Describe("kubectl", func() {
 		Expect(kubectl(ctx, "", "application", "options").stdout).To(ContainSubstring("--as-group"))
 	})
 
-	It("U8: is told what was probably meant", func(ctx SpecContext) {
+	It("suggests a correction for a misspelt plugin command, name, field or manager", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		for suggestion, args := range map[string][]string{
 			"take":                 {"tkae", "web"},

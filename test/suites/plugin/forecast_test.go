@@ -109,7 +109,7 @@ func ownersByField(ctx context.Context) map[string][]string {
 }
 
 var _ = Describe("conflicts --filename", func() {
-	It("predicts real applies after random histories, and its commands end all conflicts and leftovers", func(ctx SpecContext) {
+	It("predicts real applies after random edits, and prints commands that end all conflicts and leftovers", func(ctx SpecContext) {
 		Expect(env.ApplyYAML(ctx, "admin", "", strings.ReplaceAll(widgets, "\t", " "))).To(Succeed())
 		Eventually(ctx, func() string { return kubectl(ctx, "", "get", "--raw=/openapi/v3").stdout }).Should(ContainSubstring("example.com/v1"))
 		allowReading(ctx)
@@ -138,7 +138,7 @@ var _ = Describe("conflicts --filename", func() {
 		}
 		file := writeFile(strings.Join(manifests, "\n---\n"))
 
-		By("predicting, with and without the right to patch")
+		By("predicting, with and without the permission to patch")
 		exact, estimate := predict(ctx, file), predict(ctx, file, "--as=viewer")
 		slices.Sort(rejected)
 		Expect(len(rejected)).To(BeNumerically(">", 10))
@@ -160,12 +160,12 @@ var _ = Describe("conflicts --filename", func() {
 		}
 		for field, owners := range ownersByField(ctx) {
 			if slices.Contains(before[field], "git") {
-				Expect(owners).To(ContainElement("git"), "%s has left the manifest, and stays", field)
+				Expect(owners).To(ContainElement("git"), "%s has left the manifest, but is still in the live object", field)
 			}
 		}
 	})
 
-	It("knows the tools: kubectl's defaults conflict, Flux forces, and an autoscaler keeps its count", func(ctx SpecContext) {
+	It("reports that kubectl conflicts on defaults, Flux overwrites, and an autoscaler should keep its count", func(ctx SpecContext) {
 		deployment := func(spec string) string {
 			return "---\n{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {" + spec +
 				"selector: {matchLabels: {app: a}}, template: {metadata: {labels: {app: a}}, spec: {containers: [{name: app, image: a}]}}}}"
@@ -188,7 +188,7 @@ var _ = Describe("conflicts --filename", func() {
 		Expect(check("kubectl", "revisionHistoryLimit: 3, ").code).To(BeZero())
 	})
 
-	It("hides the values of Secrets, skips hooks and migrated entries, and goes on after a rejected object", func(ctx SpecContext) {
+	It("hides the values of Secrets, skips Helm hooks and Helm 3 entries, and continues after a rejected object", func(ctx SpecContext) {
 		secret := func(name, rest string) string {
 			return fmt.Sprintf("{apiVersion: v1, kind: Secret, metadata: {name: %s}\n---\n", name+rest)
 		}

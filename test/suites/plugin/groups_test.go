@@ -28,7 +28,7 @@ spec:
 const argoApplication = `{apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web}, spec: {project: theirs}}`
 
 // The specs are serial, because other specs could resolve the name to the wrong kind while the second CRD is installed.
-var _ = Describe("FR-48: beside another kind called Application", Serial, Ordered, func() {
+var _ = Describe("With Argo CD's Application kind installed,", Serial, Ordered, func() {
 	BeforeAll(func(ctx SpecContext) {
 		file := filepath.Join(GinkgoT().TempDir(), "crd.yaml")
 		Expect(os.WriteFile(file, []byte(argoCRD), 0o600)).To(Succeed())
@@ -44,7 +44,7 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 		Eventually(ctx, func(ctx context.Context) error { return env.ApplyYAML(ctx, "argocd", namespace, argoApplication) }).Should(Succeed())
 	})
 
-	It("the plugin means ours", func(ctx SpecContext) {
+	It("the plugin resolves an unqualified name to the operator's kind", func(ctx SpecContext) {
 		for _, args := range [][]string{{"web", "--object=application"}, {"application/web"}, {"applications/web"}, {"appl/web"}, {"applications.application.mycompany.io/web"}} {
 			list := listOwners(ctx, args...)
 			Expect(list.Items).To(HaveLen(1))
@@ -55,7 +55,7 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 		Expect(succeeds(ctx, "tree", "web")).To(MatchRegexp(`(?m)^Application/web +\w+ +\w+, Synced `))
 	})
 
-	It("the plugin explains what a bare name means, and finds the other kind by its full name", func(ctx SpecContext) {
+	It("the plugin notes that an unqualified name is ambiguous, and finds Argo CD's kind by its full name", func(ctx SpecContext) {
 		r := plugin(ctx, "owners", "application/web")
 		Expect(r.stderr).To(Equal(`note: "application" means applications.application.mycompany.io here. This cluster has other kinds of that name: write applications.argoproj.io/web for those` + "\n"))
 		Expect(plugin(ctx, "owners", "applications.application.mycompany.io/web").stderr).To(BeEmpty())
@@ -65,7 +65,7 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 		Expect(succeeds(ctx, "owners", "app/web")).To(HavePrefix("# Application.argoproj.io web"))
 	})
 
-	It("kubectl takes the first group of the alphabet, as the manual says", func(ctx SpecContext) {
+	It("kubectl resolves an unqualified name to the alphabetically first group, as the manual says", func(ctx SpecContext) {
 		apiVersionOf := func(name string) string {
 			return kubectl(ctx, "", "get", name, "web", "--namespace="+namespace, "--output=jsonpath={.apiVersion}").stdout
 		}
@@ -73,7 +73,7 @@ var _ = Describe("FR-48: beside another kind called Application", Serial, Ordere
 		Expect(apiVersionOf("applications.argoproj.io")).To(Equal("argoproj.io/v1alpha1"))
 	})
 
-	It("ours claims none of their short names, and a child names its Application's group", func(ctx SpecContext) {
+	It("the operator's CRD uses none of Argo CD's short names, and a child's owner reference has the group", func(ctx SpecContext) {
 		Expect(kubectl(ctx, "", "get", "crd", "applications.application.mycompany.io", "--output=jsonpath={.spec.names.shortNames}").stdout).To(Equal(`["appl"]`))
 		Expect(succeeds(ctx, "owners", "web", "--field=.metadata.ownerReferences")).To(ContainSubstring("apiVersion: application.mycompany.io/v1alpha1"))
 	})

@@ -89,7 +89,7 @@ var _ = DescribeTable("An import uses only the fields that the cluster's CRD has
 		Expect(plain.code).To(BeZero(), plain.stderr)
 		return
 	}
-	By("moving a named port to spec.deployment, and refusing a Deployment that has no older spelling")
+	By("moving a named port to spec.deployment, and rejecting a Deployment that the older CRD cannot express")
 	Expect(adopted).To(And(Not(ContainSubstring("portName:")), ContainSubstring("name: http"), leftOut("Service api")))
 	Expect(plain.code).To(Equal(1))
 	Expect(plain.stdout).To(BeEmpty())

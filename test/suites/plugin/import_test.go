@@ -111,7 +111,7 @@ func expectRelease(ctx context.Context, name string) {
 	}).Should(Succeed())
 }
 
-var _ = Describe("import", func() {
+var _ = Describe("The import command", func() {
 	DescribeTable("adopts live objects without a change, and the next release and field removals roll out", withControllers, func(ctx SpecContext, args ...string) {
 		args = append(args, "--filename=-", "--namespace="+namespace)
 		Expect(kubectl(ctx, shop, args...).code).To(BeZero())
@@ -141,7 +141,7 @@ var _ = Describe("import", func() {
 		Expect(metav1.IsControlledBy(theService(ctx), app)).To(BeTrue())
 		Expect(theDeployment(ctx).Spec).To(Equal(deployment))
 		Expect(theService(ctx).Spec).To(Equal(service))
-		Expect(replicaSets(ctx)).To(Equal(before), "the same pods")
+		Expect(replicaSets(ctx)).To(Equal(before), "the adoption must not start a rollout")
 		Expect(app.Status.Conflicts).To(BeEmpty())
 
 		By("applying the reviewed file")
@@ -161,12 +161,12 @@ var _ = Describe("import", func() {
 				HaveField("VolumeMounts", BeEmpty()), HaveField("ReadinessProbe", BeNil()))))))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	},
-		Entry("with kubectl apply", "apply"),
-		Entry("with kubectl create", "create"),
-		Entry("with Helm 4, which applies on the server's side", "apply", "--server-side", "--field-manager=helm"),
+		Entry("for objects from kubectl apply", "apply"),
+		Entry("for objects from kubectl create", "create"),
+		Entry("for objects from Helm 4, which uses Server-Side Apply", "apply", "--server-side", "--field-manager=helm"),
 	)
 
-	DescribeTable("leaves the number of pods to an autoscaler", func(ctx SpecContext, replicas, source string) {
+	DescribeTable("leaves the replica count to an autoscaler", func(ctx SpecContext, replicas, source string) {
 		manifests := strings.Replace(shop, "  replicas: 2\n", replicas, 1)
 		Expect(kubectl(ctx, manifests+hpa, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		scale(ctx, "kube-controller-manager", 5)
@@ -182,8 +182,8 @@ var _ = Describe("import", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(6)))
 	},
-		Entry("that has taken it from somebody", "  replicas: 2\n", "deployment/web"),
-		Entry("that was the first to say one", "", "deployment/web"),
+		Entry("that has taken the count from another manager", "  replicas: 2\n", "deployment/web"),
+		Entry("that was the first to set a count", "", "deployment/web"),
 		Entry("that is not in the imported file", "  replicas: 2\n", "--filename=-"),
 	)
 
@@ -222,7 +222,7 @@ var _ = Describe("import", func() {
 			HaveField("Spec.Containers", ContainElement(HaveField("Env", ContainElement(corev1.EnvVar{Name: "STAKATER_DB_SECRET", Value: "friday"}))))))
 	})
 
-	It("leaves out the defaults of a Service without address and ports", func(ctx SpecContext) {
+	It("omits the defaults of a headless Service without ports", func(ctx SpecContext) {
 		headless, _, _ := strings.Cut(shop, "  ports: [{name: web,")
 		Expect(kubectl(ctx, headless+"  clusterIP: None\n", "apply", "--server-side", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		r := plugin(ctx, "import", "deployment/web")
@@ -231,7 +231,7 @@ var _ = Describe("import", func() {
 		Expect(r.stdout).To(And(ContainSubstring("clusterIP: None"), Not(ContainSubstring("ipFamil")), Not(ContainSubstring("sessionAffinity"))))
 	})
 
-	It("leaves the Application to the tool that will apply it", func(ctx SpecContext) {
+	It("creates the Application as --field-manager, so that this manager can later change and remove fields", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--field-manager="+toolManager)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
@@ -241,7 +241,7 @@ var _ = Describe("import", func() {
 		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "registry.example/shop:2"), HaveField("Replicas", BeNil())))
 	})
 
-	It("takes no more rights than administrators of a namespace have, also on OpenShift", func(ctx SpecContext) {
+	It("needs only a namespace administrator's permissions, even if owner references are enforced", func(ctx SpecContext) {
 		everything := []string{rbacv1.VerbAll}
 		allow(ctx, "owner",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: everything},
@@ -284,7 +284,7 @@ var _ = Describe("import", func() {
 		expectRelease(ctx, "web")
 	})
 
-	It("shows a change of a value, and does not make it with --yes", func(ctx SpecContext) {
+	It("adopts nothing, even with --yes, if the adoption would change a value", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		r := pluginWithInput(ctx, strings.Replace(shop, "replicas: 2", "replicas: 3", 1), "import", "--filename=-", "--adopt", "--yes")
 		Expect(r.code).To(Equal(1))
@@ -313,7 +313,7 @@ var _ = Describe("import", func() {
 		Expect(theDeployment(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "keda")))
 	})
 
-	DescribeTable("lets the next apply of the file remove a field", func(ctx SpecContext, modes ...string) {
+	DescribeTable("lets the next apply of the printed file remove a field", func(ctx SpecContext, modes ...string) {
 		createDeployment(ctx, "web")
 		mustKubectl(ctx, "set", "env", "deployment/web", "OLD=1")
 		file := succeeds(ctx, "import", "web", "--adopt", "--yes")
@@ -329,8 +329,8 @@ var _ = Describe("import", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(ConsistOf(HaveField("Env", BeEmpty())))
 	},
-		Entry("client-side, and then server-side", "--server-side=false", "--server-side"),
-		Entry("server-side", "--server-side"),
+		Entry("with a client-side apply and then a server-side apply", "--server-side=false", "--server-side"),
+		Entry("with a server-side apply", "--server-side"),
 	)
 
 	It("adopts a namespace after one confirmation, and names the Deployments that it cannot import", func(ctx SpecContext) {
@@ -372,7 +372,7 @@ var _ = Describe("import", func() {
 		expectRelease(ctx, "a")
 	})
 
-	It("takes the fields again that a tool has reclaimed, and no others", func(ctx SpecContext) {
+	It("prints a command that takes back only the imported fields after Helm has applied them again", func(ctx SpecContext) {
 		apply := func() {
 			chart := strings.Replace(shop, "fieldRef: {", "fieldRef: {apiVersion: v1, ", 1) // an atomic field conflicts without its default
 			Expect(kubectl(ctx, chart, "apply", "--server-side", "--field-manager=helm", "--filename=-", "--namespace="+namespace).code).To(BeZero())
@@ -396,7 +396,7 @@ var _ = Describe("import", func() {
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
-	It("does not offer an adoption that the operator would refuse", func(ctx SpecContext) {
+	It("does not offer to adopt a Deployment that has another controller", func(ctx SpecContext) {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		owner := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "owner", Namespace: namespace}}
 		Expect(env.Client.Create(ctx, owner)).To(Succeed())
@@ -425,11 +425,11 @@ var _ = Describe("import", func() {
 		}).Should(BeTrue())
 		for n, object := range []client.Object{theDeployment(ctx), theService(ctx)} {
 			Expect(object.GetUID()).To(Equal(before[n].GetUID()))
-			Expect(object.GetOwnerReferences()).To(BeEmpty(), "the garbage collector deletes what has an owner that is gone")
+			Expect(object.GetOwnerReferences()).To(BeEmpty(), "the garbage collector would delete an object whose owner is gone")
 		}
 	})
 
-	It("continues with a file whose Deployments are partly adopted", func(ctx SpecContext) {
+	It("adopts the remaining Deployments of a file if some are already adopted", func(ctx SpecContext) {
 		manifests, file := "", filepath.Join(GinkgoT().TempDir(), "all.yaml")
 		for _, name := range []string{"a", "b", "c"} {
 			manifests += strings.ReplaceAll(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: %}, spec: {selector: {matchLabels: {app: %}},
@@ -448,7 +448,7 @@ var _ = Describe("import", func() {
 		Expect(applications.Items).To(ConsistOf(HaveField("Name", "a"), HaveField("Name", "b"), HaveField("Name", "c")))
 	})
 
-	It("prints the output that the front page shows", func(ctx SpecContext) {
+	It("prints the output that the README shows", func(ctx SpecContext) {
 		readme, err := os.ReadFile("../../../README.md")
 		Expect(err).NotTo(HaveOccurred())
 		_, section, found := strings.Cut(string(readme), "\n## Adopt an existing Deployment\n")
@@ -468,7 +468,7 @@ var _ = Describe("import", func() {
 		Expect(printed).NotTo(BeEmpty())
 	})
 
-	It("needs no cluster for a file", func(ctx SpecContext) {
+	It("converts a file without access to a cluster", func(ctx SpecContext) {
 		r := kubectl(ctx, shop, "application", "import", "--filename=-", "--kubeconfig=/dev/null")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(r.stderr).To(BeEmpty())
@@ -477,8 +477,8 @@ var _ = Describe("import", func() {
 	})
 })
 
-var _ = Describe("export", func() {
-	It("is the way back", withControllers, func(ctx SpecContext) {
+var _ = Describe("The export command", func() {
+	It("prints manifests and commands that replace an Application with plain objects, and keeps the pods", withControllers, func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'registry.example/web:1', replicas: 2, port: 8080, expose: ClusterIP}")
 		awaitTwoReplicas(ctx)
 		before := replicaSets(ctx)
@@ -499,7 +499,7 @@ var _ = Describe("export", func() {
 		applied := kubectl(ctx, exported.stdout, "apply", "--server-side", "--field-manager=author", "--filename=-")
 		Expect(applied.code).To(BeZero(), applied.stderr)
 		Expect(theService(ctx).Spec.Type).To(Equal(corev1.ServiceTypeClusterIP))
-		Expect(replicaSets(ctx)).To(Equal(before), "the same pods")
+		Expect(replicaSets(ctx)).To(Equal(before), "the export must not start a rollout")
 	})
 })
 

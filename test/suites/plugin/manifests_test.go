@@ -66,8 +66,8 @@ func countApplies(mark cluster.Mark) map[string]int {
 	return counts
 }
 
-var _ = Describe("import of typical manifests", withControllers, func() {
-	It("adopts each program as it is, by one apply, and rolls out once when it gets another image", func(ctx SpecContext) {
+var _ = Describe("An import of typical manifests", withControllers, func() {
+	It("adopts each workload unchanged with one apply, and rolls out once for a new image", func(ctx SpecContext) {
 		// The unit tests of import cover all manifests. This subset differs most in run-time behaviour.
 		chosen := []string{"blog", "database", "edge", "mesh", "node-agent", "queue", "two-ports", "worker"}
 		all := manifests.All()
@@ -98,7 +98,7 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 		awaitAllSynced(ctx, len(before))
 		Expect(listWorkloadSpecs(ctx)).To(Equal(before), "no value has changed")
 		Expect(replicaSets(ctx)).To(ConsistOf(sets))
-		Expect(podUIDs(ctx)).To(ContainElements(running), "the same pods")
+		Expect(podUIDs(ctx)).To(ContainElements(running), "the adoption must not replace pods")
 		for name := range before {
 			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 1))
 		}
@@ -110,7 +110,7 @@ var _ = Describe("import of typical manifests", withControllers, func() {
 		}
 		Eventually(ctx, replicaSets).Should(HaveLen(2 * rolling))
 		awaitAllSynced(ctx, len(before))
-		Expect(replicaSets(ctx)).To(HaveLen(2*rolling), "one roll-out of each")
+		Expect(replicaSets(ctx)).To(HaveLen(2*rolling), "each Deployment must roll out exactly once")
 		for name := range before {
 			Expect(countApplies(mark)).To(HaveKeyWithValue(name, 2))
 		}

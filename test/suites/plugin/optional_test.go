@@ -20,7 +20,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		mustKubectl(ctx, "apply", "--filename="+writeFile(manifest))
 	}
 
-	It("are shown, and their conflicts end with keep and take", func(ctx SpecContext) {
+	It("are shown by the reports, and keep and take end their conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"), MatchRegexp(`HorizontalPodAutoscaler/web +2 to 4 replicas`), ContainSubstring("PodDisruptionBudget/web")))
@@ -47,7 +47,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3"}`))).stdout).To(ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
 	})
 
-	It("are on the page that owners makes of files", func(ctx SpecContext) {
+	It("appear on the HTML page that owners builds from a file", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
 		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
 		awaitConflicts(ctx)
@@ -61,7 +61,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(page).NotTo(ContainSubstring("not readable"), "the Application has no autoscaler and no route")
 	})
 
-	It("are watched, also if they are added later and the operator is down", func(ctx SpecContext) {
+	It("are watched by conflicts --watch, even if they are added later and the operator is down", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1"}`)
 		command, err := env.KubectlCommand(ctx, "application", "conflicts", "web", "--watch", "--output=table", "--namespace="+namespace)
 		Expect(err).NotTo(HaveOccurred())
@@ -82,7 +82,7 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
-	It("come along in an import, after which each can change", func(ctx SpecContext) {
+	It("are adopted by an import, and then follow changes of the spec", func(ctx SpecContext) {
 		mustKubectl(ctx, "create", "deployment", "web", "--image=a:1", "--port=80")
 		mustKubectl(ctx, "expose", "deployment/web", "--name=front")
 		apply(ctx, `{apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {maxReplicas: 4, targetCPUUtilizationPercentage: 60,

@@ -67,10 +67,10 @@ const (
 	byDNS      = "dns Apply"
 )
 
-var _ = Describe("owners", func() {
+var _ = Describe("The owners command", func() {
 	const app = `.spec.template.spec.containers[name="app"]`
 
-	It("FR-46: names exactly the owners of what is in keyed lists, from the cluster, a file and a pipe", func(ctx SpecContext) {
+	It("reports the exact owners of items in keyed lists, from the cluster, a file and a pipe", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", replicas: 1, port: 53, expose: ClusterIP, args: [serve], env: [{name: A, value: "1"}, {name: C, value: "3"}]}`)
 		edit(ctx, "envtool", theDeployment(ctx), `{metadata: {annotations: {example.com/a.b: x}, finalizers: [example.com/hold]},
 			spec: {template: {spec: {tolerations: [{key: a, operator: Exists}], containers: [{name: app, env: [{name: B, value: "2"}]}]}}}}`)
@@ -124,7 +124,7 @@ var _ = Describe("owners", func() {
 		}
 	})
 
-	It("FR-46: gives the same answer for the Application", func(ctx SpecContext) {
+	It("reports the exact owners of the Application's own spec and status fields", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "1"}], readinessProbe: {grpc: {port: 8080}}}`)
 		Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx), `{metadata: {finalizers: [example.com/hold]}, spec: {env: [{name: A, value: "1"}, {name: B, value: "2"}]}}`)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
@@ -146,7 +146,7 @@ var _ = Describe("owners", func() {
 		))
 	})
 
-	It("prints YAML that is the object, with the owners beside it", func(ctx SpecContext) {
+	It("prints the object as valid YAML, with the owners in comments", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", replicas: 1}`)
 		scale(ctx, "hpa", 2)
 		awaitConflicts(ctx)
@@ -165,13 +165,13 @@ var _ = Describe("owners", func() {
 		Expect(succeeds(ctx, "owners", "web", "--manager=hpa")).To(HaveSuffix("\nspec:\n  replicas: 2  # hpa (Update scale)\n"))
 		Expect(succeeds(ctx, "owners", "web", "--field=.spec.replicas")).To(HaveSuffix("\nspec:\n  replicas: 2  # hpa (Update scale)\n"))
 
-		By("making a page of it, with the conflict on top")
+		By("printing an HTML page that lists the conflict")
 		page := succeeds(ctx, "owners", "web", "--output=html")
 		Expect(page).To(ContainSubstring(`<code>.spec.replicas</code></a> <small>deployment/web</small></td>` +
 			`<td data-is="wanted"><code>1</code></td><td data-is="live"><code><b>2</b></code></td><td>hpa (Update, scale)</td>`))
 	})
 
-	It("hides values of variables and Secrets", func(ctx SpecContext) {
+	It("hides the values of variables and Secrets with --redact and in HTML", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "s3cr3t"}]}`)
 		Expect(env.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "pool", Namespace: namespace}, StringData: map[string]string{"password": "s3cr3t"}})).To(Succeed())
 		Expect(succeeds(ctx, "owners", "web")).To(ContainSubstring("s3cr3t"))
@@ -181,7 +181,7 @@ var _ = Describe("owners", func() {
 		}
 	})
 
-	It("says what to do when it cannot answer", func(ctx SpecContext) {
+	It("prints an error with the next step if it cannot read the object", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		for _, test := range []struct {
 			args []string

@@ -71,7 +71,7 @@ func ownersIn(ctx context.Context, object, field string) []string {
 }
 
 var _ = Describe("A field of spec.deployment or spec.service", func() {
-	DescribeTable("is contested like any other, and each printed way ends that:", func(ctx SpecContext, d partialConflict, description, outcome string) {
+	DescribeTable("can conflict, and each printed resolution ends the conflict:", func(ctx SpecContext, d partialConflict, description, outcome string) {
 		d.setUp(ctx, partialSpec)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(HaveLen(1))
@@ -93,17 +93,17 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		}[description]
 		Expect(ownersIn(ctx, d.object, d.field)).To(ConsistOf(owners))
 	},
-		Entry("a sidecar's image, wanted as it is", sidecarImageConflict, "Set the spec to the live value", "KeepLive"),
-		Entry("a sidecar's image, left to its owner", sidecarImageConflict, "Remove the field from the spec", "KeepLive"),
-		Entry("a sidecar's image, taken", sidecarImageConflict, "Take the field", "GetWanted"),
-		Entry("a field of the main container, wanted as it is", mainContainerConflict, "Set the spec to the live value", "KeepLive"),
-		Entry("a port without its protocol, wanted as it is", portConflict, "Set the spec to the live value", "KeepLive"),
-		Entry("a port without its protocol, left to its owner", portConflict, "Remove the field from the spec", "KeepLive"),
-		Entry("an annotation, left to its owner", annotationConflict, "Remove the field from the spec", "KeepLive"),
-		Entry("a Service's field, wanted as it is", serviceConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("keeping a sidecar's live image", sidecarImageConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("removing a sidecar's image from the spec", sidecarImageConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("taking a sidecar's image back", sidecarImageConflict, "Take the field", "GetWanted"),
+		Entry("keeping the live CPU limit of the main container", mainContainerConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("keeping the live name of a port whose protocol the spec omits", portConflict, "Set the spec to the live value", "KeepLive"),
+		Entry("removing the name of a port whose protocol the spec omits", portConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("removing an annotation from the spec", annotationConflict, "Remove the field from the spec", "KeepLive"),
+		Entry("keeping the Service's live sessionAffinity", serviceConflict, "Set the spec to the live value", "KeepLive"),
 	)
 
-	It("is written to the right one of two ports of one number, and can be left out of the spec", func(ctx SpecContext) {
+	It("is taken back on the right port if two ports have the same number", func(ctx SpecContext) {
 		const udp = `.spec.ports[port=53,protocol="UDP"].name`
 		theirs := partialConflict{"service", "injector", `metadata: {name: web}, spec: {ports: [{port: 53, protocol: UDP, name: theirs}]}`, udp, "dns-udp", "theirs"}
 		theirs.setUp(ctx, partialPorts)
@@ -114,7 +114,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(portsOf(ctx)).To(Equal("app 8080 TCP, dns 53 TCP, dns-udp 53 UDP"))
 	})
 
-	DescribeTable("gives way once what excludes it goes, as printed:", func(ctx SpecContext, description, strategy string) {
+	DescribeTable("conflicts with a mutually exclusive field, and each printed resolution ends the conflict:", func(ctx SpecContext, description, strategy string) {
 		const spec = `{image: "registry.example/web:ours"%}`
 		givenSynced(ctx, strings.Replace(spec, "%", "", 1))
 		Expect(env.ApplyYAML(ctx, "tuner", namespace,
@@ -132,12 +132,12 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
 		Expect(theDeployment(ctx).Spec.Strategy.Type).To(BeEquivalentTo(strategy))
 	},
-		Entry("removed", "Take the field", "Recreate"),
-		Entry("kept, with the live value", "Set the spec to the live value", "RollingUpdate"),
-		Entry("kept, with nothing", "Remove the field from the spec", "RollingUpdate"),
+		Entry("taking the field removes another manager's rollingUpdate", "Take the field", "Recreate"),
+		Entry("keeping the live value restores the type RollingUpdate", "Set the spec to the live value", "RollingUpdate"),
+		Entry("removing the type from the spec keeps RollingUpdate", "Remove the field from the spec", "RollingUpdate"),
 	)
 
-	DescribeTable("a variable's source goes for its value, and a port for another of its name, as printed:", func(ctx SpecContext, object, config, spec string) {
+	DescribeTable("replaces another manager's incompatible field after the printed take:", func(ctx SpecContext, object, config, spec string) {
 		givenSynced(ctx, `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`)
 		Expect(env.ApplyYAML(ctx, "rival", namespace, config)).To(Succeed())
 		applySpec(ctx, spec)
@@ -151,15 +151,15 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx, "web")).To(BeEmpty())
 	},
-		Entry("a variable of the main container", "Deployment",
+		Entry("a variable's value replaces a valueFrom", "Deployment",
 			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {configMapKeyRef: {name: c, key: k, optional: true}}}]}]}}}}`,
 			`{image: "registry.example/web:ours", port: 8080, expose: ClusterIP, deployment: {spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: x}]}]}}}}}`),
-		Entry("a port of the Service", "Service",
+		Entry("a Service port replaces another port with the same name", "Service",
 			`{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {ports: [{port: 9090, name: extra}]}}`,
 			`{image: "registry.example/web:ours", port: 8080, expose: ClusterIP, service: {spec: {ports: [{port: 7070, name: extra}]}}}`),
 	)
 
-	It("is rendered, shown with its owners, foretold and released like any other", func(ctx SpecContext) {
+	It("works with render, owners, diff and give, like a short field", func(ctx SpecContext) {
 		rendered := pluginWithInput(ctx, manifest(partialSpec), "render", "--filename=-")
 		Expect(rendered.code).To(BeZero(), rendered.stderr)
 		Expect(rendered.stdout).To(And(ContainSubstring("registry.example/proxy:ours"), ContainSubstring("sessionAffinity: ClientIP")))
@@ -178,7 +178,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(predicted.code).To(Equal(1), predicted.stderr)
 		Expect(predicted.stdout).To(And(ContainSubstring("proxy:next"), Not(ContainSubstring("-secret"))))
 
-		By("releasing it to somebody")
+		By("giving the field to another manager")
 		r := plugin(ctx, "release", "web", "--field="+proxyToken, "--to=vault", "--yes")
 		Expect(r.code).To(BeZero(), r.stderr)
 		lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
@@ -188,7 +188,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(ContainElement(HaveField("Env", ContainElement(HaveField("Value", "our-secret")))))
 	})
 
-	It("is told to be invalid, which hides no conflict of others", func(ctx SpecContext) {
+	It("is reported by conflicts, diff and take if its name is misspelt", func(ctx SpecContext) {
 		applySpec(ctx, `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {contianers: []}}}}}`)
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		r := plugin(ctx, "conflicts")

@@ -57,8 +57,8 @@ func (r rejectedSpec) byUpdate() rejectedSpec {
 	return r
 }
 
-var _ = Describe("A conflict that only an apply meets", func() {
-	DescribeTable("is shown, and ended by a take that leaves its owner all else:", func(ctx SpecContext, r rejectedSpec, choice string) {
+var _ = Describe("A conflict that shows only when the API server rejects the apply as invalid", func() {
+	DescribeTable("is reported, and take ends it without removing the owner's other claims:", func(ctx SpecContext, r rejectedSpec, choice string) {
 		r.setUp(ctx)
 		found := listConflicts(ctx, "web")
 		Expect(found).To(ConsistOf(HaveField("Field", r.conflict)))
@@ -77,11 +77,11 @@ var _ = Describe("A conflict that only an apply meets", func() {
 		}
 		Expect(entries(theDeployment(ctx)).Fields(r.manager()).String()).To(Equal(before.Difference(taken).String()))
 	},
-		Entry("all", limitBelowRequest, "--all"),
-		Entry("by its field", limitBelowRequest, "--field="+limitBelowRequest.conflict),
-		Entry("by its manager", limitBelowRequest, "--manager=other"),
-		Entry("all, of a manager that updates", limitBelowRequest.byUpdate(), "--all"),
-		Entry("by its field, of a manager that updates", limitBelowRequest.byUpdate(), "--field="+limitBelowRequest.conflict),
+		Entry("a limit below the request, with --all", limitBelowRequest, "--all"),
+		Entry("a limit below the request, with --field", limitBelowRequest, "--field="+limitBelowRequest.conflict),
+		Entry("a limit below the request, with --manager", limitBelowRequest, "--manager=other"),
+		Entry("a limit below the request from an Update manager, with --all", limitBelowRequest.byUpdate(), "--all"),
+		Entry("a limit below the request from an Update manager, with --field", limitBelowRequest.byUpdate(), "--field="+limitBelowRequest.conflict),
 		Entry("a mount of a volume that leaves the spec", rejectedSpec{
 			before:   "deployment: {spec: {template: {spec: {volumes: [{name: data, emptyDir: {}}]}}}}",
 			theirs:   `{template: {spec: {containers: [{name: sidecar, image: registry.example/sidecar, volumeMounts: [{name: data, mountPath: /data}]}]}}}`,
@@ -104,25 +104,25 @@ var _ = Describe("A conflict that only an apply meets", func() {
 			conflict:   `.spec.template.spec.containers[name="proxy"]`,
 			dependents: []string{`.spec.template.spec.containers[name="proxy"].name`, `.spec.template.spec.containers[name="proxy"].image`},
 		}, "--all"),
-		Entry("no surge where none may be unavailable", rejectedSpec{
+		Entry("a maxSurge of 0 when the spec sets maxUnavailable to 0", rejectedSpec{
 			theirs:   "{strategy: {rollingUpdate: {maxSurge: 0}}}",
 			after:    "deployment: {spec: {strategy: {rollingUpdate: {maxUnavailable: 0}}}}",
 			conflict: ".spec.strategy.rollingUpdate.maxSurge",
 		}, "--all"),
 	)
 
-	DescribeTable("is ended by a keep, which removes from the spec what is refused beside the live value:", func(ctx SpecContext, args ...string) {
+	DescribeTable("is ended by keep, which removes the spec's request that exceeds the live limit:", func(ctx SpecContext, args ...string) {
 		limitBelowRequest.setUp(ctx)
 		succeeds(ctx, append([]string{"keep", "web", "--yes"}, args...)...)
 		Expect(theApplication(ctx).Spec.Resources).To(Or(BeNil(), HaveField("Requests", BeEmpty())))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theContainer(ctx).Resources.Limits).To(HaveKeyWithValue(corev1.ResourceMemory, resource.MustParse("64Mi")))
 	},
-		Entry("all", "--all"),
-		Entry("by its field", "--field="+limitBelowRequest.conflict),
+		Entry("with --all", "--all"),
+		Entry("with --field", "--field="+limitBelowRequest.conflict),
 	)
 
-	It("is shown and ended under Yield as well", func(ctx SpecContext) {
+	It("is reported under Yield too, and take ends it", func(ctx SpecContext) {
 		yielding := limitBelowRequest
 		yielding.after += ", conflictPolicy: Yield"
 		yielding.setUp(ctx)

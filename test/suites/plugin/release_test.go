@@ -65,7 +65,7 @@ func managersOf(object client.Object) (names []string) {
 var _ = Describe("The release after a hotfix", func() {
 	BeforeEach(func(ctx SpecContext) { givenSynced(ctx, `{image: "a:1"}`) })
 
-	It("C2: goes out after keep, which never restores the old image", func(ctx SpecContext) {
+	It("rolls out after keep, which never restores the old image", func(ctx SpecContext) {
 		hotfix(ctx)
 		generation := theDeployment(ctx).Generation
 		Expect(commandsIn(succeeds(ctx, "keep", "web", "--all", "--yes"))).To(BeEmpty())
@@ -74,7 +74,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("C3: is announced as blocked if the hotfix was copied into the spec by hand, and goes out after the printed command", func(ctx SpecContext) {
+	It("is reported as blocked if the hotfix was copied into the spec by hand, and the printed command unblocks it", func(ctx SpecContext) {
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:2"}`)
 		Expect(syncedMessage(ctx)).To(And(ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
@@ -94,7 +94,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(theContainer(ctx)).To(And(HaveField("Env", BeEmpty()), HaveField("LivenessProbe", BeNil())))
 	})
 
-	It("C5: says that the image is yielded, and goes out after the printed command", func(ctx SpecContext) {
+	It("is reported as yielded under Yield, and rolls out after the printed command", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", conflictPolicy: Yield}`)
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:3", conflictPolicy: Yield}`)
@@ -103,7 +103,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Eventually(ctx, theContainer).Should(HaveField("Image", "a:3"))
 	})
 
-	DescribeTable("waits for Git if the Application is tracked by", func(ctx SpecContext, mark string) {
+	DescribeTable("waits until Git has the kept value if the Application is tracked by", func(ctx SpecContext, mark string) {
 		Expect(env.RestartOperator(ctx, "--one-time-field-managers=kubectl-set")).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.RestartOperator(ctx)).To(Succeed()) })
 		Expect(env.MergeYAML(ctx, "gitops", theApplication(ctx), mark)).To(Succeed())
@@ -127,7 +127,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Entry("Flux", `{metadata: {labels: {kustomize.toolkit.fluxcd.io/name: shop}}}`),
 	)
 
-	It("goes out after the step that keep prints if the user cannot patch the Deployment", func(ctx SpecContext) {
+	It("rolls out after the step that keep prints if the user cannot patch the Deployment", func(ctx SpecContext) {
 		hotfix(ctx)
 		allow(ctx, "author",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "patch"}},
@@ -140,7 +140,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("goes out after the step that keep prints if no operator runs", func(ctx SpecContext) {
+	It("rolls out after the step that keep prints if no operator runs", func(ctx SpecContext) {
 		hotfix(ctx)
 		Expect(env.StopOperator()).To(Succeed())
 		r := plugin(ctx, "keep", "web", "--all", "--yes")
@@ -152,7 +152,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "")
 	})
 
-	It("C10: goes out after resolve, which prints one true summary", func(ctx SpecContext) {
+	It("rolls out after resolve, which prints a single, correct summary", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
 		kubectlInNamespace(ctx, "", "scale", "deployment/web", "--replicas=4")
 		hotfix(ctx)
@@ -164,7 +164,7 @@ var _ = Describe("The release after a hotfix", func() {
 		expectNextRelease(ctx, "replicas: 5")
 	})
 
-	It("C11: is not blocked by another value of the label owner", func(ctx SpecContext) {
+	It("is not blocked if another manager changes the label \"owner\"", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", port: 80, expose: ClusterIP}`)
 		kubectlInNamespace(ctx, "", "label", "deployment/web", "service/web", "owner=payments", "--overwrite")
 		expectNextRelease(ctx, "port: 81, expose: ClusterIP")
@@ -172,7 +172,7 @@ var _ = Describe("The release after a hotfix", func() {
 		Expect(theService(ctx)).To(And(HaveField("Labels", HaveKeyWithValue("owner", "payments")), HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(81))))))
 	})
 
-	It("C12: shows the last entry of a repeated variable as the live value", func(ctx SpecContext) {
+	It("is blocked by a duplicated variable, whose last entry is shown as the live value", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", env: [{name: L, value: x}]}`)
 		patched("json", "deployment/web", `[{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": "L", "value": "z"}}]`)(ctx)
 		awaitConflicts(ctx)
@@ -182,7 +182,7 @@ var _ = Describe("The release after a hotfix", func() {
 	})
 })
 
-var _ = Describe("C6: the fields that rollout undo brings back", withControllers, func() {
+var _ = Describe("The fields that kubectl rollout undo restores", withControllers, func() {
 	DescribeTable("are removed by one command, which is printed by", func(ctx SpecContext, printer, first string) {
 		givenSynced(ctx, first)
 		kubectlInNamespace(ctx, "", "rollout", "status", "deployment/web")
@@ -206,8 +206,8 @@ var _ = Describe("C6: the fields that rollout undo brings back", withControllers
 	)
 })
 
-var _ = Describe("C7: a controller that keeps writing", func() {
-	DescribeTable("is left alone by the printed Yield:", func(ctx SpecContext, write func(ctx context.Context, round int)) {
+var _ = Describe("A controller that keeps rewriting a field", func() {
+	DescribeTable("stops blocking releases after the printed command sets conflictPolicy to Yield:", func(ctx SpecContext, write func(ctx context.Context, round int)) {
 		const rest = "port: 80, expose: ClusterIP, replicas: 2"
 		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 		write(ctx, 0)
@@ -224,17 +224,17 @@ var _ = Describe("C7: a controller that keeps writing", func() {
 		givenSynced(ctx, `{image: "a:3", `+rest+`}`)
 		Expect(theContainer(ctx).Image).To(Equal("a:3"))
 	},
-		Entry("a selector", func(ctx context.Context, round int) {
+		Entry("the Service's selector", func(ctx context.Context, round int) {
 			Expect(env.MergeYAML(ctx, "rollouts", theService(ctx), fmt.Sprintf("{spec: {selector: {hash: h%d}}}", round))).To(Succeed())
 		}),
-		Entry("the replicas", func(ctx context.Context, round int) {
+		Entry("the Deployment's replicas", func(ctx context.Context, round int) {
 			Expect(env.MergeYAML(ctx, "downscaler", theDeployment(ctx), fmt.Sprintf("{spec: {replicas: %d}}", 3*round))).To(Succeed())
 		}),
 	)
 })
 
 var _ = Describe("An autoscaler that competes with spec.replicas", func() {
-	It("is named before it scales, and by the operator once it has", func(ctx SpecContext) {
+	It("is reported by status before it scales, and by the operator afterwards", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", replicas: 2}`)
 		kubectlInNamespace(ctx, "", "autoscale", "deployment/web", "--name=scaler", "--min=2", "--max=5")
 		Expect(succeeds(ctx, "status", "web")).To(ContainSubstring("HorizontalPodAutoscaler scaler and the spec both set the replicas"))
@@ -249,7 +249,7 @@ var _ = Describe("An autoscaler that competes with spec.replicas", func() {
 	})
 })
 
-var _ = Describe("take for many Applications", func() {
+var _ = Describe("The take command for many Applications", func() {
 	It("asks once, continues after a failure, and finds only the remaining work when it is repeated", func(ctx SpecContext) {
 		apply := func(name, image string) {
 			Expect(env.ApplyYAML(ctx, "author", namespace, strings.Replace(manifest(`{image: "`+image+`"}`), "name: web", "name: "+name, 1))).To(Succeed())

@@ -24,7 +24,7 @@ func awaitReplicaSet(ctx context.Context) {
 	}).Should(Succeed())
 }
 
-var _ = Describe("the rollback command", withControllers, func() {
+var _ = Describe("The rollback command", withControllers, func() {
 	const (
 		first = `{image: 'a:1', command: [old], env: [{name: OLD, value: x}, {name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}],
 envFrom: [{configMapRef: {name: old}}], resources: {limits: {cpu: 500m}}, readinessProbe: {httpGet: {port: 80}}, livenessProbe: {exec: {command: [ok]}},
@@ -60,13 +60,13 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 		Expect(theApplication(ctx).Spec).To(BeComparableTo(secondSpec))
 		Expect(theContainer(ctx)).To(BeComparableTo(secondContainer))
 	},
-		Entry("client-side", clientSide, clientSide),
-		Entry("server-side", serverSide, serverSide),
-		Entry("server-side after client-side", clientSide, serverSide),
-		Entry("client-side after server-side", serverSide, clientSide),
+		Entry("with client-side applies", clientSide, clientSide),
+		Entry("with server-side applies", serverSide, serverSide),
+		Entry("with a server-side apply after client-side applies", clientSide, serverSide),
+		Entry("with a client-side apply after server-side applies", serverSide, clientSide),
 	)
 
-	It("returns to a hotfix that has blocked the release, and the next release goes out", func(ctx SpecContext) {
+	It("returns to a hotfix that has blocked the release, and the next release rolls out", func(ctx SpecContext) {
 		releaseRevision(ctx, "{image: 'a:1'}")
 		hotfix(ctx)
 		applySpec(ctx, "{image: 'a:broken'}")

@@ -15,13 +15,13 @@ import (
 
 func statusText(ctx context.Context) string { return plugin(ctx, "status", "web").stdout }
 
-var _ = Describe("The cause of an Application that does not serve", withControllers, func() {
-	It("D2: is the scheduler's text for an unschedulable pod", func(ctx SpecContext) {
+var _ = Describe("When an Application does not serve, the status command", withControllers, func() {
+	It("shows the scheduler's message for an unschedulable pod", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, resources: {requests: {cpu: "9000"}}}`)
 		Eventually(ctx, statusText).Should(And(ContainSubstring("1 pod Unschedulable"), ContainSubstring("Insufficient cpu")))
 	})
 
-	It("is the Event of a pod whose container is not created", func(ctx SpecContext) {
+	It("shows the warning Event of a pod whose container cannot be created", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: `+cluster.BrokenImage+`}`)
 		pods := &corev1.PodList{}
 		Eventually(ctx, statusText).Should(ContainSubstring("ImagePullBackOff"))
@@ -36,7 +36,7 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 		Eventually(ctx, statusText).Should(And(ContainSubstring("ContainerCreating"), ContainSubstring(`FailedMount: secret "keys" not found`)))
 	})
 
-	It("D3: is a pending load balancer, for which wait waits unless it is told not to", func(ctx SpecContext) {
+	It("shows a pending load balancer, which also blocks wait without --allow-unreachable", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
 		succeeds(ctx, "wait", "web", "--allow-unreachable")
 		Expect(plugin(ctx, "wait", "web", "--timeout=0").code).To(Equal(1))
@@ -50,7 +50,7 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 		Expect(succeeds(ctx, "tree", "web")).To(MatchRegexp(`Service/web +1/1 .*at shop.example`))
 	})
 
-	It("D4: is a yielded selector, which the printed command restores", func(ctx SpecContext) {
+	It("shows a yielded Service selector, and prints a command that restores it", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: a, port: 80, expose: ClusterIP, conflictPolicy: Yield}`)
 		succeeds(ctx, "wait", "web")
 		edit(ctx, "other", theService(ctx), "{spec: {selector: {app: primary}}}")
@@ -60,8 +60,8 @@ var _ = Describe("The cause of an Application that does not serve", withControll
 	})
 })
 
-var _ = Describe("D8, D9: A restore while the operator runs", withControllers, func() {
-	DescribeTable("keeps all pods, and one command lets the next release through", func(ctx SpecContext, keepsManagedFields bool) {
+var _ = Describe("A restore from a backup while the operator runs", withControllers, func() {
+	DescribeTable("keeps all pods, and one adopt command lets the next release roll out", func(ctx SpecContext, keepsManagedFields bool) {
 		const rest = "port: 80, expose: ClusterIP"
 		givenSynced(ctx, `{image: "a:1", `+rest+`}`)
 		scale(ctx, "kubectl", 5)
@@ -109,7 +109,7 @@ var _ = Describe("D8, D9: A restore while the operator runs", withControllers, f
 		expectNextRelease(ctx, "port: 81, expose: NodePort")
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(5)))
 	},
-		Entry("with managedFields", true),
-		Entry("without managedFields", false),
+		Entry("if the backup has managedFields", true),
+		Entry("if the backup has no managedFields", false),
 	)
 })

@@ -46,39 +46,39 @@ func appliedBlank(fields string) func(context.Context) {
 const exposed = `{image: "registry.example/web:ours", port: 8080, expose: ClusterIP}`
 
 var kindsOfConflict = map[string]kindOfConflict{
-	"P3: an atomic map that follows from the name": {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
-	"where a port leads":                           {spec: exposed, provoke: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
-	"a type that the spec cannot have":             {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
-	"P3: an atomic map of the spec": {
+	"the Service's selector, a generated atomic map": {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"selector":{"x":"y"}}}`)},
+	"a Service's targetPort":                         {spec: exposed, provoke: patched("json", "service/web", `[{"op": "replace", "path": "/spec/ports/0/targetPort", "value": 8080}]`)},
+	"a Service type that the spec does not support":  {spec: exposed, provoke: patched("merge", "service/web", `{"spec":{"type":"ExternalName","externalName":"db.example"}}`), onlyTake: true},
+	"an atomic map in the spec": {
 		spec:    `{image: "registry.example/web:ours", deployment: {spec: {template: {spec: {nodeSelector: {disk: ssd}}}}}}`,
 		provoke: patched("merge", "deployment/web", `{"spec":{"template":{"spec":{"nodeSelector":{"zone":"a"}}}}}`),
 	},
-	"P4: a value in place of a source": {
+	"a value that replaced a valueFrom": {
 		spec: `{image: "registry.example/web:ours", env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}`,
 		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs, valueFrom: null}]}]}}}}`)
 		},
 	},
-	"a whole list": {
+	"an atomic list": {
 		spec: `{image: "registry.example/web:ours", args: [--quiet]}`,
 		provoke: func(ctx context.Context) {
 			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, args: [--loud, --louder]}]}}}}`)
 		},
 	},
-	"P10: a keyed list that another manager owns as such": {
+	"a keyed list that another manager applied as null": {
 		spec: `{image: "registry.example/web:ours"}`, provoke: appliedBlank("}, spec: {template: {spec: {containers: [{name: app, env: }]}}}"),
 		nextSpec: `{image: "registry.example/web:ours", env: [{name: A, value: ours}]}`,
 	},
-	"P10: a map that another manager owns as such": {
+	"a map that another manager applied as null": {
 		spec: `{image: "registry.example/web:ours"}`, provoke: appliedBlank("}, spec: {template: {metadata: {annotations: }}}"),
 		nextSpec: `{image: "registry.example/web:ours", deployment: {spec: {template: {metadata: {annotations: {example.com/a: b}}}}}}`,
 	},
 }
 
-var _ = Describe("Each command that is printed", func() {
+var _ = Describe("The command that conflicts prints", func() {
 	for name, kind := range kindsOfConflict {
 		for _, verb := range []string{"keep", "take"} {
-			It("ends the conflict about "+name+": "+verb, func(ctx SpecContext) {
+			It("ends a conflict on "+name+" with "+verb, func(ctx SpecContext) {
 				givenSynced(ctx, kind.spec)
 				kind.provoke(ctx)
 				if kind.nextSpec != "" {
@@ -121,10 +121,10 @@ func provokeSevenConflicts(ctx context.Context) {
 	Expect(listConflicts(ctx, "web")).To(HaveLen(7))
 }
 
-var _ = Describe("P9: seven contested fields", func() {
+var _ = Describe("Seven conflicts with two managers", func() {
 	BeforeEach(func(ctx SpecContext) { provokeSevenConflicts(ctx) })
 
-	DescribeTable("are settled by the one command that status prints:", func(ctx SpecContext, input string, image string, replicas int) {
+	DescribeTable("are resolved by the single command that status prints:", func(ctx SpecContext, input string, image string, replicas int) {
 		shown := plugin(ctx, "status", "web")
 		Expect(shown.code).To(Equal(1))
 		Expect(strings.Count(shown.stdout, "\n")).To(BeNumerically("<", 40))
@@ -141,26 +141,26 @@ var _ = Describe("P9: seven contested fields", func() {
 		accepted := realWrites(auditStart, cluster.WithCode(http.StatusOK))
 		Expect(len(accepted)).To(BeNumerically("<=", 6), "%s", accepted)
 	},
-		Entry("all kept", "K\n", "registry.example/web:theirs", 3),
-		Entry("all taken", "T\n", "registry.example/web:ours", 2),
-		Entry("one kept, the rest taken", "k\nnonsense\nT\n", "registry.example/web:ours", 3),
+		Entry("keeping all fields", "K\n", "registry.example/web:theirs", 3),
+		Entry("taking all fields", "T\n", "registry.example/web:ours", 2),
+		Entry("keeping one field and taking the rest", "k\nnonsense\nT\n", "registry.example/web:ours", 3),
 	)
 
-	It("are settled by one command either way, or by manager, or not at all", func(ctx SpecContext) {
+	It("are unchanged by dry runs, and are resolved by take --manager and keep --all", func(ctx SpecContext) {
 		shown := plugin(ctx, "conflicts", "web").stdout
 		Expect(strings.Count(shown, "\n")).To(BeNumerically("<", 30))
 		Expect(commandsIn(shown)).To(HaveLen(4))
 
-		By("looking what would happen")
+		By("previewing with dry runs")
 		for _, args := range [][]string{{"take", "--all"}, {"keep", "--all"}} {
 			r := plugin(ctx, append(args, "web", "--dry-run=server")...)
 			Expect(r.code).To(BeZero(), r.stderr)
 			Expect(r.stdout).To(ContainSubstring("Nothing was changed (server dry run)"))
 		}
-		Expect(pluginWithInput(ctx, "s\ns\n", "resolve", "web").code).To(Equal(1), "not all questions are answered")
+		Expect(pluginWithInput(ctx, "s\ns\n", "resolve", "web").code).To(Equal(1), "the input ends before the last prompt")
 		Expect(realWrites(auditStart)).To(BeEmpty())
 
-		By("taking what one manager has changed, and keeping the rest")
+		By("taking the fields of one manager, and keeping the rest")
 		Expect(plugin(ctx, "take", "web", "--manager=helm", "--yes").code).To(BeZero())
 		Expect(listConflicts(ctx, "web")).To(HaveLen(4))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
@@ -171,7 +171,7 @@ var _ = Describe("P9: seven contested fields", func() {
 })
 
 var _ = Describe("An autoscaler", func() {
-	It("goes on scaling once its count is kept", func(ctx SpecContext) {
+	It("scales without a new conflict after keep has ended the first", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		scale(ctx, "kube-controller-manager", 5)
 		awaitConflicts(ctx)
@@ -183,8 +183,8 @@ var _ = Describe("An autoscaler", func() {
 	})
 })
 
-var _ = Describe("Who may read no Services", func() {
-	It("settles the conflicts of an Application that has none", func(ctx SpecContext) {
+var _ = Describe("A user who may not read Services", func() {
+	It("can resolve the conflicts of an Application without a Service", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		scale(ctx, "kubectl", 7)
 		awaitConflicts(ctx)
@@ -207,7 +207,7 @@ var _ = Describe("Who may read no Services", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 	})
 
-	It("is shown the rest of one that has a Service, and then told so", func(ctx SpecContext) {
+	It("sees the Deployment's owners, and then an error, if the Application has a Service", func(ctx SpecContext) {
 		givenSynced(ctx, exposed)
 		allow(ctx, "half",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
@@ -223,8 +223,8 @@ var _ = Describe("Who may read no Services", func() {
 	})
 })
 
-var _ = Describe("A file that is applied", func() {
-	It("goes on deciding about what was kept", func(ctx SpecContext) {
+var _ = Describe("The applier of an Application", func() {
+	It("can change a kept field without a conflict", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		Expect(kubectl(ctx, "", "set", "image", "deployment/web", "app=registry.example/web:theirs", "--namespace="+namespace).code).To(BeZero())
 		awaitConflicts(ctx)
@@ -233,7 +233,7 @@ var _ = Describe("A file that is applied", func() {
 		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
-	It("goes on deciding once keep is repeated that was cut off before it gave the fields back", func(ctx SpecContext) {
+	It("can change a kept field after an interrupted keep is repeated", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:ours"}`)
 		cutOff := client.RawPatch(apitypes.MergePatchType, []byte(`{"spec": {"image": "registry.example/web:theirs"}}`))
 		Expect(env.Client.Patch(ctx, theApplication(ctx), cutOff, client.FieldOwner("kubectl-application"))).To(Succeed())
@@ -242,7 +242,7 @@ var _ = Describe("A file that is applied", func() {
 		applySpec(ctx, `{image: "registry.example/web:newer"}`)
 	})
 
-	It("replaces what was kept in the place of a field of its own", func(ctx SpecContext) {
+	It("can replace a kept valueFrom with its own value", func(ctx SpecContext) {
 		givenSynced(ctx, sourceForValue.spec)
 		sourceForValue.provoke(ctx)
 		awaitConflicts(ctx)
@@ -253,8 +253,8 @@ var _ = Describe("A file that is applied", func() {
 	})
 })
 
-var _ = Describe("P7: what kubectl apply made", func() {
-	It("is adopted, and then wanted, by two commands found from status", func(ctx SpecContext) {
+var _ = Describe("A Deployment that kubectl apply created", func() {
+	It("is adopted and updated to the spec by two commands that status prints", func(ctx SpecContext) {
 		Expect(env.CreateYAML(ctx, "kubectl-client-side-apply", namespace, fmt.Sprintf(`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web, namespace: %s}, spec: {
  replicas: 3, selector: {matchLabels: {app: web, owner: application-operator}},
  template: {metadata: {labels: {app: web, owner: application-operator}}, spec: {containers: [{name: app, image: "registry.example/web:old", env: [{name: MODE, value: old}]}]}}}}`, namespace))).To(Succeed())
@@ -264,7 +264,7 @@ var _ = Describe("P7: what kubectl apply made", func() {
 			next := commandsIn(plugin(ctx, "status", "web").stdout)
 			Expect(next).To(HaveLen(1))
 			if strings.Contains(next[0], "resolve") {
-				Expect(pasteWithInput(ctx, next[0], "T\n").code).NotTo(BeZero(), "it asks about what else the spec wants")
+				Expect(pasteWithInput(ctx, next[0], "T\n").code).NotTo(BeZero(), "resolve must also ask to confirm the spec's other changes")
 			}
 			Expect(pasteWithInput(ctx, next[0], "T\ny\n").code).To(BeZero())
 			Eventually(ctx, func(ctx context.Context) []string { return commandsIn(plugin(ctx, "status", "web").stdout) }).ShouldNot(Equal(next))
@@ -274,8 +274,8 @@ var _ = Describe("P7: what kubectl apply made", func() {
 	})
 })
 
-var _ = Describe("P8: what admission changes at each write", func() {
-	It("is no difference, and the reason is told", func(ctx SpecContext) {
+var _ = Describe("A field that a mutating webhook changes on each write", func() {
+	It("is not shown as a difference by diff, which explains why", func(ctx SpecContext) {
 		webhook, err := env.ServeMutating(ctx, namespace, func(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			response := &admissionv1.AdmissionResponse{Allowed: true}
 			if request.Kind.Kind == "Deployment" {

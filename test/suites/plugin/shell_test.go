@@ -53,7 +53,7 @@ func listConflicts(ctx context.Context, args ...string) []conflict {
 	Expect(r.code).To(BeElementOf(0, 1), r.stderr)
 	var list struct{ Items []conflict }
 	Expect(json.Unmarshal([]byte(r.stdout), &list)).To(Succeed(), r.stdout)
-	Expect(r.code).To(Equal(min(len(list.Items), 1)), "the exit code tells")
+	Expect(r.code).To(Equal(min(len(list.Items), 1)), "the exit code must be 1 with conflicts and 0 without")
 	return list.Items
 }
 

@@ -24,7 +24,7 @@ func kubeconfigWithBrokenContext() string {
 	return path
 }
 
-var _ = DescribeTable("A printed command is about the cluster that was looked at:", func(ctx SpecContext, args ...string) {
+var _ = DescribeTable("A printed command targets the cluster that the flags selected, in the output of", func(ctx SpecContext, args ...string) {
 	givenSynced(ctx, ourSpec)
 	scale(ctx, "kubectl", 7)
 	awaitConflicts(ctx)

@@ -24,13 +24,13 @@ import (
 
 var operator = managedfields.Applier(v1alpha1.FieldManager)
 
-var _ = Describe("take", func() {
+var _ = Describe("The take command", func() {
 	take := func(ctx context.Context, args ...string) result {
 		GinkgoHelper()
 		return plugin(ctx, append([]string{"take", "web"}, args...)...)
 	}
 
-	It("takes a count back that was scaled to zero, and has no owner", func(ctx SpecContext) {
+	It("takes back a replica count that was scaled to zero and has no owner", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:ours, replicas: 3}")
 		Expect(kubectl(ctx, "", "scale", "deployment/web", "--replicas=0", "--namespace="+namespace).code).To(BeZero())
 		awaitConflicts(ctx)
@@ -45,7 +45,7 @@ var _ = Describe("take", func() {
 		Expect(theDeployment(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 	})
 
-	It("removes exactly one field from exactly the other managers, and says so in an Event", func(ctx SpecContext) {
+	It("removes only the other managers' claims on the named field, and records an Event", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		// Both managers apply the same image, and also a pull policy, which they must keep.
 		for _, manager := range []string{"gitops", "helm"} {
@@ -81,7 +81,7 @@ var _ = Describe("take", func() {
 			HaveField("Regarding.Kind", v1alpha1.Kind), HaveField("Related.FieldPath", imageField))))
 	})
 
-	It("has nothing to do for a field that the operator has to itself", func(ctx SpecContext) {
+	It("changes nothing if the operator is the field's only owner", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		r := take(ctx, "--field=spec.replicas", "--yes") // without the dot, as kubectl explain writes it
 		Expect(r.code).To(BeZero(), r.stderr)
@@ -89,7 +89,7 @@ var _ = Describe("take", func() {
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
-	It("ends a claim on a value that both want, so that the next change of the spec is no conflict", func(ctx SpecContext) {
+	It("removes the other claim on a shared field, so that the next change of the spec does not conflict", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		givenSynced(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 5", 1))
 		Expect(take(ctx, "--field=.spec.replicas", "--yes").stdout).To(ContainSubstring("value: 5 (stays)"))
@@ -97,16 +97,16 @@ var _ = Describe("take", func() {
 		Expect(liveValue(ctx, ".spec.replicas")).To(BeEquivalentTo(4))
 	})
 
-	It("shows what would happen, and lets it be", func(ctx SpecContext) {
+	It("previews the change, and writes nothing in a dry run or without confirmation", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		for _, attempt := range []struct {
 			name, input string
 			args        []string
 		}{
-			{name: "a dry run here", args: []string{"--dry-run=client"}},
-			{name: "no", input: "n\n"},
-			{name: "no answer at all"},
-			{name: "a dry run there", args: []string{"--dry-run=server"}}, // last, because only this attempt sends a patch
+			{name: "running a client dry run", args: []string{"--dry-run=client"}},
+			{name: "declining the prompt", input: "n\n"},
+			{name: "closing standard input at the prompt"},
+			{name: "running a server dry run", args: []string{"--dry-run=server"}}, // last, because only this attempt sends a patch
 		} {
 			Expect(pluginWrites(auditStart, cluster.OnResource("deployments"))).To(BeEmpty())
 			By(attempt.name)
@@ -125,7 +125,7 @@ var _ = Describe("take", func() {
 		Expect(listConflicts(ctx)).To(HaveLen(1))
 	})
 
-	It("makes its patch anew when the object has changed in some other way", func(ctx SpecContext) {
+	It("retries with a new patch if an unrelated field changes after the preview", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		prompt := runUntilPrompt(ctx, "take", "web", "--field=.spec.replicas")
 		kubectl(ctx, "", "annotate", "deployment/web", "note=changed", "--namespace="+namespace)
@@ -139,7 +139,7 @@ var _ = Describe("take", func() {
 		Expect(statusCodes[len(statusCodes)-1]).To(Equal(200), writes.String())
 	})
 
-	It("does nothing but explain when what was agreed to is no longer what it would do", func(ctx SpecContext) {
+	It("fails and shows the new value if the field changes after the preview", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		prompt := runUntilPrompt(ctx, "take", "web", "--field=.spec.replicas")
 		kubectl(ctx, "", "scale", "deployment/web", "--replicas=6", "--namespace="+namespace)
@@ -151,7 +151,7 @@ var _ = Describe("take", func() {
 		Expect(codes(realWrites(auditStart, cluster.OnResource("deployments")))).To(Equal([]int{422}))
 	})
 
-	It("says which object was changed before one that is no longer as it was shown", func(ctx SpecContext) {
+	It("reports that the Deployment was already patched if the Service changes after the preview", func(ctx SpecContext) {
 		givenSynced(ctx, exposed)
 		imageSet.provoke(ctx)
 		edit(ctx, "kubectl-edit", theService(ctx), `{spec: {type: NodePort}}`)
@@ -166,15 +166,15 @@ var _ = Describe("take", func() {
 		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("LoadBalancer"))
 	})
 
-	It("refuses what makes no sense, and says what does", func(ctx SpecContext) {
+	It("rejects a missing or unsuitable --field, and explains why", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		for _, c := range []struct{ name, message, field string }{
 			{"no field", "no field: name one with --field", ""},
 			{"a field of no child", "no child of an Application has such a field", ".spec.nothing"},
-			{"a field of both", "choose one with --object", ".metadata.labels.app"},
-			{"a child that is not wanted", "the Application has no Service", ".spec.clusterIP"},
-			{"a field that is not wanted", "set .spec.imagePullPolicy of the Application first", `.spec.template.spec.containers[name="app"].imagePullPolicy`},
-			{"a key", "is the key of a list item", `.spec.template.spec.containers[name="app"].name`},
+			{"a field of both children", "choose one with --object", ".metadata.labels.app"},
+			{"a field of a child that the spec does not have", "the Application has no Service", ".spec.clusterIP"},
+			{"a field that the spec does not set", "set .spec.imagePullPolicy of the Application first", `.spec.template.spec.containers[name="app"].imagePullPolicy`},
+			{"the key of a list item", "is the key of a list item", `.spec.template.spec.containers[name="app"].name`},
 		} {
 			args := []string{"--yes"}
 			if c.field != "" {
@@ -187,7 +187,7 @@ var _ = Describe("take", func() {
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
-	It("names the right that is missing; without the right to write Events it warns", func(ctx SpecContext) {
+	It("names the missing patch permission, and only warns if it may not create the Event", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		grant(ctx, "reader", "get")
 		r := take(ctx, "--field=.spec.replicas", "--yes", "--as=reader")
@@ -201,7 +201,7 @@ var _ = Describe("take", func() {
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 	})
 
-	It("completes contested fields, and the other managers", func(ctx SpecContext) {
+	It("offers conflicting fields for --field, as give offers other managers for --to", func(ctx SpecContext) {
 		scaled.setUp(ctx, ourSpec)
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, `
 {apiVersion: apps/v1, kind: Deployment, metadata: {name: web, labels: {app: web}}}`)).To(Succeed())
@@ -213,7 +213,7 @@ var _ = Describe("take", func() {
 	})
 })
 
-var _ = Describe("release", func() {
+var _ = Describe("The give command", func() {
 	give := func(ctx context.Context, args ...string) result {
 		GinkgoHelper()
 		return plugin(ctx, append([]string{"release", "web", "--yes"}, args...)...)
@@ -233,17 +233,17 @@ var _ = Describe("release", func() {
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), field) }).Should(ConsistOf("gitops Apply"))
 		Expect(liveValue(ctx, field)).To(Equal(value))
 
-		By("letting the new owner use it, unforced")
+		By("changing the field as the new owner, without force")
 		Expect(env.ApplyYAML(ctx, "gitops", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: `+theirs+`}`)).To(Succeed())
 		Expect(liveValue(ctx, field)).NotTo(Equal(value))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx)).To(BeEmpty())
 	},
-		Entry("replicas", ".spec.replicas", `{replicas: 6}`),
+		Entry("the replica count", ".spec.replicas", `{replicas: 6}`),
 		Entry("a variable", modeField, `{template: {spec: {containers: [{name: app, env: [{name: MODE, value: theirs}]}]}}}`),
 	)
 
-	It("hands it to a manager that updates, which may write what it likes from then on", func(ctx SpecContext) {
+	It("hands a field to an Update manager, which can then change it without a conflict", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		edit(ctx, "autoscaler", theDeployment(ctx), `{metadata: {annotations: {seen: "yes"}}}`)
 		r := give(ctx, "--field=.spec.replicas", "--to=autoscaler")
@@ -254,14 +254,14 @@ var _ = Describe("release", func() {
 		Expect(listConflicts(ctx)).To(BeEmpty())
 	})
 
-	It("says how far it goes with a field that has to be in the spec", func(ctx SpecContext) {
+	It("explains that a required field, such as the image, cannot leave the spec", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		r := give(ctx, "--field="+imageField, "--to=gitops")
 		Expect(r.code).To(BeZero())
 		Expect(r.stdout).To(ContainSubstring("it cannot be removed from the Application's spec. Under conflictPolicy Abort another value is a conflict"))
 	})
 
-	It("gives up at once what the spec does not want any more", func(ctx SpecContext) {
+	It("drops the operator's claim at once, and keeps the value, if the field has left a paused spec", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		paused := "{paused: true, image: 'registry.example/web:ours', env: [{name: FIRST, value: x}]}"
 		applySpec(ctx, paused)
@@ -275,17 +275,17 @@ var _ = Describe("release", func() {
 		Expect(entries(theDeployment(ctx)).Fields(operator).Has(fixture.Path(modeField))).To(BeFalse())
 	})
 
-	It("refuses what would come to nothing, and says what to do", func(ctx SpecContext) {
+	It("rejects arguments that would have no effect, and prints the next step", func(ctx SpecContext) {
 		givenSynced(ctx, ourSpec)
 		for _, c := range []struct {
 			name, message string
 			args          []string
 		}{
-			{"replicas for nobody", "remove .spec.replicas from the Application, and the operator hands it over", []string{"--field=.spec.replicas"}},
-			{"a variable for nobody", "name who shall have it with --to, and then remove .spec.env[name=\"MODE\"].value from the Application", []string{"--field=" + modeField}},
+			{"replicas without --to", "remove .spec.replicas from the Application, and the operator hands it over", []string{"--field=.spec.replicas"}},
+			{"a variable without --to", "name who shall have it with --to, and then remove .spec.env[name=\"MODE\"].value from the Application", []string{"--field=" + modeField}},
 			{"a field that is not the operator's", "the operator does not own .spec.paused", []string{"--field=.spec.paused", "--to=gitops"}},
 			{"the operator as recipient", "is the operator itself", []string{"--field=.spec.replicas", "--to=application-operator"}},
-			{"an operation that is none", "must be Apply or Update", []string{"--field=.spec.replicas", "--to=gitops", "--to-operation=Force"}},
+			{"an unknown operation", "must be Apply or Update", []string{"--field=.spec.replicas", "--to=gitops", "--to-operation=Force"}},
 		} {
 			r := give(ctx, c.args...)
 			Expect(r.code).To(Equal(1), c.name)

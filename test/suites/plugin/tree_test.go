@@ -12,8 +12,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("tree", withControllers, func() {
-	It("shows what came of an Application", func(ctx SpecContext) {
+var _ = Describe("The tree command", withControllers, func() {
+	It("shows an Application's children, ReplicaSets and pods, with their conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 2, port: 8080, expose: ClusterIP}")
 		awaitTwoReplicas(ctx)
 		Eventually(func() string { return succeeds(ctx, "tree", "web") }).Should(MatchRegexp(`^NAME +READY +STATUS +CONFLICTS +AGE
@@ -33,7 +33,7 @@ $`))
 		))
 	})
 
-	It("of all Applications of the namespace, and again after each change", func(ctx SpecContext) {
+	It("shows all Applications without a name, as does status --watch after each change", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, replicas: 1}")
 		Expect(succeeds(ctx, "tree")).To(ContainSubstring("\nApplication/web "))
 		command, err := env.KubectlCommand(ctx, "application", "status", "--watch", "--namespace="+namespace)
@@ -48,7 +48,7 @@ $`))
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 	})
 
-	It("shows what the user may see, and says what is missing", func(ctx SpecContext) {
+	It("shows the objects that the user may read, and names the missing permissions", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1, port: 8080, expose: ClusterIP}")
 		allow(ctx, "reader",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},

@@ -27,7 +27,7 @@ func openUI(ctx context.Context, args ...string) string {
 	DeferCleanup(func() {
 		Expect(command.Process.Signal(os.Interrupt)).To(Succeed())
 		_ = command.Wait()
-		Expect(command.ProcessState.ExitCode()).To(BeElementOf(0, 130), "130 if it takes a second")
+		Expect(command.ProcessState.ExitCode()).To(BeElementOf(0, 130), "the exit code must be 0, or 130 if the shutdown takes over a second")
 	})
 	address, err := bufio.NewReader(output).ReadString('\n')
 	Expect(err).NotTo(HaveOccurred())
@@ -88,7 +88,7 @@ var _ = Describe("kubectl application ui", func() {
 		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("the Application wants 2")))))
 	})
 
-	It("has no more rights than its user", func(ctx SpecContext) {
+	It("fails if the user may not read the Application", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		r := plugin(ctx, "ui", "web", "--as=nobody")
 		Expect(r.code).To(Equal(1))

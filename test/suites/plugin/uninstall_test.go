@@ -9,28 +9,28 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var _ = Describe("uninstall", func() {
-	It("counts an Application without children", func(ctx SpecContext) {
+var _ = Describe("The uninstall command", func() {
+	It("lists an Application without children as remaining", func(ctx SpecContext) {
 		applySpec(ctx, "{image: registry.example/web:1, paused: true}")
 		r := plugin(ctx, "uninstall", "--check")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(MatchRegexp(namespace + ` +web *\n`))
 	})
 
-	It("prints commands that delete nothing in another cluster, wherever they are pasted", func(ctx SpecContext) {
+	It("pins the delete commands that it prints to the current kubeconfig", func(ctx SpecContext) {
 		applySpec(ctx, "{image: registry.example/web:1}")
 		Expect(strings.Count(plugin(ctx, "uninstall").stdout, "\n  KUBECONFIG="+env.Kubeconfig()+" kubectl delete ")).To(Equal(2))
 		Expect(commandsIn(plugin(ctx, "uninstall", "--kubeconfig="+env.Kubeconfig()).stdout)).To(HaveEach(ContainSubstring(" --kubeconfig=" + env.Kubeconfig())))
 	})
 
-	It("counts what the garbage collector has yet to delete", func(ctx SpecContext) {
+	It("lists the children that the garbage collector has yet to delete", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: registry.example/web:1}")
 		r := plugin(ctx, "uninstall", "--check")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stdout).To(MatchRegexp(namespace + ` +web +deployment/web +deleted *\n`))
 		Expect(r.stdout).To(ContainSubstring(" --all --namespace=" + namespace + " --context="))
 		r = paste(ctx, "kubectl application uninstall --check --namespace=elsewhere")
-		Expect(r.code).To(BeZero(), "what is there is another's")
+		Expect(r.code).To(BeZero(), "Applications in other namespaces must not count")
 
 		By("deleting the Application, while a finalizer holds its Deployment")
 		deployment := theDeployment(ctx)

@@ -54,7 +54,7 @@ func kubectlSucceedsHere(ctx context.Context, args ...string) {
 	Expect(r.code).To(BeZero(), r.stderr)
 }
 
-var _ = Describe("the wait command", withControllers, func() {
+var _ = Describe("The wait command", withControllers, func() {
 	It("waits for the Applications of a directory or of standard input, across namespaces", func(ctx SpecContext) {
 		other, err := env.CreateNamespace(ctx)
 		Expect(err).NotTo(HaveOccurred())
@@ -112,7 +112,7 @@ var _ = Describe("the wait command", withControllers, func() {
 		awaitRollout(ctx)
 	})
 
-	It("prints pod failures while it waits, and ends at a newer image, the timeout or a deletion", func(ctx SpecContext) {
+	It("prints pod failures while it waits, and fails on a newer image, the timeout or a deletion", func(ctx SpecContext) {
 		allow(ctx, "pipeline",
 			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get"}},
 			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments"}, Verbs: []string{"get"}})

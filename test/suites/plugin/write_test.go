@@ -34,7 +34,7 @@ func restoreManagedFields(ctx context.Context) {
 	}).Should(Succeed())
 }
 
-var _ = Describe("the commands that change ownership", func() {
+var _ = Describe("The commands that change ownership", func() {
 	It("fail, and record no Event, if admission restores the old managedFields", func(ctx SpecContext) {
 		givenSynced(ctx, "{image: 'a:1', replicas: 2}")
 		Expect(env.ApplyYAML(ctx, "helm", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2}}")).
@@ -85,7 +85,7 @@ var _ = Describe("the commands that change ownership", func() {
 
 		mustKubectl(ctx, "set", "image", "deployment/web", "*=registry.example/hotfix:1")
 		awaitConflicts(ctx)
-		Expect(plugin(ctx, "take", "web", "--all", "--manager=kubectl-st", "--yes").code).To(Equal(1), "a misspelt manager")
+		Expect(plugin(ctx, "take", "web", "--all", "--manager=kubectl-st", "--yes").code).To(Equal(1), "a misspelt manager must be an error")
 		succeeds(ctx, "keep", "web", "--all", "--yes")
 		expectWarning("kubectl-set")
 		expectRelease(ctx, "web")
