@@ -55,28 +55,28 @@ func applyAll(ctx context.Context, names []string, spec string) {
 	forEach(names, func(name string) { apply(ctx, name, spec) })
 }
 
-// given applies the Applications and waits until all of the namespace are settled.
-func given(ctx context.Context, names []string, spec string) {
+// givenSynced applies the Applications and waits until all of the namespace are settled.
+func givenSynced(ctx context.Context, names []string, spec string) {
 	GinkgoHelper()
 	applyAll(ctx, names, spec)
-	Eventually(ctx, unsettled).Should(BeEmpty())
+	Eventually(ctx, unsettledProblems).Should(BeEmpty())
 }
 
-// world is what there is in the spec's namespace.
-type world struct {
+// snapshot is what there is in the spec's namespace.
+type snapshot struct {
 	applications []v1alpha1.Application
 	deployments  map[string]*appsv1.Deployment
 	services     map[string]*corev1.Service
 }
 
-func look(ctx context.Context) (*world, error) {
+func takeSnapshot(ctx context.Context) (*snapshot, error) {
 	applications, deployments, services := &v1alpha1.ApplicationList{}, &appsv1.DeploymentList{}, &corev1.ServiceList{}
 	for _, list := range []client.ObjectList{applications, deployments, services} {
 		if err := env.Client.List(ctx, list, client.InNamespace(namespace)); err != nil {
 			return nil, err
 		}
 	}
-	w := &world{applications: applications.Items, deployments: map[string]*appsv1.Deployment{}, services: map[string]*corev1.Service{}}
+	w := &snapshot{applications: applications.Items, deployments: map[string]*appsv1.Deployment{}, services: map[string]*corev1.Service{}}
 	for i := range deployments.Items {
 		w.deployments[deployments.Items[i].Name] = &deployments.Items[i]
 	}
@@ -86,65 +86,65 @@ func look(ctx context.Context) (*world, error) {
 	return w, nil
 }
 
-// unsettled tells of each Application of the namespace that is not done: its children, record and finalizer are not as its
+// unsettledProblems tells of each Application of the namespace that is not done: its children, record and finalizer are not as its
 // newest spec wants them, or its status does not say so.
-func unsettled(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+func unsettledProblems(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
-	return w.complaints("True/" + v1alpha1.ReasonSynced), nil
+	return w.problems("True/" + v1alpha1.ReasonSynced), nil
 }
 
-// complaints tells of each Application that is not done, given what its condition Synced has to say.
-func (w *world) complaints(synced string) (all []string) {
+// problems tells of each Application that is not done, given what its condition Synced has to say.
+func (w *snapshot) problems(synced string) (all []string) {
 	for i := range w.applications {
 		app := &w.applications[i]
-		for _, complaint := range slices.Concat(
-			complaintsOfStatus(app, synced), complaintsOfDeployment(app, w.deployments[app.Name]), complaintsOfService(app, w.services[app.Name])) {
-			all = append(all, app.Name+": "+complaint)
+		for _, problem := range slices.Concat(
+			statusProblems(app, synced), deploymentProblems(app, w.deployments[app.Name]), serviceProblems(app, w.services[app.Name])) {
+			all = append(all, app.Name+": "+problem)
 		}
 	}
 	return all
 }
 
-// unsettledAmong is unsettled for some of the Applications.
-func unsettledAmong(names []string) func(context.Context) ([]string, error) {
+// unsettledProblemsOf is unsettled for some of the Applications.
+func unsettledProblemsOf(names []string) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) ([]string, error) {
-		all, err := unsettled(ctx)
-		return slices.DeleteFunc(all, func(complaint string) bool {
-			return !slices.ContainsFunc(names, func(name string) bool { return len(complaint) > len(name) && complaint[:len(name)+1] == name+":" })
+		all, err := unsettledProblems(ctx)
+		return slices.DeleteFunc(all, func(problem string) bool {
+			return !slices.ContainsFunc(names, func(name string) bool { return len(problem) > len(name) && problem[:len(name)+1] == name+":" })
 		}), err
 	}
 }
 
-func complaintsOfStatus(app *v1alpha1.Application, want string) (complaints []string) {
+func statusProblems(app *v1alpha1.Application, want string) (problems []string) {
 	if app.Status.ObservedGeneration != app.Generation {
-		complaints = append(complaints, fmt.Sprintf("status is of generation %d, and not %d", app.Status.ObservedGeneration, app.Generation))
+		problems = append(problems, fmt.Sprintf("status is of generation %d, and not %d", app.Status.ObservedGeneration, app.Generation))
 	}
 	if synced := syncedOf(app); synced != want {
-		complaints = append(complaints, fmt.Sprintf("Synced is %q", synced))
+		problems = append(problems, fmt.Sprintf("Synced is %q", synced))
 	}
 	if orphan := app.Spec.DeletionPolicy == v1alpha1.DeletionOrphan; slices.Contains(app.Finalizers, v1alpha1.Finalizer) != orphan {
-		complaints = append(complaints, fmt.Sprintf("finalizers are %v", app.Finalizers))
+		problems = append(problems, fmt.Sprintf("finalizers are %v", app.Finalizers))
 	}
 	if !slices.ContainsFunc(app.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == v1alpha1.FieldManagerStatus }) {
-		complaints = append(complaints, "the operator does not own its status")
+		problems = append(problems, "the operator does not own its status")
 	}
-	return complaints
+	return problems
 }
 
-func complaintsOfDeployment(app *v1alpha1.Application, child *appsv1.Deployment) (complaints []string) {
+func deploymentProblems(app *v1alpha1.Application, child *appsv1.Deployment) (problems []string) {
 	if child == nil {
 		return []string{"there is no Deployment"}
 	}
 	if image := child.Spec.Template.Spec.Containers[0].Image; image != app.Spec.Image {
-		complaints = append(complaints, fmt.Sprintf("the Deployment has image %s, and not %s", image, app.Spec.Image))
+		problems = append(problems, fmt.Sprintf("the Deployment has image %s, and not %s", image, app.Spec.Image))
 	}
-	return append(complaints, complaintsOfRecord(app, "Deployment", child)...)
+	return append(problems, ownershipProblems(app, "Deployment", child)...)
 }
 
-func complaintsOfService(app *v1alpha1.Application, child *corev1.Service) (complaints []string) {
+func serviceProblems(app *v1alpha1.Application, child *corev1.Service) (problems []string) {
 	switch {
 	case app.Spec.Expose == "" && child == nil:
 		return nil
@@ -154,21 +154,21 @@ func complaintsOfService(app *v1alpha1.Application, child *corev1.Service) (comp
 		return []string{"there is no Service"}
 	}
 	if ports := child.Spec.Ports; len(ports) != 1 || ports[0].Port != *app.Spec.Port {
-		complaints = append(complaints, fmt.Sprintf("the Service has ports %v, and not %d", ports, *app.Spec.Port))
+		problems = append(problems, fmt.Sprintf("the Service has ports %v, and not %d", ports, *app.Spec.Port))
 	}
-	return append(complaints, complaintsOfRecord(app, "Service", child)...)
+	return append(problems, ownershipProblems(app, "Service", child)...)
 }
 
-func complaintsOfRecord(app *v1alpha1.Application, kind string, child client.Object) (complaints []string) {
+func ownershipProblems(app *v1alpha1.Application, kind string, child client.Object) (problems []string) {
 	if !metav1.IsControlledBy(child, app) {
-		complaints = append(complaints, fmt.Sprintf("the %s is not controlled by it", kind))
+		problems = append(problems, fmt.Sprintf("the %s is not controlled by it", kind))
 	}
 	for _, entry := range child.GetManagedFields() {
 		if entry.Manager == v1alpha1.FieldManager && entry.Operation != metav1.ManagedFieldsOperationApply {
-			complaints = append(complaints, fmt.Sprintf("the %s has an entry of an older operator", kind))
+			problems = append(problems, fmt.Sprintf("the %s has an entry of an older operator", kind))
 		}
 	}
-	return complaints
+	return problems
 }
 
 // syncedOf returns "True/Synced" and the like if the condition is of the present generation.
@@ -191,9 +191,9 @@ func catchUp(ctx context.Context) {
 	Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
 }
 
-// synced returns the conditions of all Applications of the namespace, each kind once.
-func synced(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+// syncedStates returns the conditions of all Applications of the namespace, each kind once.
+func syncedStates(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ var _ = Describe("A wall clock that jumps by a day, both ways,", func() {
 		DeferCleanup(func(ctx SpecContext) { start(ctx, operatorFlags...) })
 		setLeader := startWithSettableClock(binary, "leader")
 		names := numbered(5)
-		given(ctx, names, exposed)
+		givenSynced(ctx, names, exposed)
 		holder := must(lease(ctx)).HolderIdentity
 		setFollower := startWithSettableClock(binary, "follower")
 		jump := func(offset time.Duration) {
@@ -46,10 +46,10 @@ var _ = Describe("A wall clock that jumps by a day, both ways,", func() {
 			By(fmt.Sprintf("jumping by %s while edits wait for their retry", offset))
 			proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"}, faultproxy.Status(http.StatusInternalServerError))
 			applyAll(ctx, names, strings.Replace(exposed, "web:1", fmt.Sprint("web:", n+2), 1))
-			Eventually(ctx, synced).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))
+			Eventually(ctx, syncedStates).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))
 			jump(offset)
 			proxy.Clear()
-			Eventually(ctx, unsettled).Should(BeEmpty())
+			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
 			By("jumping back at rest, and having all reconciled")
 			mark := now()

@@ -15,13 +15,13 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// crowd is how many Applications meet a fault, or live beside those that do.
-const crowd = 20
+// applicationCount is how many Applications meet a fault, or live beside those that do.
+const applicationCount = 20
 
-// fewTries is how often a kind of request may have been sent for one Application that fails since then. Back-off from
+// maxAttempts is how often a kind of request may have been sent for one Application that fails since then. Back-off from
 // 100 ms on takes about seven tries in the first seconds, and one in each maxBackoff from there on; a client's library
 // repeats some by itself.
-func fewTries(since time.Time) int { return 14 + 2*int(time.Since(since)/maxBackoff) }
+func maxAttempts(since time.Time) int { return 14 + 2*int(time.Since(since)/maxBackoff) }
 
 // subject is an Application and the fault that its requests meet, nil for none.
 type subject struct {
@@ -29,49 +29,49 @@ type subject struct {
 	fault *faultproxy.Fault
 }
 
-// sharing gives each fault an Application, and leaves the rest of the crowd in peace.
-func sharing() []subject {
+// oneFaultEach gives each fault an Application, and leaves the rest of the crowd in peace.
+func oneFaultEach() []subject {
 	var subjects []subject
 	for i := range everyFault {
 		subjects = append(subjects, subject{"app-" + everyFault[i].String(), &everyFault[i]})
 	}
-	for len(subjects) < crowd {
+	for len(subjects) < applicationCount {
 		subjects = append(subjects, subject{name: fmt.Sprint("well-", len(subjects))})
 	}
 	return subjects
 }
 
-// all gives one fault to the whole crowd.
-func all(fault faultproxy.Fault) []subject {
+// sameFaultForAll gives one fault to the whole crowd.
+func sameFaultForAll(fault faultproxy.Fault) []subject {
 	var subjects []subject
-	for _, name := range numbered(crowd) {
+	for _, name := range numbered(applicationCount) {
 		subjects = append(subjects, subject{name, &fault})
 	}
 	return subjects
 }
 
 var _ = Describe("Edits arrive once it stops that", func() {
-	for _, k := range kinds {
+	for _, k := range requestKinds {
 		if !long() {
-			It(k.name+" fails, for each Application in another way", func(ctx SpecContext) { converge(ctx, k, sharing()) })
+			It(k.name+" fails, for each Application in another way", func(ctx SpecContext) { converge(ctx, k, oneFaultEach()) })
 			continue
 		}
 		for _, fault := range everyFault {
-			It(fmt.Sprintf("%s fails: %s", k.name, fault), func(ctx SpecContext) { converge(ctx, k, all(fault)) })
+			It(fmt.Sprintf("%s fails: %s", k.name, fault), func(ctx SpecContext) { converge(ctx, k, sameFaultForAll(fault)) })
 		}
 	}
 })
 
-func converge(ctx context.Context, k kind, subjects []subject) {
-	done := k.unsettled
-	if done == nil {
-		done = unsettled
+func converge(ctx context.Context, k requestKind, subjects []subject) {
+	pending := k.pending
+	if pending == nil {
+		pending = unsettledProblems
 	}
-	var names, well []string
+	var names, healthy []string
 	for _, s := range subjects {
 		names = append(names, s.name)
 		if s.fault == nil {
-			well = append(well, s.name)
+			healthy = append(healthy, s.name)
 		}
 	}
 	k.before(ctx, names)
@@ -88,24 +88,24 @@ func converge(ctx context.Context, k kind, subjects []subject) {
 	}
 	forEach(names, func(name string) { k.cause(ctx, name) })
 	if !k.optional {
-		Eventually(func() []string { return without(faults) }).Should(BeEmpty(), "all Applications meet their fault")
+		Eventually(func() []string { return unhitRules(faults) }).Should(BeEmpty(), "all Applications meet their fault")
 	}
 	Eventually(ctx, func(ctx context.Context) ([]string, error) {
-		complaints, err := done(ctx)
-		return slices.DeleteFunc(complaints, func(complaint string) bool {
-			name, _, _ := strings.Cut(complaint, ":")
-			return !slices.Contains(well, name)
+		problems, err := pending(ctx)
+		return slices.DeleteFunc(problems, func(problem string) bool {
+			name, _, _ := strings.Cut(problem, ":")
+			return !slices.Contains(healthy, name)
 		}), err
 	}).Should(BeEmpty(), "those that meet none are as well as ever")
-	Consistently(func() []string { return tooMany(faults, max(1, k.children)*fewTries(begun)) }).WithTimeout(aWhile).Should(BeEmpty(), "requests are bounded")
+	Consistently(func() []string { return excessiveHits(faults, max(1, k.children)*maxAttempts(begun)) }).WithTimeout(holdPeriod).Should(BeEmpty(), "requests are bounded")
 
 	By("letting all requests pass")
 	proxy.Clear()
-	Eventually(ctx, done).Should(BeEmpty())
+	Eventually(ctx, pending).Should(BeEmpty())
 }
 
-// without returns the Applications that have not met their fault.
-func without(faults map[string]*faultproxy.Rule) (names []string) {
+// unhitRules returns the Applications that have not met their fault.
+func unhitRules(faults map[string]*faultproxy.Rule) (names []string) {
 	for name, rule := range faults {
 		if rule.Hits() == 0 {
 			names = append(names, name)
@@ -115,8 +115,8 @@ func without(faults map[string]*faultproxy.Rule) (names []string) {
 	return names
 }
 
-// tooMany returns the Applications for which a request was sent too often.
-func tooMany(faults map[string]*faultproxy.Rule, limit int) (names []string) {
+// excessiveHits returns the Applications for which a request was sent too often.
+func excessiveHits(faults map[string]*faultproxy.Rule, limit int) (names []string) {
 	for name, rule := range faults {
 		if hits := rule.Hits(); hits > limit {
 			names = append(names, fmt.Sprintf("%s: %d times", name, hits))
@@ -146,7 +146,7 @@ var _ = AfterSuite(func() {
 		if e.Verb == "patch" && e.ObjectRef.Resource != "events" && cmp.Or(e.RequestBody(), "{")[0] != '[' {
 			request.Verb = "apply"
 		}
-		if !slices.ContainsFunc(kinds, func(k kind) bool { return k.match.Selects(request) }) {
+		if !slices.ContainsFunc(requestKinds, func(k requestKind) bool { return k.match.Selects(request) }) {
 			unknown[fmt.Sprint(request.Verb, request.Resource, request.Subresource)] = e
 		}
 	}

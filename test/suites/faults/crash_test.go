@@ -16,14 +16,14 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// mostLives is more than any flow has writes.
-const mostLives = 12
+// maxRestarts is more than any flow has writes.
+const maxRestarts = 12
 
 // crashes labels the specs that kill the operator again and again. They leave one that is as shipped: it starts in a fifth of the time.
 const crashes = "crashes"
 
 var _ = Describe("An operator that is killed after each of its writes comes to the same end", Label(crashes), func() {
-	for _, k := range kinds {
+	for _, k := range requestKinds {
 		if k.optional || k.repeats {
 			continue // no flow of its own
 		}
@@ -32,37 +32,37 @@ var _ = Describe("An operator that is killed after each of its writes comes to t
 })
 
 // crash lets the operator finish the work for one Application, and then for another, with one write in each of its lives.
-func crash(ctx context.Context, k kind) {
-	done := k.unsettled
-	if done == nil {
-		done = unsettled
+func crash(ctx context.Context, k requestKind) {
+	pending := k.pending
+	if pending == nil {
+		pending = unsettledProblems
 	}
-	const lives, killed = "app-lives", "app-dies"
-	k.before(ctx, []string{lives, killed})
-	k.cause(ctx, lives)
-	Eventually(ctx, of(lives, done)).Should(BeEmpty())
+	const reference, killed = "app-lives", "app-dies"
+	k.before(ctx, []string{reference, killed})
+	k.cause(ctx, reference)
+	Eventually(ctx, problemsOf(reference, pending)).Should(BeEmpty())
 
 	writes := oneWrite(killed)
 	k.cause(ctx, killed)
 	count := 0
 	for working := true; working; count++ {
-		Expect(count).To(BeNumerically("<", mostLives), "each life has to bring the work forward")
+		Expect(count).To(BeNumerically("<", maxRestarts), "each life has to bring the work forward")
 		Eventually(ctx, func(ctx context.Context) bool {
-			return writes.Hits() > 1 || len(must(of(killed, done)(ctx))) == 0
+			return writes.Hits() > 1 || len(must(problemsOf(killed, pending)(ctx))) == 0
 		}).Should(BeTrue(), "it goes on")
 		env.KillOperator()
 		proxy.Clear()
 		// Before the next life begins: much is written before it counts as ready.
-		if working = len(must(of(killed, done)(ctx))) > 0; working {
+		if working = len(must(problemsOf(killed, pending)(ctx))) > 0; working {
 			writes = oneWrite(killed)
 		}
 		Expect(env.Ship(ctx, true)).To(Succeed())
 		start(ctx, operatorFlags...)
 	}
 	AddReportEntry("lives", count)
-	Eventually(ctx, done).Should(BeEmpty())
+	Eventually(ctx, pending).Should(BeEmpty())
 	for _, child := range []string{"Deployment", "Service"} {
-		Eventually(ctx, func(ctx context.Context) string { return essence(ctx, child, killed) }).Should(MatchJSON(essence(ctx, child, lives)), child)
+		Eventually(ctx, func(ctx context.Context) string { return normalizedChild(ctx, child, killed) }).Should(MatchJSON(normalizedChild(ctx, child, reference)), child)
 	}
 }
 
@@ -73,11 +73,11 @@ func oneWrite(name string) *faultproxy.Rule {
 		faultproxy.InTurn(append([]faultproxy.Fault{faultproxy.Pass()}, slices.Repeat([]faultproxy.Fault{faultproxy.Hang(time.Minute)}, 20)...)...))
 }
 
-// of returns what is not done yet for one Application.
-func of(name string, done func(context.Context) ([]string, error)) func(context.Context) ([]string, error) {
+// problemsOf returns what is not done yet for one Application.
+func problemsOf(name string, pending func(context.Context) ([]string, error)) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) ([]string, error) {
-		complaints, err := done(ctx)
-		return slices.DeleteFunc(complaints, func(complaint string) bool { return !strings.HasPrefix(complaint, name+":") }), err
+		problems, err := pending(ctx)
+		return slices.DeleteFunc(problems, func(problem string) bool { return !strings.HasPrefix(problem, name+":") }), err
 	}
 }
 
@@ -87,11 +87,11 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// essence returns what a child of any Application of the same spec has in common with it: all but its identity, its address
+// normalizedChild returns what a child of any Application of the same spec has in common with it: all but its identity, its address
 // and the times.
-func essence(ctx context.Context, kind, name string) string {
+func normalizedChild(ctx context.Context, kind, name string) string {
 	GinkgoHelper()
-	w := must(look(ctx))
+	w := must(takeSnapshot(ctx))
 	var child client.Object
 	if deployment, ok := w.deployments[name]; ok && kind == "Deployment" {
 		child = deployment

@@ -8,8 +8,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// hanging is how long a request gets no answer. A client that is patient is cut off then, or answered rightly.
-const hanging = 1500 * time.Millisecond
+// hangDuration is how long a request gets no answer. A client that is patient is cut off then, or answered rightly.
+const hangDuration = 1500 * time.Millisecond
 
 // everyFault is all that a request can meet.
 var everyFault = []faultproxy.Fault{
@@ -28,8 +28,8 @@ var everyFault = []faultproxy.Fault{
 	faultproxy.CutBefore(),
 	faultproxy.CutAfter(),
 	faultproxy.Truncated(),
-	faultproxy.Hang(hanging),
-	faultproxy.Slow(hanging),
+	faultproxy.Hang(hangDuration),
+	faultproxy.Slow(hangDuration),
 }
 
 // named selects what belongs to an Application: itself, its children, and the Events about it, whose names go on after a dot.

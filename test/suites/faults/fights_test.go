@@ -28,9 +28,9 @@ const (
 
 var _ = Describe("I8: contests that never end", func() {
 	It("cost no more than the budget of each Application, are told, and hold up nobody else", func(ctx SpecContext) {
-		each, lasting := 1, 5*time.Second
+		each, duration := 1, 5*time.Second
 		if long() {
-			each, lasting = 4, 2*time.Minute
+			each, duration = 4, 2*time.Minute
 		}
 		runWith(ctx, slices.Concat(operatorFlags, []string{
 			"--max-concurrent-reconciles=2", fmt.Sprint("--write-burst=", writeBurst), fmt.Sprint("--write-interval=", writeInterval),
@@ -47,7 +47,7 @@ var _ = Describe("I8: contests that never end", func() {
 			applyAll(ctx, names[c.Name], c.Spec)
 		}
 		apply(ctx, "bystander", exposed)
-		Eventually(ctx, unsettledAmong([]string{"bystander"})).Should(BeEmpty())
+		Eventually(ctx, unsettledProblemsOf([]string{"bystander"})).Should(BeEmpty())
 
 		By("fighting")
 		mark, begun := now(), time.Now()
@@ -65,11 +65,11 @@ var _ = Describe("I8: contests that never end", func() {
 			}
 		}
 		edits := 0
-		for told := time.Now(); edits < 2 || time.Since(told) < lasting; {
+		for reported := time.Now(); edits < 2 || time.Since(reported) < duration; {
 			edits++
 			spec := strings.Replace(exposed, "web:1", fmt.Sprintf("web:%d", edits+1), 1)
 			apply(ctx, "bystander", spec)
-			Eventually(ctx, unsettledAmong([]string{"bystander"})).Should(BeEmpty())
+			Eventually(ctx, unsettledProblemsOf([]string{"bystander"})).Should(BeEmpty())
 		}
 		end()
 		Expect(running.Wait()).To(Succeed())
@@ -86,7 +86,7 @@ var _ = Describe("I8: contests that never end", func() {
 					Expect(len(restored)).To(BeNumerically("<", writeBurst), "%s: %s", c.Name, name)
 				}
 				if c.Told != v1alpha1.ReasonSynced {
-					Eventually(ctx, func(ctx context.Context) int { return eventsTelling(ctx, name, c.Told) }).Should(Equal(1), "Events: %s: %s", c.Name, name)
+					Eventually(ctx, func(ctx context.Context) int { return countEvents(ctx, name, c.Told) }).Should(Equal(1), "Events: %s: %s", c.Name, name)
 				}
 			}
 		}
@@ -99,8 +99,8 @@ func reasonOf(app *v1alpha1.Application) string {
 	return reason
 }
 
-// eventsTelling counts the Events about an Application that have a reason.
-func eventsTelling(ctx context.Context, name, reason string) int {
+// countEvents counts the Events about an Application that have a reason.
+func countEvents(ctx context.Context, name, reason string) int {
 	GinkgoHelper()
 	count := 0
 	for _, e := range eventsAbout(ctx, name) {

@@ -14,18 +14,18 @@ var _ = Describe("C5: edits arrive although meanwhile, for some seconds,", func(
 	DescribeTable("there is only one answer:",
 		func(ctx SpecContext, match faultproxy.Match, fault faultproxy.Fault) {
 			names := numbered(20)
-			given(ctx, names, exposed)
+			givenSynced(ctx, names, exposed)
 
 			By("editing")
 			begun := time.Now()
 			rule := proxy.Add(match, fault)
 			applyAll(ctx, names, newImage)
-			Eventually(func() []string { return spared(names, rule) }).Should(BeEmpty())
-			Consistently(func() bool { return rule.Hits() <= len(names)*fewTries(begun) }).WithTimeout(aWhile).Should(BeTrue(), "requests are bounded")
+			Eventually(func() []string { return unaffected(names, rule) }).Should(BeEmpty())
+			Consistently(func() bool { return rule.Hits() <= len(names)*maxAttempts(begun) }).WithTimeout(holdPeriod).Should(BeTrue(), "requests are bounded")
 
 			By("ending it")
 			proxy.Clear()
-			Eventually(ctx, unsettled).Should(BeEmpty())
+			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
 		Entry("404 on everything, of a load balancer", faultproxy.Match{}, faultproxy.NotServed()),
 		Entry("404 on everything, of the API server", faultproxy.Match{}, faultproxy.Status(http.StatusNotFound)),
@@ -42,8 +42,8 @@ func onlyLong(entries ...TableEntry) []TableEntry {
 	return nil
 }
 
-// spared returns those of the Applications that a rule has not met.
-func spared(names []string, rule *faultproxy.Rule) (rest []string) {
+// unaffected returns those of the Applications that a rule has not met.
+func unaffected(names []string, rule *faultproxy.Rule) (rest []string) {
 	met := map[string]bool{}
 	for _, request := range rule.Met() {
 		met[applicationIn(request.Name)] = true

@@ -10,14 +10,14 @@ import (
 
 var _ = Describe("A webhook that hangs in one namespace", func() {
 	It("holds up the Applications there, and no others", func(ctx SpecContext) {
-		const crowd = 40
+		const applications = 40
 		runWith(ctx)
-		given(ctx, []string{"bystander"}, exposed)
+		givenSynced(ctx, []string{"bystander"}, exposed)
 		elsewhere := createNamespace(ctx)
-		var asked atomic.Int32
+		var reviews atomic.Int32
 		release := make(chan struct{})
 		webhook, err := env.ServeValidating(ctx, elsewhere, func(*admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
-			asked.Add(1)
+			reviews.Add(1)
 			<-release
 			return &admissionv1.AdmissionResponse{Allowed: true}
 		})
@@ -26,14 +26,14 @@ var _ = Describe("A webhook that hangs in one namespace", func() {
 			close(release)
 			Expect(webhook.Close(ctx)).To(Succeed())
 		})
-		forEach(numbered(crowd), func(name string) {
+		forEach(numbered(applications), func(name string) {
 			Expect(env.ApplyYAML(ctx, author, elsewhere, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: {image: a}}")).To(Succeed())
 		})
-		Eventually(asked.Load).ShouldNot(BeZero())
+		Eventually(reviews.Load).ShouldNot(BeZero())
 
 		By("editing an Application elsewhere")
 		apply(ctx, "bystander", "{image: 'registry.example/web:2', port: 8080, expose: ClusterIP}")
-		Eventually(ctx, unsettled).Should(BeEmpty())
-		Expect(asked.Load()).To(BeNumerically("<", crowd/2), "it had to wait for them")
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
+		Expect(reviews.Load()).To(BeNumerically("<", applications/2), "it had to wait for them")
 	})
 })

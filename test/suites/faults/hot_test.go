@@ -17,8 +17,8 @@ import (
 var _ = Describe("An Application that is edited without a pause", func() {
 	It("lets others have their turn, even if one at a time is reconciled", func(ctx SpecContext) {
 		runWith(ctx, slices.Concat(operatorFlags, []string{"--max-concurrent-reconciles=1"})...)
-		given(ctx, []string{"hot", "bystander"}, exposed)
-		version := heat(ctx)
+		givenSynced(ctx, []string{"hot", "bystander"}, exposed)
+		version := editContinuously(ctx)
 
 		var late []int // often only if this process, through which all requests pass, does not stand still
 		for n := range 10 {
@@ -40,11 +40,11 @@ var _ = Describe("An Application that is edited without a pause", func() {
 // numberedImage is exposed with any version of the image.
 const numberedImage = "{image: 'registry.example/web:%d', port: 8080, expose: ClusterIP}"
 
-// heat edits the hot Application until the spec ends. It returns the version of the newest edit that it has begun.
-func heat(ctx context.Context) *atomic.Int64 {
-	version, heating := &atomic.Int64{}, sync.WaitGroup{}
-	ctx, cool := context.WithCancel(ctx)
-	heating.Go(func() {
+// editContinuously edits the hot Application until the spec ends. It returns the version of the newest edit that it has begun.
+func editContinuously(ctx context.Context) *atomic.Int64 {
+	version, editor := &atomic.Int64{}, sync.WaitGroup{}
+	ctx, stop := context.WithCancel(ctx)
+	editor.Go(func() {
 		defer GinkgoRecover()
 		for ctx.Err() == nil {
 			err := env.ApplyYAML(ctx, author, namespace, fmt.Sprintf(
@@ -55,8 +55,8 @@ func heat(ctx context.Context) *atomic.Int64 {
 		}
 	})
 	DeferCleanup(func() {
-		cool()
-		heating.Wait()
+		stop()
+		editor.Wait()
 	})
 	return version
 }

@@ -27,15 +27,15 @@ var _ = Describe("kubectl application import --adopt", func() {
 			command.Stdout, command.Stderr = GinkgoWriter, GinkgoWriter
 			return command
 		}
-		const lives = "app-lives"
-		byHand(ctx, lives, "{}")
-		Expect(adopt(ctx, lives).Run()).To(Succeed())
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		const reference = "app-lives"
+		createManually(ctx, reference, "{}")
+		Expect(adopt(ctx, reference).Run()).To(Succeed())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
 		// Two consents, the Application, and then a takeover and a removal of the consent for each child.
 		for writes := range 7 {
 			name := fmt.Sprintf("app-dies-%d", writes)
-			byHand(ctx, name, "{}")
+			createManually(ctx, name, "{}")
 			next := network.Add(faultproxy.Match{Verbs: []string{"apply", "patch"}, Stored: true},
 				faultproxy.InTurn(append(slices.Repeat([]faultproxy.Fault{faultproxy.Pass()}, writes), faultproxy.Hang(time.Minute))...))
 			command := adopt(ctx, name)
@@ -45,19 +45,19 @@ var _ = Describe("kubectl application import --adopt", func() {
 			Expect(command.Wait()).NotTo(Succeed())
 			network.Clear()
 			Expect(adopt(ctx, name).Run()).To(Succeed())
-			Eventually(ctx, unsettled).Should(BeEmpty())
-			expectAlike(ctx, name, lives)
+			Eventually(ctx, unsettledProblems).Should(BeEmpty())
+			expectAlike(ctx, name, reference)
 		}
 
 		By("losing the response to the creation of the Application")
 		const done = "app-done"
-		byHand(ctx, done, "{}")
+		createManually(ctx, done, "{}")
 		network.Add(faultproxy.Match{Verbs: []string{"apply"}, Stored: true}, faultproxy.CutAfter())
 		Expect(adopt(ctx, done).Run()).NotTo(Succeed())
 		network.Clear()
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		Expect(adopt(ctx, done).Run()).To(Succeed())
-		expectAlike(ctx, done, lives)
+		expectAlike(ctx, done, reference)
 	})
 })
 
@@ -65,6 +65,6 @@ var _ = Describe("kubectl application import --adopt", func() {
 func expectAlike(ctx context.Context, name, other string) {
 	GinkgoHelper()
 	for _, child := range []string{"Deployment", "Service"} {
-		Expect(essence(ctx, child, name)).To(MatchJSON(essence(ctx, child, other)), child)
+		Expect(normalizedChild(ctx, child, name)).To(MatchJSON(normalizedChild(ctx, child, other)), child)
 	}
 }

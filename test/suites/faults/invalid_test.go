@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// observed is how long requests are counted. Back-off alone makes five tries meanwhile.
-const observed = 8 * time.Second
+// observationPeriod is how long requests are counted. Back-off alone makes five tries meanwhile.
+const observationPeriod = 8 * time.Second
 
 var _ = Describe("What the API server refuses as invalid", func() {
 	It("C3: heals by itself when another object was in the way", func(ctx SpecContext) {
@@ -28,11 +28,11 @@ var _ = Describe("What the API server refuses as invalid", func() {
 		}
 		Expect(env.Client.Create(ctx, other)).To(Succeed())
 		apply(ctx, "web", "{image: 'registry.example/web:1', port: 8080, expose: NodePort, service: {spec: {ports: [{port: 8080, nodePort: 30080}]}}}")
-		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
-		Consistently(ctx, synced).WithTimeout(aWhile).Should(HaveExactElements(HavePrefix("False/")))
+		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
+		Consistently(ctx, syncedStates).WithTimeout(holdPeriod).Should(HaveExactElements(HavePrefix("False/")))
 
 		Expect(env.Client.Delete(ctx, other)).To(Succeed())
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 
 	It("C1: is told once and tried by back-off alone, though it is told in another order each time", func(ctx SpecContext) {
@@ -43,17 +43,17 @@ var _ = Describe("What the API server refuses as invalid", func() {
 		}
 		mark := now()
 		apply(ctx, "web", "{image: 'registry.example/web:1', deployment: {metadata: {annotations: {"+strings.Join(keys, ", ")+"}}}}")
-		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
+		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
 		Consistently(func(g Gomega) {
 			g.Expect(len(requests(mark, childWrites))).To(BeNumerically("<=", 7), "tries")
 			g.Expect(len(requests(mark, statusWrites))).To(BeNumerically("<=", 2), "writes of the status")
 			g.Expect(len(requests(mark, cluster.OnResource("events")))).To(BeNumerically("<=", 2), "Events")
 			g.Expect(len(requests(mark))).To(BeNumerically("<=", 25), "requests of all kinds")
-		}).WithTimeout(observed).Should(Succeed())
+		}).WithTimeout(observationPeriod).Should(Succeed())
 		Expect(len(requests(mark, childWrites))).To(BeNumerically(">", 1), "it is tried again")
 
 		By("correcting the spec")
 		apply(ctx, "web", exposed)
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 })

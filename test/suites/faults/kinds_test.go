@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// kind is a kind of request that the operator sends.
-type kind struct {
+// requestKind is a kind of request that the operator sends.
+type requestKind struct {
 	name string
 	// match selects the requests.
 	match faultproxy.Match
@@ -22,8 +22,8 @@ type kind struct {
 	before func(ctx context.Context, names []string)
 	// cause makes the operator send it.
 	cause func(ctx context.Context, name string)
-	// unsettled tells what has not come of it yet. By default it is what specs want.
-	unsettled func(ctx context.Context) ([]string, error)
+	// pending tells what has not come of it yet. By default it is what specs want.
+	pending func(ctx context.Context) ([]string, error)
 	// children is for how many of them such a request is sent, if for more than one.
 	children int
 	// optional: how the operator works is its own affair. A request that it does not send can't fail.
@@ -48,11 +48,11 @@ const (
 // scaledTo is how many replicas scaled asks for.
 const scaledTo = 3
 
-// rivals is how many replicas somebody else insists on.
-const rivals = 5
+// rivalReplicas is how many replicas somebody else insists on.
+const rivalReplicas = 5
 
-// kinds are all kinds of requests that name an Application. Lists and watches are apart.
-var kinds = []kind{
+// requestKinds are all kinds of requests that name an Application. Lists and watches are apart.
+var requestKinds = []requestKind{
 	{
 		name:   "an apply that creates a Deployment",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
@@ -64,11 +64,11 @@ var kinds = []kind{
 	}, {
 		name:   "an apply that adopts a Deployment",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
-		before: havingOthers, cause: applying(exposed),
+		before: havingAdoptable, cause: applying(exposed),
 	}, {
 		name:   "an apply that yields a contested field",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
-		before: havingYielded, cause: applying(newCount), unsettled: notYielded,
+		before: havingYielded, cause: applying(newCount), pending: yieldProblems,
 	}, {
 		name:   "an apply that takes a yielded field back",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
@@ -76,11 +76,11 @@ var kinds = []kind{
 	}, {
 		name:   "an apply that hands the replicas over",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments", FieldManager: v1alpha1.FieldManagerHandover},
-		before: having(scaled), cause: applying(exposed), unsettled: notHandedOver,
+		before: having(scaled), cause: applying(exposed), pending: handOverProblems,
 	}, {
 		name:   "an apply that takes the replicas back",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments", FieldManager: v1alpha1.FieldManagerHandover},
-		before: havingHandedOver, cause: applying(scaled), unsettled: notHandedOver,
+		before: havingHandedOver, cause: applying(scaled), pending: handOverProblems,
 	}, {
 		name:   "an apply that creates a Service",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "services"},
@@ -108,15 +108,15 @@ var kinds = []kind{
 	}, {
 		name:   "a patch of the record of a child that an older operator made",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
-		before: havingOlder, cause: applying(newImage),
+		before: havingLegacyChildren, cause: applying(newImage),
 	}, {
 		name:   "a patch of the record of a child that is orphaned",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
-		before: having(orphaned), cause: deleting, unsettled: notOrphaned,
+		before: having(orphaned), cause: deleting, pending: orphanProblems,
 	}, {
 		name:   "a patch that lets a deleted Application go",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerFinalizer},
-		before: having(orphaned), cause: deleting, unsettled: notOrphaned, repeats: true,
+		before: having(orphaned), cause: deleting, pending: orphanProblems, repeats: true,
 	}, {
 		name:   "a patch of the record of the status",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerStatus},
@@ -137,7 +137,7 @@ func nothing(context.Context, []string) {}
 func having(spec string) func(context.Context, []string) {
 	return func(ctx context.Context, names []string) {
 		GinkgoHelper()
-		given(ctx, names, spec)
+		givenSynced(ctx, names, spec)
 	}
 }
 
@@ -152,11 +152,11 @@ func applying(spec string) func(context.Context, string) {
 func havingPaused(ctx context.Context, names []string) {
 	GinkgoHelper()
 	applyAll(ctx, names, paused)
-	Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonPaused))
+	Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonPaused))
 }
 
-// havingOlder makes children as an older operator did, by POST, of Applications that are paused.
-func havingOlder(ctx context.Context, names []string) {
+// havingLegacyChildren makes children as an older operator did, by POST, of Applications that are paused.
+func havingLegacyChildren(ctx context.Context, names []string) {
 	GinkgoHelper()
 	havingPaused(ctx, names)
 	forEach(names, func(name string) {
@@ -179,14 +179,14 @@ spec: {selector: %[2]s, ports: [{name: app, port: 8080}]}`, name, labels, owner)
 	})
 }
 
-// havingOthers makes children by hand that consent to their adoption.
-func havingOthers(ctx context.Context, names []string) {
+// havingAdoptable makes children by hand that consent to their adoption.
+func havingAdoptable(ctx context.Context, names []string) {
 	GinkgoHelper()
-	forEach(names, func(name string) { byHand(ctx, name, fmt.Sprintf("{%s: %s}", v1alpha1.AnnotationAdopt, name)) })
+	forEach(names, func(name string) { createManually(ctx, name, fmt.Sprintf("{%s: %s}", v1alpha1.AnnotationAdopt, name)) })
 }
 
-// byHand makes what an Application would make, but for its owner.
-func byHand(ctx context.Context, name, annotations string) {
+// createManually makes what an Application would make, but for its owner.
+func createManually(ctx context.Context, name, annotations string) {
 	GinkgoHelper()
 	labels := fmt.Sprintf("{app: %s, owner: application-operator}", name)
 	Expect(env.ApplyYAML(ctx, "somebody", namespace, fmt.Sprintf(`
@@ -208,26 +208,26 @@ spec: {selector: %s, ports: [{name: app, port: 8080, targetPort: app}]}`, name, 
 // havingYielded makes Applications that leave their replicas to somebody else.
 func havingYielded(ctx context.Context, names []string) {
 	GinkgoHelper()
-	given(ctx, names, yielding)
-	forEach(names, func(name string) { rival(ctx, name, fmt.Sprintf("{replicas: %d}", rivals)) })
-	Eventually(ctx, notYielded).Should(BeEmpty())
+	givenSynced(ctx, names, yielding)
+	forEach(names, func(name string) { applyAsRival(ctx, name, fmt.Sprintf("{replicas: %d}", rivalReplicas)) })
+	Eventually(ctx, yieldProblems).Should(BeEmpty())
 }
 
 // havingHandedOver makes Applications that once set their replicas, and now leave them to whoever wants them.
 func havingHandedOver(ctx context.Context, names []string) {
 	GinkgoHelper()
-	given(ctx, names, scaled)
-	given(ctx, names, exposed)
+	givenSynced(ctx, names, scaled)
+	givenSynced(ctx, names, exposed)
 }
 
 // releasing has the other manager give the replicas up.
 func releasing(ctx context.Context, name string) {
 	GinkgoHelper()
-	rival(ctx, name, "{}")
+	applyAsRival(ctx, name, "{}")
 }
 
-// rival applies a part of the spec of a Deployment as another manager, who insists on it, and gives up what it had applied before.
-func rival(ctx context.Context, name, spec string) {
+// applyAsRival applies a part of the spec of a Deployment as another manager, who insists on it, and gives up what it had applied before.
+func applyAsRival(ctx context.Context, name, spec string) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, "rival", namespace, fmt.Sprintf("{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: %s}", name, spec),
 		client.ForceOwnership)).To(Succeed())
@@ -251,29 +251,29 @@ func application(ctx context.Context, name string) *v1alpha1.Application {
 	return app
 }
 
-// notYielded is unsettled for Applications that leave their replicas, and nothing else, to the other manager.
-func notYielded(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+// yieldProblems is unsettled for Applications that leave their replicas, and nothing else, to the other manager.
+func yieldProblems(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
-	all := w.complaints("True/" + v1alpha1.ReasonFieldsYielded)
+	all := w.problems("True/" + v1alpha1.ReasonFieldsYielded)
 	for name, child := range w.deployments {
-		if *child.Spec.Replicas != rivals {
+		if *child.Spec.Replicas != rivalReplicas {
 			all = append(all, fmt.Sprintf("%s: has %d replicas, and not those of the other manager", name, *child.Spec.Replicas))
 		}
 	}
 	return all, nil
 }
 
-// notHandedOver is unsettled for Applications whose Deployments keep their replicas, whoever owns them. If they once fell to the API
+// handOverProblems is unsettled for Applications whose Deployments keep their replicas, whoever owns them. If they once fell to the API
 // server's default, they stay there.
-func notHandedOver(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+func handOverProblems(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
-	all := w.complaints("True/" + v1alpha1.ReasonSynced)
+	all := w.problems("True/" + v1alpha1.ReasonSynced)
 	for name, child := range w.deployments {
 		if *child.Spec.Replicas != scaledTo {
 			all = append(all, fmt.Sprintf("%s: has %d replicas, and not %d", name, *child.Spec.Replicas, scaledTo))
@@ -282,9 +282,9 @@ func notHandedOver(ctx context.Context) ([]string, error) {
 	return all, nil
 }
 
-// notOrphaned tells of Applications that are still there, and of children that have an owner.
-func notOrphaned(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+// orphanProblems tells of Applications that are still there, and of children that have an owner.
+func orphanProblems(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}

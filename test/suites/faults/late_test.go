@@ -14,7 +14,7 @@ import (
 var _ = Describe("Writes that the network delivers after later ones", func() {
 	It("are undone", func(ctx SpecContext) {
 		names := numbered(5)
-		given(ctx, names, internal)
+		givenSynced(ctx, names, internal)
 		catchUp(ctx) // a status that is sent again would take the place of a late one
 
 		By("editing, with the first write of each kind under way for long")
@@ -26,17 +26,17 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 					faultproxy.InTurn(faultproxy.Late()))
 			}
 		}
-		given(ctx, names, newImage)
-		Expect(without(late)).To(BeEmpty())
+		givenSynced(ctx, names, newImage)
+		Expect(unhitRules(late)).To(BeEmpty())
 
 		By("editing again: what the late writes want is not wanted any more")
-		given(ctx, names, internal)
+		givenSynced(ctx, names, internal)
 		mark := now()
 		proxy.Clear()
 		for _, resource := range resources {
 			Eventually(func() cluster.Events { return requests(mark, cluster.OnResource(resource), outdated) }).Should(HaveLen(len(names)), resource)
 		}
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 })
 

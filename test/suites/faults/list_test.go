@@ -23,7 +23,7 @@ var _ = Describe("Edits that a broken list or watch hides arrive once it works",
 			relist(ctx, map[string][]faultproxy.Fault{
 				v1alpha1.Resource: {faultproxy.Status(http.StatusGone), faultproxy.Status(http.StatusTooManyRequests), faultproxy.Truncated()},
 				"deployments":     {faultproxy.Status(http.StatusInternalServerError), faultproxy.CutAfter(), faultproxy.Status(http.StatusForbidden)},
-				"services":        {faultproxy.Status(http.StatusNotFound), faultproxy.CutBefore(), faultproxy.Hang(hanging)},
+				"services":        {faultproxy.Status(http.StatusNotFound), faultproxy.CutBefore(), faultproxy.Hang(hangDuration)},
 			})
 		})
 		return
@@ -47,18 +47,18 @@ var _ = Describe("Edits that a broken list or watch hides arrive once it works",
 var _ = Describe("An API server that is behind", func() {
 	It("hides no edit where it lists old children", func(ctx SpecContext) {
 		listOld(ctx, "deployments", "services")
-		given(ctx, numbered(crowd), newPort)
-		given(ctx, numbered(crowd), exposed) // as the lists have it
+		givenSynced(ctx, numbered(applicationCount), newPort)
+		givenSynced(ctx, numbered(applicationCount), exposed) // as the lists have it
 		proxy.Clear()
 		catchUp(ctx) // other specs need its watches
 	})
 
 	It("hides edits for as long as it lists old Applications, and undoes none", func(ctx SpecContext) {
 		edited := listOld(ctx, v1alpha1.Resource)
-		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(aWhile).Should(BeEmpty())
-		applyAll(ctx, numbered(crowd), newPort)
+		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
+		applyAll(ctx, numbered(applicationCount), newPort)
 		proxy.Clear()
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 })
 
@@ -66,10 +66,10 @@ var _ = Describe("An API server that is behind", func() {
 // applied.
 func listOld(ctx context.Context, resources ...string) cluster.Mark {
 	GinkgoHelper()
-	given(ctx, numbered(crowd), exposed)
+	givenSynced(ctx, numbered(applicationCount), exposed)
 	before := &v1alpha1.ApplicationList{}
 	Expect(env.Client.List(ctx, before)).To(Succeed())
-	given(ctx, numbered(crowd), newImage)
+	givenSynced(ctx, numbered(applicationCount), newImage)
 	edited := now()
 	lists := map[string]*faultproxy.Rule{}
 	for _, resource := range resources {
@@ -78,15 +78,15 @@ func listOld(ctx context.Context, resources ...string) cluster.Mark {
 		lists[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list"}, Resource: resource}, faultproxy.Old(before.ResourceVersion))
 		proxy.CutOff(watches)
 	}
-	Eventually(func() []string { return without(lists) }).Should(BeEmpty())
+	Eventually(func() []string { return unhitRules(lists) }).Should(BeEmpty())
 	return edited
 }
 
 // relist edits Applications after all watches broke, while each list and watch of a resource meets the next fault.
 func relist(ctx context.Context, faults map[string][]faultproxy.Fault) {
 	GinkgoHelper()
-	names := numbered(crowd)
-	given(ctx, names, exposed)
+	names := numbered(applicationCount)
+	givenSynced(ctx, names, exposed)
 	rules := map[string]*faultproxy.Rule{}
 	for resource, some := range faults {
 		rules[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list", "watch"}, Resource: resource}, faultproxy.InTurn(some...))
@@ -96,5 +96,5 @@ func relist(ctx context.Context, faults map[string][]faultproxy.Fault) {
 	for resource, rule := range rules {
 		Eventually(rule.Hits).Should(BeNumerically(">=", len(faults[resource])), resource)
 	}
-	Eventually(ctx, unsettled).Should(BeEmpty())
+	Eventually(ctx, unsettledProblems).Should(BeEmpty())
 }

@@ -15,8 +15,8 @@ import (
 
 var _ = Describe("I9: made-up managedFields that are too large to be decoded", func() {
 	const name, manager = "app-0", "made-up"
-	// record replaces the made-up entries of an object.
-	record := func(ctx context.Context, object client.Object, entries ...metav1.ManagedFieldsEntry) {
+	// setEntries replaces the made-up entries of an object.
+	setEntries := func(ctx context.Context, object client.Object, entries ...metav1.ManagedFieldsEntry) {
 		GinkgoHelper()
 		Eventually(ctx, func(g Gomega) {
 			g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(object), object)).To(Succeed())
@@ -33,29 +33,29 @@ var _ = Describe("I9: made-up managedFields that are too large to be decoded", f
 	message := func(ctx context.Context) string { return application(ctx, name).Status.Message }
 
 	It("are ignored in an Application, and in a Service that is deleted", func(ctx SpecContext) {
-		given(ctx, []string{name}, exposed)
-		record(ctx, must(look(ctx)).services[name], madeUp("v1"))
-		record(ctx, application(ctx, name), madeUp(v1alpha1.SchemeGroupVersion.String()))
-		given(ctx, []string{name}, "{image: registry.example/web:2, deletionPolicy: Orphan}")
+		givenSynced(ctx, []string{name}, exposed)
+		setEntries(ctx, must(takeSnapshot(ctx)).services[name], madeUp("v1"))
+		setEntries(ctx, application(ctx, name), madeUp(v1alpha1.SchemeGroupVersion.String()))
+		givenSynced(ctx, []string{name}, "{image: registry.example/web:2, deletionPolicy: Orphan}")
 		Expect(application(ctx, name).ManagedFields).To(ContainElement(HaveField("Manager", manager)))
 	})
 
 	It("hold up the updates of a child, and are named, until they are removed", func(ctx SpecContext) {
-		given(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
-		deployment := must(look(ctx)).deployments[name]
-		record(ctx, deployment, madeUp("apps/v1"))
+		givenSynced(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
+		deployment := must(takeSnapshot(ctx)).deployments[name]
+		setEntries(ctx, deployment, madeUp("apps/v1"))
 		Eventually(ctx, message).Should(ContainSubstring(`too large to be read, above all the entry of "made-up"`))
 		mark := now()
 		apply(ctx, name, "{image: registry.example/web:2, deletionPolicy: Orphan}")
-		Eventually(ctx, synced).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))
+		Eventually(ctx, syncedStates).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))
 		Expect(requests(mark, childWrites)).To(BeEmpty())
-		record(ctx, deployment)
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		setEntries(ctx, deployment)
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
 		By("deleting the Application, which they do not hold up")
-		record(ctx, deployment, madeUp("apps/v1"))
+		setEntries(ctx, deployment, madeUp("apps/v1"))
 		deleting(ctx, name)
-		Eventually(ctx, synced).Should(BeEmpty())
-		Expect(must(look(ctx)).deployments[name]).To(And(HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
+		Eventually(ctx, syncedStates).Should(BeEmpty())
+		Expect(must(takeSnapshot(ctx)).deployments[name]).To(And(HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
 	})
 })

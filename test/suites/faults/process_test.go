@@ -28,8 +28,8 @@ import (
 var _ = Describe("The operator goes on without a restart", func() {
 	It("when its log finds no space", func(ctx SpecContext) {
 		runInstead(ctx, must(env.KubeconfigFor(harness.OperatorUser)), " >/dev/full 2>&1")
-		given(ctx, numbered(3), exposed)
-		given(ctx, numbered(3), newImage)
+		givenSynced(ctx, numbered(3), exposed)
+		givenSynced(ctx, numbered(3), newImage)
 	})
 
 	It("when its token was revoked and there is a new one", func(ctx SpecContext) {
@@ -42,7 +42,7 @@ var _ = Describe("The operator goes on without a restart", func() {
 			Host: config.Host, TLSClientConfig: rest.TLSClientConfig{CAData: config.CAData}, BearerTokenFile: file,
 		})), "")
 		names := numbered(3)
-		given(ctx, names, exposed)
+		givenSynced(ctx, names, exposed)
 
 		By("deleting what the token is bound to, and editing until the API server does not accept it any more")
 		mark, version := now(), 1
@@ -56,7 +56,7 @@ var _ = Describe("The operator goes on without a restart", func() {
 
 		By("writing a new one into the file, as the kubelet does")
 		issueToken(ctx, file)
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 
 	It("when another authority issues the API server's certificate", func(ctx SpecContext) {
@@ -78,12 +78,12 @@ var _ = Describe("The operator goes on without a restart", func() {
 		DeferCleanup(server.Close)
 		runInstead(ctx, must(env.KubeconfigOf("authority", &rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{CAFile: file}})), "")
 		names := numbered(3)
-		given(ctx, names, exposed)
+		givenSynced(ctx, names, exposed)
 
 		issue()
 		server.CloseClientConnections()
 		applyAll(ctx, names, newImage)
-		Eventually(ctx, unsettled).WithTimeout(8 * time.Minute).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).WithTimeout(8 * time.Minute).Should(BeEmpty())
 	})
 })
 

@@ -29,7 +29,7 @@ var _ = Describe("C8: an exhausted quota", func() {
 		runWith(ctx, "--max-backoff="+longest.String())
 		quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
-		limit(ctx, quota, "0")
+		setQuota(ctx, quota, "0")
 
 		mark := now()
 		names := numbered(applications)
@@ -40,8 +40,8 @@ var _ = Describe("C8: an exhausted quota", func() {
 			g.Expect(len(writes)).To(BeNumerically("<=", (attempts+2)*applications), "writes, Events included")
 			// Before something is created, the operator may look whether it is there, and whether it is still wanted.
 			g.Expect(len(requests(mark))).To(BeNumerically("<=", (2*attempts+3)*applications), "requests of all kinds")
-		}).WithTimeout(observed).Should(Succeed())
-		Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
+		}).WithTimeout(observationPeriod).Should(Succeed())
+		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 
 		By("editing an Application elsewhere")
 		elsewhere := createNamespace(ctx)
@@ -54,16 +54,16 @@ var _ = Describe("C8: an exhausted quota", func() {
 				g.Expect(child.Spec.Template.Spec.Containers[0].Image).To(Equal(image))
 			}).Should(Succeed())
 		}
-		Expect(synced(ctx)).To(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
+		Expect(syncedStates(ctx)).To(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 
 		By("raising it")
-		limit(ctx, quota, "100")
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		setQuota(ctx, quota, "100")
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 })
 
-// limit sets the number of Deployments that a quota permits. The quota controller, if there were one, would fill the status.
-func limit(ctx context.Context, quota *corev1.ResourceQuota, deployments string) {
+// setQuota sets the number of Deployments that a quota permits. The quota controller, if there were one, would fill the status.
+func setQuota(ctx context.Context, quota *corev1.ResourceQuota, deployments string) {
 	GinkgoHelper()
 	const name = corev1.ResourceName("count/deployments.apps")
 	Eventually(ctx, func(g Gomega, ctx context.Context) {

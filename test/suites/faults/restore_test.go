@@ -29,14 +29,14 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 			start(ctx, operatorFlags...)
 		})
 		names := numbered(10)
-		given(ctx, names, exposed)
+		givenSynced(ctx, names, exposed)
 		older, err := env.CopyStore()
 		Expect(err).NotTo(HaveOccurred())
 
 		By("creating and deleting one, and editing all, then putting etcd back")
 		const created = "created"
 		deleted := names[len(names)-1]
-		given(ctx, []string{created}, exposed)
+		givenSynced(ctx, []string{created}, exposed)
 		deleting(ctx, deleted)
 		for _, child := range []client.Object{&appsv1.Deployment{}, &corev1.Service{}} { // as the garbage collector does
 			child.SetNamespace(namespace)
@@ -45,7 +45,7 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 		}
 		names = names[:len(names)-1]
 		applyAll(ctx, names, newImage)
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		for _, name := range names {
 			Expect(application(ctx, name)).To(HaveField("Generation", BeEquivalentTo(2)))
 		}
@@ -62,13 +62,13 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 		By("editing half of them in another way: each generation comes for the second time")
 		applyAll(ctx, names[:len(names)/2], "{image: 'registry.example/web:3', port: 9090, expose: ClusterIP}")
 		Expect(application(ctx, names[0])).To(HaveField("Generation", BeEquivalentTo(2)))
-		Eventually(ctx, unsettled).Should(BeEmpty())
-		Consistently(ctx, unsettled).WithTimeout(2 * maxBackoff).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
+		Consistently(ctx, unsettledProblems).WithTimeout(2 * maxBackoff).Should(BeEmpty())
 
 		By("editing all once more")
 		applyAll(ctx, names, "{image: 'registry.example/web:4', port: 9090, expose: ClusterIP}")
-		Eventually(ctx, unsettled).Should(BeEmpty())
-		Expect(must(look(ctx)).deployments).To(And(HaveLen(len(names)), Not(HaveKey(created))))
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
+		Expect(must(takeSnapshot(ctx)).deployments).To(And(HaveLen(len(names)), Not(HaveKey(created))))
 	})
 })
 

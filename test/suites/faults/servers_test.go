@@ -15,8 +15,8 @@ var _ = Describe("Crashes of the API server and of etcd while everything is bein
 		if long() {
 			crashes = 50
 		}
-		names := numbered(crowd)
-		given(ctx, names, exposed)
+		names := numbered(applicationCount)
+		givenSynced(ctx, names, exposed)
 		for n := range crashes {
 			applyAll(ctx, names, fmt.Sprintf("{image: 'registry.example/web:%d', port: %d, expose: ClusterIP}", n, 8080+n%2))
 			if n%2 == 0 {
@@ -26,7 +26,7 @@ var _ = Describe("Crashes of the API server and of etcd while everything is bein
 				Expect(env.CrashStore(ctx)).To(Succeed())
 			}
 		}
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		catchUp(ctx)
 		mark := now()
 		// An Event that got lost is sent again ten seconds later.

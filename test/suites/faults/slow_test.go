@@ -11,7 +11,7 @@ import (
 
 var _ = Describe("While a write of the operator's is not answered", func() {
 	It("its metrics are served", func(ctx SpecContext) {
-		given(ctx, []string{"web"}, exposed)
+		givenSynced(ctx, []string{"web"}, exposed)
 		hanging := proxy.Add(faultproxy.Match{Resource: "applications/status"}, faultproxy.Hang(time.Minute))
 		apply(ctx, "web", newImage)
 		Eventually(hanging.Hits).ShouldNot(BeZero())

@@ -17,7 +17,7 @@ import (
 var _ = Describe("An etcd that has no space left", func() {
 	It("is not asked too often, and edits arrive once it has room", func(ctx SpecContext) {
 		names := numbered(5)
-		given(ctx, names, exposed)
+		givenSynced(ctx, names, exposed)
 		Expect(env.LimitStore(ctx, 1<<20)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
 			if CurrentSpecReport().Failed() {
@@ -28,19 +28,19 @@ var _ = Describe("An etcd that has no space left", func() {
 		By("editing, and filling it before the operator can write")
 		held := proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Namespace: namespace}, faultproxy.CutBefore())
 		applyAll(ctx, names, newImage)
-		Eventually(func() []string { return spared(names, held) }).Should(BeEmpty())
+		Eventually(func() []string { return unaffected(names, held) }).Should(BeEmpty())
 		Eventually(ctx, fill).Should(MatchError(ContainSubstring("space exceeded")))
 		mark, begun := now(), time.Now()
 		proxy.Clear()
-		refused := func(name string) int { return len(requests(mark, cluster.Named(name), cluster.WithCode(500))) }
+		rejected := func(name string) int { return len(requests(mark, cluster.Named(name), cluster.WithCode(500))) }
 		for _, name := range names {
-			Eventually(refused).WithArguments(name).ShouldNot(BeZero(), name)
+			Eventually(rejected).WithArguments(name).ShouldNot(BeZero(), name)
 		}
-		Consistently(func() int { return len(requests(mark)) }).WithTimeout(aWhile).Should(BeNumerically("<=", len(names)*fewTries(begun)), "requests are bounded")
+		Consistently(func() int { return len(requests(mark)) }).WithTimeout(holdPeriod).Should(BeNumerically("<=", len(names)*maxAttempts(begun)), "requests are bounded")
 
 		By("making room")
 		Expect(env.LimitStore(ctx, 0)).To(Succeed())
-		Eventually(ctx, unsettled).Should(BeEmpty())
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		catchUp(ctx) // other specs need its watches
 	})
 })

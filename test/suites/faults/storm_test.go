@@ -21,56 +21,56 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// gust is how long a fault of a storm lasts.
-const gust = 300 * time.Millisecond
+// faultPeriod is how long a fault of a storm lasts.
+const faultPeriod = 300 * time.Millisecond
 
 var _ = Describe("A storm of faults over a population that is being edited", func() {
 	It("leaves everything as its managers want it, and then peace", func(ctx SpecContext) {
-		seed, lasting := uint64(GinkgoRandomSeed()), 15*time.Second
+		seed, duration := uint64(GinkgoRandomSeed()), 15*time.Second
 		if long() {
-			lasting = 10 * time.Minute
+			duration = 10 * time.Minute
 		}
 		By(fmt.Sprint("seed ", seed))
-		names := numbered(crowd)
-		given(ctx, names, stormy(0, ports[0]))
-		given(ctx, leavers, strings.Replace(stormy(0, ports[0]), "}", ", deletionPolicy: Orphan}", 1))
-		given(ctx, goners, stormy(0, ports[0]))
+		names := numbered(applicationCount)
+		givenSynced(ctx, names, stormSpec(0, ports[0]))
+		givenSynced(ctx, orphaningApps, strings.Replace(stormSpec(0, ports[0]), "}", ", deletionPolicy: Orphan}", 1))
+		givenSynced(ctx, cascadingApps, stormSpec(0, ports[0]))
 		goroutines := must(env.Metric(ctx, "go_goroutines"))
 
-		people := newPeople(seed, names)
-		blow(ctx, lasting, rand.New(rand.NewPCG(seed, 2)), people)
-		AddReportEntry("acts of people and programs", people.acts)
+		others := newWriters(seed, names)
+		runStorm(ctx, duration, rand.New(rand.NewPCG(seed, 2)), others)
+		AddReportEntry("acts of people and programs", others.acts)
 
 		By("letting all requests pass")
-		for _, name := range leavers {
-			Eventually(ctx, of(name, notOrphaned)).Should(BeEmpty())
-			Expect(must(look(ctx)).deployments).To(HaveKey(name))
+		for _, name := range orphaningApps {
+			Eventually(ctx, problemsOf(name, orphanProblems)).Should(BeEmpty())
+			Expect(must(takeSnapshot(ctx)).deployments).To(HaveKey(name))
 		}
-		Eventually(ctx, people.untold).Should(BeEmpty())
-		Eventually(ctx, people.missing).Should(BeEmpty())
+		Eventually(ctx, others.reportProblems).Should(BeEmpty())
+		Eventually(ctx, others.lostWrites).Should(BeEmpty())
 
 		By("ending the conflicts, and comparing what the operator owns with what it owns of newcomers")
-		for name := range people.contested {
-			people.release(ctx, name)
+		for name := range others.conflicting {
+			others.release(ctx, name)
 		}
 		for _, port := range ports {
-			apply(ctx, newcomer(port), stormy(0, port))
+			apply(ctx, referenceName(port), stormSpec(0, port))
 		}
-		Eventually(ctx, unsettled).Should(BeEmpty())
-		Expect(people.missing(ctx)).To(BeEmpty())
-		w := must(look(ctx))
+		Eventually(ctx, unsettledProblems).Should(BeEmpty())
+		Expect(others.lostWrites(ctx)).To(BeEmpty())
+		w := must(takeSnapshot(ctx))
 		for i := range w.applications {
 			app := &w.applications[i]
-			Expect(owned(w.deployments[app.Name])).To(MatchJSON(owned(w.deployments[newcomer(*app.Spec.Port)])), app.Name)
+			Expect(owned(w.deployments[app.Name])).To(MatchJSON(owned(w.deployments[referenceName(*app.Spec.Port)])), app.Name)
 			if service := w.services[app.Name]; service != nil {
-				Expect(owned(service)).To(MatchJSON(owned(w.services[newcomer(*app.Spec.Port)])), app.Name)
+				Expect(owned(service)).To(MatchJSON(owned(w.services[referenceName(*app.Spec.Port)])), app.Name)
 			}
 		}
 
 		By("waiting, then restarting the operator")
 		catchUp(ctx)
-		w = must(look(ctx))
-		for _, name := range goners {
+		w = must(takeSnapshot(ctx))
+		for _, name := range cascadingApps {
 			Expect(w.deployments).NotTo(HaveKey(name))
 			Expect(w.services).NotTo(HaveKey(name))
 		}
@@ -90,15 +90,15 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 
 // leavers and goners are Applications that are deleted in a storm. Leavers leave their children behind.
 var (
-	leavers = []string{"leaver-0", "leaver-1", "leaver-2", "leaver-3", "leaver-4"}
-	goners  = []string{"goner-0", "goner-1", "goner-2", "goner-3", "goner-4"}
+	orphaningApps = []string{"leaver-0", "leaver-1", "leaver-2", "leaver-3", "leaver-4"}
+	cascadingApps = []string{"goner-0", "goner-1", "goner-2", "goner-3", "goner-4"}
 )
 
-// leave deletes an Application and, as a garbage collector does, its children.
-func leave(ctx context.Context, name string) {
+// deleteWithGC deletes an Application and, as a garbage collector does, its children.
+func deleteWithGC(ctx context.Context, name string) {
 	GinkgoHelper()
 	deleting(ctx, name)
-	if !slices.Contains(goners, name) {
+	if !slices.Contains(cascadingApps, name) {
 		return
 	}
 	meta := metav1.ObjectMeta{Namespace: namespace, Name: name}
@@ -106,36 +106,36 @@ func leave(ctx context.Context, name string) {
 	Expect(env.Client.Delete(ctx, &corev1.Service{ObjectMeta: meta})).To(Succeed())
 }
 
-// blow lets requests fail in ever other ways while people act.
-func blow(ctx context.Context, lasting time.Duration, weather *rand.Rand, people *people) {
+// runStorm lets requests fail in ever other ways while people act.
+func runStorm(ctx context.Context, duration time.Duration, random *rand.Rand, others *writers) {
 	GinkgoHelper()
-	staying := slices.Concat(goners, leavers)
-	weather.Shuffle(len(staying), func(i, j int) { staying[i], staying[j] = staying[j], staying[i] })
-	everybody := slices.Concat(people.names, staying)
-	for begun := time.Now(); time.Since(begun) < lasting; {
+	toDelete := slices.Concat(cascadingApps, orphaningApps)
+	random.Shuffle(len(toDelete), func(i, j int) { toDelete[i], toDelete[j] = toDelete[j], toDelete[i] })
+	allNames := slices.Concat(others.names, toDelete)
+	for begun := time.Now(); time.Since(begun) < duration; {
 		var rules []*faultproxy.Rule
-		for range 1 + weather.IntN(3) {
-			rules = append(rules, proxy.Add(somewhere(weather, everybody), everyFault[weather.IntN(len(everyFault))]))
+		for range 1 + random.IntN(3) {
+			rules = append(rules, proxy.Add(randomMatch(random, allNames), everyFault[random.IntN(len(everyFault))]))
 		}
-		if weather.IntN(10) == 0 {
-			proxy.CutOff(faultproxy.Match{Verbs: []string{"watch"}, Resource: watched[weather.IntN(len(watched))]})
+		if random.IntN(10) == 0 {
+			proxy.CutOff(faultproxy.Match{Verbs: []string{"watch"}, Resource: watched[random.IntN(len(watched))]})
 		}
-		if len(staying) > 0 && weather.IntN(4) == 0 {
-			leave(ctx, staying[0])
-			staying = staying[1:]
+		if len(toDelete) > 0 && random.IntN(4) == 0 {
+			deleteWithGC(ctx, toDelete[0])
+			toDelete = toDelete[1:]
 		}
-		for end := time.Now().Add(gust); time.Now().Before(end); {
-			people.act(ctx)
+		for end := time.Now().Add(faultPeriod); time.Now().Before(end); {
+			others.act(ctx)
 		}
 		proxy.Remove(rules...)
 	}
-	for _, name := range staying {
-		leave(ctx, name)
+	for _, name := range toDelete {
+		deleteWithGC(ctx, name)
 	}
 }
 
-// somewhere selects the requests about an Application, a resource, or all of a verb.
-func somewhere(random *rand.Rand, names []string) faultproxy.Match {
+// randomMatch selects the requests about an Application, a resource, or all of a verb.
+func randomMatch(random *rand.Rand, names []string) faultproxy.Match {
 	switch random.IntN(4) {
 	case 0:
 		return faultproxy.Match{Name: named(names[random.IntN(len(names))])}
@@ -151,12 +151,12 @@ func somewhere(random *rand.Rand, names []string) faultproxy.Match {
 // ports are those of the Applications in a storm.
 var ports = []int32{8080, 8081, 8082}
 
-// stormy is the spec of an Application in a storm. It wants a pull policy that is not the default.
-func stormy(version int, port int32) string {
+// stormSpec is the spec of an Application in a storm. It wants a pull policy that is not the default.
+func stormSpec(version int, port int32) string {
 	return fmt.Sprintf("{image: 'registry.example/web:%d', port: %d, expose: ClusterIP, imagePullPolicy: Always}", version, port)
 }
 
-func newcomer(port int32) string { return fmt.Sprint("newcomer-", port) }
+func referenceName(port int32) string { return fmt.Sprint("newcomer-", port) }
 
 // owned returns the fields of a child that the operator owns. They are the same for all Applications of the same fields and ports.
 func owned(child client.Object) string {
@@ -168,32 +168,32 @@ func owned(child client.Object) string {
 	return "null"
 }
 
-// people are an author who edits specs, an autoscaler, a program that annotates children, and a rival who insists on another pull
+// writers are an author who edits specs, an autoscaler, a program that annotates children, and a rival who insists on another pull
 // policy for a while. They remember what they wrote last.
-type people struct {
-	random    *rand.Rand
-	names     []string
-	replicas  map[string]int32
-	notes     map[string]string
-	contested map[string]bool
-	acts      int
+type writers struct {
+	random      *rand.Rand
+	names       []string
+	replicas    map[string]int32
+	notes       map[string]string
+	conflicting map[string]bool
+	acts        int
 }
 
-func newPeople(seed uint64, names []string) *people {
-	return &people{
+func newWriters(seed uint64, names []string) *writers {
+	return &writers{
 		random: rand.New(rand.NewPCG(seed, 1)), names: names,
-		replicas: map[string]int32{}, notes: map[string]string{}, contested: map[string]bool{},
+		replicas: map[string]int32{}, notes: map[string]string{}, conflicting: map[string]bool{},
 	}
 }
 
-func (p *people) act(ctx context.Context) {
+func (p *writers) act(ctx context.Context) {
 	GinkgoHelper()
 	p.acts++
 	name := p.names[p.random.IntN(len(p.names))]
-	deployment := must(look(ctx)).deployments[name]
+	deployment := must(takeSnapshot(ctx)).deployments[name]
 	switch p.random.IntN(4) {
 	case 0:
-		spec := stormy(p.random.IntN(100), ports[p.random.IntN(len(ports))])
+		spec := stormSpec(p.random.IntN(100), ports[p.random.IntN(len(ports))])
 		if p.random.IntN(3) == 0 {
 			spec = strings.Replace(spec, "expose: ClusterIP, ", "", 1)
 		}
@@ -206,25 +206,25 @@ func (p *people) act(ctx context.Context) {
 		p.notes[name] = fmt.Sprint(p.random.Uint64())
 		Expect(env.MergeYAML(ctx, "annotator", deployment, fmt.Sprintf("{metadata: {annotations: {example.com/note: '%s'}}}", p.notes[name]))).To(Succeed())
 	case 3:
-		if p.contested[name] {
+		if p.conflicting[name] {
 			p.release(ctx, name)
 			return
 		}
-		p.contested[name] = true
-		rival(ctx, name, "{template: {spec: {containers: [{name: app, imagePullPolicy: Never}]}}}")
+		p.conflicting[name] = true
+		applyAsRival(ctx, name, "{template: {spec: {containers: [{name: app, imagePullPolicy: Never}]}}}")
 	}
 }
 
 // release has the rival give up what it insists on.
-func (p *people) release(ctx context.Context, name string) {
+func (p *writers) release(ctx context.Context, name string) {
 	GinkgoHelper()
-	delete(p.contested, name)
-	rival(ctx, name, "{}")
+	delete(p.conflicting, name)
+	applyAsRival(ctx, name, "{}")
 }
 
-// missing tells of what people and programs wrote on children and is not there any more, or is there although it was given up.
-func (p *people) missing(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+// lostWrites tells of what people and programs wrote on children and is not there any more, or is there although it was given up.
+func (p *writers) lostWrites(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -241,7 +241,7 @@ func (p *people) missing(ctx context.Context) ([]string, error) {
 	}
 	for _, name := range p.names {
 		want := corev1.PullAlways
-		if p.contested[name] {
+		if p.conflicting[name] {
 			want = corev1.PullNever
 		}
 		if got := w.deployments[name].Spec.Template.Spec.Containers[0].ImagePullPolicy; got != want {
@@ -251,26 +251,26 @@ func (p *people) missing(ctx context.Context) ([]string, error) {
 	return all, nil
 }
 
-// untold tells of Applications whose status does not name what is contested, and that alone, and of others that are not done.
-func (p *people) untold(ctx context.Context) ([]string, error) {
-	w, err := look(ctx)
+// reportProblems tells of Applications whose status does not name what is contested, and that alone, and of others that are not done.
+func (p *writers) reportProblems(ctx context.Context) ([]string, error) {
+	w, err := takeSnapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
-	all := slices.DeleteFunc(w.complaints("True/"+v1alpha1.ReasonSynced), func(complaint string) bool {
-		name, _, _ := strings.Cut(complaint, ":")
-		return p.contested[name]
+	all := slices.DeleteFunc(w.problems("True/"+v1alpha1.ReasonSynced), func(problem string) bool {
+		name, _, _ := strings.Cut(problem, ":")
+		return p.conflicting[name]
 	})
 	for i := range w.applications {
 		app := &w.applications[i]
-		if !p.contested[app.Name] {
+		if !p.conflicting[app.Name] {
 			continue
 		}
 		if synced := syncedOf(app); synced != "False/"+v1alpha1.ReasonFieldConflict {
 			all = append(all, fmt.Sprintf("%s: Synced is %q", app.Name, synced))
 		}
-		if told := app.Status.Conflicts; len(told) != 1 || told[0].Manager != "rival" || !strings.HasSuffix(told[0].Field, ".imagePullPolicy") {
-			all = append(all, fmt.Sprintf("%s: tells of the conflicts %v", app.Name, told))
+		if reported := app.Status.Conflicts; len(reported) != 1 || reported[0].Manager != "rival" || !strings.HasSuffix(reported[0].Field, ".imagePullPolicy") {
+			all = append(all, fmt.Sprintf("%s: tells of the conflicts %v", app.Name, reported))
 		}
 	}
 	return all, nil

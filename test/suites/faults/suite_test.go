@@ -29,23 +29,23 @@ var (
 	env   *harness.Environment
 	proxy *faultproxy.Proxy
 	// namespace is the running spec's own, begin is where its audit log begins.
-	namespace string
-	begin     cluster.Mark
-	// unwatched tells that specs have left an operator without the race detector, which others want.
-	unwatched bool
+	namespace  string
+	auditStart cluster.Mark
+	// raceDetectorLost tells that specs have left an operator without the race detector, which others want.
+	raceDetectorLost bool
 )
 
 const (
 	// maxBackoff is the cap on the time between two tries.
 	maxBackoff = 3 * time.Second
-	// aWhile is how long a fault lasts once it was met.
-	aWhile = 2 * time.Second
+	// holdPeriod is how long a fault lasts once it was met.
+	holdPeriod = 2 * time.Second
 )
 
 // operatorFlags make tries follow each other fast. A request that is held back costs its worker no more than a moment, and a whole crowd
 // meets its faults at the same time.
 var operatorFlags = []string{
-	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=5s", fmt.Sprint("--max-concurrent-reconciles=", crowd),
+	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=5s", fmt.Sprint("--max-concurrent-reconciles=", applicationCount),
 }
 
 // long reports whether the long form is asked for.
@@ -72,22 +72,22 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 
 var _ = BeforeEach(func(ctx SpecContext) {
 	crashing := slices.Contains(CurrentSpecReport().Labels(), crashes)
-	if unwatched && !crashing || env.OperatorPid() == 0 { // an attempt that failed may have left none
+	if raceDetectorLost && !crashing || env.OperatorPid() == 0 { // an attempt that failed may have left none
 		Expect(env.StopOperator()).To(Succeed())
 		Expect(env.Ship(ctx, shipped())).To(Succeed())
 		start(ctx, operatorFlags...)
-		unwatched = false
+		raceDetectorLost = false
 	}
-	unwatched = unwatched || crashing && !shipped()
+	raceDetectorLost = raceDetectorLost || crashing && !shipped()
 	namespace = createNamespace(ctx)
-	begin = now()
+	auditStart = now()
 })
 
 // These invariants hold for every spec.
 var _ = AfterEach(func() {
 	proxy.Clear()
 	suite.AbortIfOperatorFailed(env)
-	suite.ExpectNoForce(env, begin)
+	suite.ExpectNoForce(env, auditStart)
 })
 
 // createNamespace returns a new namespace, which is empty again before the next spec begins.

@@ -19,14 +19,14 @@ var _ = Describe("C10: requests about children that all die with their connectio
 		func(ctx SpecContext, before string, fault faultproxy.Fault) {
 			names := numbered(5)
 			if before != "" {
-				given(ctx, names, before)
+				givenSynced(ctx, names, before)
 			}
 			for _, resource := range []string{"deployments", "services"} {
 				proxy.Add(faultproxy.Match{Verbs: []string{"get", "apply", "patch", "delete"}, Resource: resource, Namespace: namespace}, fault)
 			}
 			mark := now()
 			applyAll(ctx, names, newImage)
-			Eventually(ctx, synced).Should(HaveExactElements("False/" + v1alpha1.ReasonApplyFailed))
+			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonApplyFailed))
 
 			By("reading what users read")
 			for _, name := range names {
@@ -43,7 +43,7 @@ var _ = Describe("C10: requests about children that all die with their connectio
 
 			By("ending it")
 			proxy.Clear()
-			Eventually(ctx, unsettled).Should(BeEmpty())
+			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
 		Entry("when children are to be made", "", faultproxy.CutBefore()),
 		Entry("when children are to be changed", exposed, faultproxy.CutBefore()),

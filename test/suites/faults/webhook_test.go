@@ -29,16 +29,16 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 		func(ctx SpecContext, before string, code int32, reason string) {
 			names := numbered(5)
 			if before != "" {
-				given(ctx, names, before)
+				givenSynced(ctx, names, before)
 			}
-			babbler := serveBabbler(ctx, code)
+			denying := serveDenier(ctx, code)
 			mark, begun := now(), time.Now()
 			applyAll(ctx, names, newImage)
 
 			By("waiting for several tries of each")
 			const tries = 5 // with the last ones seconds apart
-			Eventually(func() []string { return babbler.spared(names, tries) }).Should(BeEmpty())
-			Eventually(ctx, synced).Should(HaveExactElements("False/" + reason))
+			Eventually(func() []string { return denying.reviewedLessThan(names, tries) }).Should(BeEmpty())
+			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + reason))
 			// On a slow machine, the API server itself may be late. That is told, and then the denial again.
 			late := func(names ...string) int {
 				return len(requests(mark, statusWrites, func(e cluster.Event) bool {
@@ -48,13 +48,13 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 			for _, name := range names {
 				named := cluster.Named(name)
 				Expect(len(requests(mark, named, statusWrites, cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1+2*late(name)), "writes of the status")
-				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", fewTries(begun)), "tries")
+				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", maxAttempts(begun)), "tries")
 			}
 			Expect(len(requests(mark, cluster.OnResource("events"), cluster.Writes()))).To(BeNumerically("<=", 2*(len(names)+late(names...))), "Events")
 
 			By("removing it")
-			Expect(babbler.webhook.Unregister(ctx)).To(Succeed())
-			Eventually(ctx, unsettled).Should(BeEmpty())
+			Expect(denying.webhook.Unregister(ctx)).To(Succeed())
+			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
 		Entry("for new Applications", "", int32(0), v1alpha1.ReasonForbidden),
 		Entry("for edited Applications", exposed, int32(0), v1alpha1.ReasonForbidden),
@@ -62,8 +62,8 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 	)
 })
 
-// babbler denies what it reviews.
-type babbler struct {
+// denier denies what it reviews.
+type denier struct {
 	code    int32
 	webhook *harness.Webhook
 
@@ -71,22 +71,22 @@ type babbler struct {
 	reviews map[string]int // by the name of the object
 }
 
-func (b *babbler) review(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
+func (b *denier) review(request *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.reviews[request.Name]++
-	return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: b.code, Message: babble()}}
+	return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: b.code, Message: randomMessage()}}
 }
 
-// babble returns a few words in any order, and a number.
-func babble() string {
+// randomMessage returns a few words in any order, and a number.
+func randomMessage() string {
 	words := []string{"not", "on", "a", "Friday"}
 	rand.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
 	return fmt.Sprint("ticket ", rand.Uint64(), ": ", words)
 }
 
-// spared returns those of the Applications whose Deployment was reviewed less often.
-func (b *babbler) spared(names []string, times int) (rest []string) {
+// reviewedLessThan returns those of the Applications whose Deployment was reviewed less often.
+func (b *denier) reviewedLessThan(names []string, times int) (rest []string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for _, name := range names {
@@ -97,10 +97,10 @@ func (b *babbler) spared(names []string, times int) (rest []string) {
 	return rest
 }
 
-// serveBabbler registers such a webhook for the Deployments of the spec's namespace. It goes with the spec at the latest.
-func serveBabbler(ctx context.Context, code int32) *babbler {
+// serveDenier registers such a webhook for the Deployments of the spec's namespace. It goes with the spec at the latest.
+func serveDenier(ctx context.Context, code int32) *denier {
 	GinkgoHelper()
-	b := &babbler{code: code, reviews: map[string]int{}}
+	b := &denier{code: code, reviews: map[string]int{}}
 	var err error
 	b.webhook, err = env.ServeValidating(ctx, namespace, b.review)
 	Expect(err).NotTo(HaveOccurred())
