@@ -19,7 +19,7 @@ import (
 
 const author = "user"
 
-// numbered returns n names.
+// numbered returns the names app-0 to app-(n-1).
 func numbered(n int) []string {
 	names := make([]string, n)
 	for i := range names {
@@ -35,7 +35,7 @@ func apply(ctx context.Context, name, spec string) {
 		"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, spec))).To(Succeed())
 }
 
-// forEach does the same to many Applications, a few at a time.
+// forEach calls do for each name, from up to four goroutines, and waits for all calls.
 func forEach(names []string, do func(name string)) {
 	GinkgoHelper()
 	var running sync.WaitGroup
@@ -55,14 +55,14 @@ func applyAll(ctx context.Context, names []string, spec string) {
 	forEach(names, func(name string) { apply(ctx, name, spec) })
 }
 
-// givenSynced applies the Applications and waits until all of the namespace are settled.
+// givenSynced applies the Applications, and waits until every Application in the namespace matches its spec.
 func givenSynced(ctx context.Context, names []string, spec string) {
 	GinkgoHelper()
 	applyAll(ctx, names, spec)
 	Eventually(ctx, unsettledProblems).Should(BeEmpty())
 }
 
-// snapshot is what there is in the spec's namespace.
+// snapshot holds the Applications and their children in the spec's namespace. The maps are keyed by name.
 type snapshot struct {
 	applications []v1alpha1.Application
 	deployments  map[string]*appsv1.Deployment
@@ -86,8 +86,8 @@ func takeSnapshot(ctx context.Context) (*snapshot, error) {
 	return w, nil
 }
 
-// unsettledProblems tells of each Application of the namespace that is not done: its children, record and finalizer are not as its
-// newest spec wants them, or its status does not say so.
+// unsettledProblems returns a "NAME: problem" line for each way in which the children, managedFields, finalizer or
+// status of an Application in the namespace do not match its current spec.
 func unsettledProblems(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {
@@ -96,7 +96,8 @@ func unsettledProblems(ctx context.Context) ([]string, error) {
 	return w.problems("True/" + v1alpha1.ReasonSynced), nil
 }
 
-// problems tells of each Application that is not done, given what its condition Synced has to say.
+// problems returns a "NAME: problem" line for each mismatch with an Application's spec. synced is the expected
+// "STATUS/REASON" of the Synced condition.
 func (w *snapshot) problems(synced string) (all []string) {
 	for i := range w.applications {
 		app := &w.applications[i]
@@ -108,7 +109,7 @@ func (w *snapshot) problems(synced string) (all []string) {
 	return all
 }
 
-// unsettledProblemsOf is unsettled for some of the Applications.
+// unsettledProblemsOf is like unsettledProblems, but only for the named Applications.
 func unsettledProblemsOf(names []string) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) ([]string, error) {
 		all, err := unsettledProblems(ctx)
@@ -171,7 +172,7 @@ func ownershipProblems(app *v1alpha1.Application, kind string, child client.Obje
 	return problems
 }
 
-// syncedOf returns "True/Synced" and the like if the condition is of the present generation.
+// syncedOf returns the Synced condition as "STATUS/REASON", or "" if it is not for the current generation.
 func syncedOf(app *v1alpha1.Application) string {
 	c := apimeta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionSynced)
 	if c == nil || c.ObservedGeneration != app.Generation {
@@ -180,8 +181,8 @@ func syncedOf(app *v1alpha1.Application) string {
 	return string(c.Status) + "/" + c.Reason
 }
 
-// catchUp waits until the operator has heard of all that happened, and dealt with it: after a fault, some of its watches may still be
-// about to begin again.
+// catchUp waits until the operator has seen and reconciled all earlier changes. After a fault, some of its watches may
+// not have restarted yet.
 func catchUp(ctx context.Context) {
 	GinkgoHelper()
 	probe, err := env.NewProbe(ctx)
@@ -191,7 +192,7 @@ func catchUp(ctx context.Context) {
 	Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
 }
 
-// syncedStates returns the conditions of all Applications of the namespace, each kind once.
+// syncedStates returns the distinct results of syncedOf for the Applications in the namespace, sorted.
 func syncedStates(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {

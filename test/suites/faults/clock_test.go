@@ -72,9 +72,9 @@ func lease(ctx context.Context) (coordinationv1.LeaseSpec, error) {
 	return live.Spec, err
 }
 
-// buildWithSettableClock builds an operator in which time.Now is ahead by as many seconds as were last written to its standard input. The
-// monotonic clock is left alone, as when a machine's time is set. Linux has no wall clock for a single process, and Go programs do not ask
-// the C library for the time, so the standard library is changed for this build.
+// buildWithSettableClock builds an operator whose time.Now is ahead by the number of seconds last written to its
+// standard input. The monotonic clock is unaffected, as when a machine's time is set. The build patches the standard
+// library, because Linux has no per-process wall clock, and Go programs do not get the time from the C library.
 func buildWithSettableClock(ctx context.Context) string {
 	GinkgoHelper()
 	const reading = "sec, nsec, mono := runtimeNow()\n"
@@ -98,7 +98,7 @@ func buildWithSettableClock(ctx context.Context) string {
 	return binary
 }
 
-// startWithSettableClock starts a replica for the rest of the spec, and returns how to set its clock.
+// startWithSettableClock starts a replica for the rest of the spec, and returns a function that sets the offset of its clock.
 func startWithSettableClock(binary, name string) func(ahead time.Duration) {
 	GinkgoHelper()
 	input, clock, err := os.Pipe()

@@ -15,21 +15,21 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// applicationCount is how many Applications meet a fault, or live beside those that do.
+// applicationCount is the number of Applications in a spec, including those whose requests do not fail.
 const applicationCount = 20
 
-// maxAttempts is how often a kind of request may have been sent for one Application that fails since then. Back-off from
-// 100 ms on takes about seven tries in the first seconds, and one in each maxBackoff from there on; a client's library
-// repeats some by itself.
+// maxAttempts returns how often the operator may have sent one kind of request for an Application that has been failing
+// since the given time. A back-off from 100 ms makes about seven attempts in the first seconds, and then one per
+// maxBackoff. The limit is twice that, because client-go repeats some requests itself.
 func maxAttempts(since time.Time) int { return 14 + 2*int(time.Since(since)/maxBackoff) }
 
-// subject is an Application and the fault that its requests meet, nil for none.
+// subject is an Application and the fault that is injected into its requests, or nil for a healthy Application.
 type subject struct {
 	name  string
 	fault *faultproxy.Fault
 }
 
-// oneFaultEach gives each fault an Application, and leaves the rest of the crowd in peace.
+// oneFaultEach returns one subject for each fault, and fills the list up to applicationCount with healthy subjects.
 func oneFaultEach() []subject {
 	var subjects []subject
 	for i := range everyFault {
@@ -41,7 +41,7 @@ func oneFaultEach() []subject {
 	return subjects
 }
 
-// sameFaultForAll gives one fault to the whole crowd.
+// sameFaultForAll returns applicationCount subjects that all have the given fault.
 func sameFaultForAll(fault faultproxy.Fault) []subject {
 	var subjects []subject
 	for _, name := range numbered(applicationCount) {
@@ -62,6 +62,8 @@ var _ = Describe("Edits arrive once it stops that", func() {
 	}
 })
 
+// converge makes one kind of request fail for the subjects. It expects healthy Applications to be unaffected, retries
+// to be bounded, and all Applications to settle once the faults end.
 func converge(ctx context.Context, k requestKind, subjects []subject) {
 	pending := k.pending
 	if pending == nil {
@@ -104,7 +106,7 @@ func converge(ctx context.Context, k requestKind, subjects []subject) {
 	Eventually(ctx, pending).Should(BeEmpty())
 }
 
-// unhitRules returns the Applications that have not met their fault.
+// unhitRules returns the sorted keys of the rules that have not matched a request yet.
 func unhitRules(faults map[string]*faultproxy.Rule) (names []string) {
 	for name, rule := range faults {
 		if rule.Hits() == 0 {
@@ -115,7 +117,7 @@ func unhitRules(faults map[string]*faultproxy.Rule) (names []string) {
 	return names
 }
 
-// excessiveHits returns the Applications for which a request was sent too often.
+// excessiveHits returns a line for each rule that has matched more than limit requests.
 func excessiveHits(faults map[string]*faultproxy.Rule, limit int) (names []string) {
 	for name, rule := range faults {
 		if hits := rule.Hits(); hits > limit {
@@ -126,7 +128,8 @@ func excessiveHits(faults map[string]*faultproxy.Rule, limit int) (names []strin
 	return names
 }
 
-// What the table above does not know would go untried.
+// Every request that the operator sent during the suite must match an entry of requestKinds. Otherwise no fault would
+// ever be injected into it.
 var _ = AfterSuite(func() {
 	if env == nil {
 		return
@@ -136,13 +139,14 @@ var _ = AfterSuite(func() {
 	unknown := map[string]cluster.Event{}
 	for _, e := range events {
 		if e.ObjectRef == nil || e.ObjectRef.Resource == "" || e.Verb == "list" {
-			continue // the API server's description of itself; lists and watches have a table of their own
+			continue // discovery is skipped, and list_test.go covers lists and watches
 		}
 		request := faultproxy.Request{
 			Verb: e.Verb, Resource: e.ObjectRef.Resource, Subresource: e.ObjectRef.Subresource, FieldManager: e.FieldManager(),
 			Namespace: e.ObjectRef.Namespace, Name: e.ObjectRef.Name,
 		}
-		// The log does not tell an apply from other patches, but that of the operator's only these are lists.
+		// The audit log does not distinguish an apply from other patches. Except for Events, the operator's other
+		// patches are JSON patches, whose body is an array.
 		if e.Verb == "patch" && e.ObjectRef.Resource != "events" && cmp.Or(e.RequestBody(), "{")[0] != '[' {
 			request.Verb = "apply"
 		}

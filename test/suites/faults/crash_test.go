@@ -16,22 +16,24 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// maxRestarts is more than any flow has writes.
+// maxRestarts exceeds the number of writes that the operator needs for any one edit.
 const maxRestarts = 12
 
-// crashes labels the specs that kill the operator again and again. They leave one that is as shipped: it starts in a fifth of the time.
+// crashes labels the specs that kill the operator repeatedly. They restart it without the race detector, because it
+// then starts in a fifth of the time.
 const crashes = "crashes"
 
 var _ = Describe("An operator that is killed after each of its writes comes to the same end", Label(crashes), func() {
 	for _, k := range requestKinds {
 		if k.optional || k.repeats {
-			continue // no flow of its own
+			continue // this kind has no edit of its own
 		}
 		It("as one that lives: "+k.name, func(ctx SpecContext) { crash(ctx, k) })
 	}
 })
 
-// crash lets the operator finish the work for one Application, and then for another, with one write in each of its lives.
+// crash makes the same edit to two Applications, and compares their children. For the second Application, the operator
+// is killed and restarted after each write.
 func crash(ctx context.Context, k requestKind) {
 	pending := k.pending
 	if pending == nil {
@@ -52,7 +54,7 @@ func crash(ctx context.Context, k requestKind) {
 		}).Should(BeTrue(), "it goes on")
 		env.KillOperator()
 		proxy.Clear()
-		// Before the next life begins: much is written before it counts as ready.
+		// Add the rule before the restart, because the operator starts writing before it reports ready.
 		if working = len(must(problemsOf(killed, pending)(ctx))) > 0; working {
 			writes = oneWrite(killed)
 		}
@@ -66,14 +68,15 @@ func crash(ctx context.Context, k requestKind) {
 	}
 }
 
-// oneWrite lets the operator write once for an Application, and answers no other write. Events and dry runs do not count.
+// oneWrite lets one of the operator's writes for an Application pass, and makes the following writes hang. Events and
+// dry runs do not count.
 func oneWrite(name string) *faultproxy.Rule {
 	proxy.Add(faultproxy.Match{Resource: "events"}, faultproxy.Pass())
 	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"}, Namespace: namespace, Name: named(name), Stored: true},
 		faultproxy.InTurn(append([]faultproxy.Fault{faultproxy.Pass()}, slices.Repeat([]faultproxy.Fault{faultproxy.Hang(time.Minute)}, 20)...)...))
 }
 
-// problemsOf returns what is not done yet for one Application.
+// problemsOf filters the result of pending down to the problems of the named Application.
 func problemsOf(name string, pending func(context.Context) ([]string, error)) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) ([]string, error) {
 		problems, err := pending(ctx)
@@ -87,8 +90,8 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// normalizedChild returns what a child of any Application of the same spec has in common with it: all but its identity, its address
-// and the times.
+// normalizedChild returns a child as JSON without its name, UIDs, versions, cluster IPs and timestamps, so that the
+// children of Applications with the same spec are equal. It returns "null" if the child does not exist.
 func normalizedChild(ctx context.Context, kind, name string) string {
 	GinkgoHelper()
 	w := must(takeSnapshot(ctx))

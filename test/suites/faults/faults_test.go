@@ -8,10 +8,10 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// hangDuration is how long a request gets no answer. A client that is patient is cut off then, or answered rightly.
+// hangDuration is how long the proxy withholds a response. It then closes the connection (Hang) or sends the response (Slow).
 const hangDuration = 1500 * time.Millisecond
 
-// everyFault is all that a request can meet.
+// everyFault lists the faults that the suite injects into each kind of request.
 var everyFault = []faultproxy.Fault{
 	faultproxy.Status(http.StatusBadRequest),
 	faultproxy.Status(http.StatusUnauthorized),
@@ -32,7 +32,7 @@ var everyFault = []faultproxy.Fault{
 	faultproxy.Slow(hangDuration),
 }
 
-// named selects what belongs to an Application: itself, its children, and the Events about it, whose names go on after a dot.
+// named matches the names of an Application, its children and its Events. An Event's name has a suffix after a dot.
 func named(app string) func(string) bool {
 	return func(name string) bool { return applicationIn(name) == app }
 }

@@ -18,11 +18,11 @@ import (
 	"mycompany.io/application-operator/test/support/contests"
 )
 
-// A budget of writes that is used up on a slow machine, too, where strikes are seconds apart.
+// The write budget is small enough to run out even on a slow machine, where the competing writes are seconds apart.
 const (
 	writeBurst    = 10
 	writeInterval = 20 * time.Second
-	// pause is the time between two strikes.
+	// pause is the time between two writes of a competing client.
 	pause = 300 * time.Millisecond
 )
 
@@ -99,7 +99,7 @@ func reasonOf(app *v1alpha1.Application) string {
 	return reason
 }
 
-// countEvents counts the Events about an Application that have a reason.
+// countEvents returns the number of Events about an Application that have the given reason.
 func countEvents(ctx context.Context, name, reason string) int {
 	GinkgoHelper()
 	count := 0
@@ -111,7 +111,6 @@ func countEvents(ctx context.Context, name, reason string) int {
 	return count
 }
 
-// eventsAbout returns the Events about an Application.
 func eventsAbout(ctx context.Context, name string) []eventsv1.Event {
 	GinkgoHelper()
 	list := &eventsv1.EventList{}

@@ -29,12 +29,12 @@ var _ = Describe("C5: edits arrive although meanwhile, for some seconds,", func(
 		},
 		Entry("404 on everything, of a load balancer", faultproxy.Match{}, faultproxy.NotServed()),
 		Entry("404 on everything, of the API server", faultproxy.Match{}, faultproxy.Status(http.StatusNotFound)),
-		// In the short form one Application meets this beside others that meet something else.
+		// The short form covers this fault for a single Application in converge_test.go.
 		onlyLong(Entry("409 on the status", faultproxy.Match{Resource: "applications/status"}, faultproxy.Status(http.StatusConflict))),
 	)
 })
 
-// onlyLong leaves entries out of the short form.
+// onlyLong returns the entries only if FAULTS=all is set.
 func onlyLong(entries ...TableEntry) []TableEntry {
 	if long() {
 		return entries
@@ -42,7 +42,7 @@ func onlyLong(entries ...TableEntry) []TableEntry {
 	return nil
 }
 
-// unaffected returns those of the Applications that a rule has not met.
+// unaffected returns the named Applications for which the rule has not matched a request yet.
 func unaffected(names []string, rule *faultproxy.Rule) (rest []string) {
 	met := map[string]bool{}
 	for _, request := range rule.Met() {

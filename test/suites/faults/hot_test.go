@@ -20,13 +20,13 @@ var _ = Describe("An Application that is edited without a pause", func() {
 		givenSynced(ctx, []string{"hot", "bystander"}, exposed)
 		version := editContinuously(ctx)
 
-		var late []int // often only if this process, through which all requests pass, does not stand still
+		var late []int // one late round is allowed, because this process proxies all requests and can stall
 		for n := range 10 {
 			mark := now()
 			Eventually(func() cluster.Events { return requests(mark, cluster.Named("hot"), childWrites) }).ShouldNot(BeEmpty(), "it is hot")
 			mark = now()
 			apply(ctx, "bystander", fmt.Sprintf(numberedImage, n+2))
-			// The operator hears of later edits only after it has heard of the bystander's.
+			// The operator sees this version of the hot Application, and all later ones, only after the bystander's edit.
 			later := version.Load() + 1
 			Eventually(func() cluster.Events { return requests(mark, cluster.Named("bystander"), childWrites) }).ShouldNot(BeEmpty(), "its turn comes")
 			if first := overtaking(requests(mark, childWrites), later); first > 5 {
@@ -37,10 +37,11 @@ var _ = Describe("An Application that is edited without a pause", func() {
 	})
 })
 
-// numberedImage is exposed with any version of the image.
+// numberedImage is a format string for the spec exposed, with the image's tag as its argument.
 const numberedImage = "{image: 'registry.example/web:%d', port: 8080, expose: ClusterIP}"
 
-// editContinuously edits the hot Application until the spec ends. It returns the version of the newest edit that it has begun.
+// editContinuously edits the Application "hot" until the spec ends. The result holds the image tag of the latest edit
+// that was started.
 func editContinuously(ctx context.Context) *atomic.Int64 {
 	version, editor := &atomic.Int64{}, sync.WaitGroup{}
 	ctx, stop := context.WithCancel(ctx)
@@ -61,7 +62,7 @@ func editContinuously(ctx context.Context) *atomic.Int64 {
 	return version
 }
 
-// overtaking counts the writes for the hot Application of that version or a later one, up to the first for the bystander.
+// overtaking counts the writes with at least the given image version that precede the first write for the bystander.
 func overtaking(writes cluster.Events, version int64) (count int) {
 	for _, e := range writes {
 		if cluster.Named("bystander")(e) {

@@ -32,7 +32,8 @@ var _ = Describe("kubectl application import --adopt", func() {
 		Expect(adopt(ctx, reference).Run()).To(Succeed())
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
-		// Two consents, the Application, and then a takeover and a removal of the consent for each child.
+		// The import has seven writes: two consents, the Application, and for each child a takeover and the removal of
+		// the consent.
 		for writes := range 7 {
 			name := fmt.Sprintf("app-dies-%d", writes)
 			createManually(ctx, name, "{}")
@@ -61,7 +62,7 @@ var _ = Describe("kubectl application import --adopt", func() {
 	})
 })
 
-// expectAlike compares the children of two Applications.
+// expectAlike expects the children of two Applications to be equal after normalization.
 func expectAlike(ctx context.Context, name, other string) {
 	GinkgoHelper()
 	for _, child := range []string{"Deployment", "Service"} {

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// observationPeriod is how long requests are counted. Back-off alone makes five tries meanwhile.
+// observationPeriod is how long a spec counts requests. The back-off allows five attempts in that time.
 const observationPeriod = 8 * time.Second
 
 var _ = Describe("What the API server refuses as invalid", func() {

@@ -13,26 +13,26 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// requestKind is a kind of request that the operator sends.
+// requestKind is a kind of request that the operator sends, with the steps that make the operator send it.
 type requestKind struct {
 	name string
-	// match selects the requests.
+	// match selects the requests of this kind at the proxy.
 	match faultproxy.Match
-	// before brings Applications to where such a request comes next.
+	// before prepares the named Applications for cause.
 	before func(ctx context.Context, names []string)
-	// cause makes the operator send it.
+	// cause makes the edit after which the operator sends the request.
 	cause func(ctx context.Context, name string)
-	// pending tells what has not come of it yet. By default it is what specs want.
+	// pending returns the results of the edit that are still missing. If it is nil, unsettledProblems is used.
 	pending func(ctx context.Context) ([]string, error)
-	// children is for how many of them such a request is sent, if for more than one.
+	// children is the number of children for which the request is sent. Zero means one.
 	children int
-	// optional: how the operator works is its own affair. A request that it does not send can't fail.
+	// optional means that the operator need not send the request, so the fault may never be injected.
 	optional bool
-	// repeats: an earlier kind is caused by the same edit.
+	// repeats means that an earlier kind has the same edit, so the crash specs skip this one.
 	repeats bool
 }
 
-// Specs as users write them.
+// Application specs, in YAML's flow style.
 const (
 	internal = "{image: 'registry.example/web:1', port: 8080}"
 	exposed  = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP}"
@@ -45,13 +45,13 @@ const (
 	scaled   = "{image: 'registry.example/web:1', port: 8080, expose: ClusterIP, replicas: 3}"
 )
 
-// scaledTo is how many replicas scaled asks for.
+// scaledTo is the replica count in the spec scaled.
 const scaledTo = 3
 
-// rivalReplicas is how many replicas somebody else insists on.
+// rivalReplicas is the replica count that another manager force-applies.
 const rivalReplicas = 5
 
-// requestKinds are all kinds of requests that name an Application. Lists and watches are apart.
+// requestKinds lists every kind of request that concerns a single Application. list_test.go covers lists and watches.
 var requestKinds = []requestKind{
 	{
 		name:   "an apply that creates a Deployment",
@@ -148,14 +148,14 @@ func applying(spec string) func(context.Context, string) {
 	}
 }
 
-// havingPaused makes Applications that have no children yet.
+// havingPaused creates paused Applications, which have no children yet.
 func havingPaused(ctx context.Context, names []string) {
 	GinkgoHelper()
 	applyAll(ctx, names, paused)
 	Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonPaused))
 }
 
-// havingLegacyChildren makes children as an older operator did, by POST, of Applications that are paused.
+// havingLegacyChildren creates paused Applications, and creates their children by POST, as an older operator did.
 func havingLegacyChildren(ctx context.Context, names []string) {
 	GinkgoHelper()
 	havingPaused(ctx, names)
@@ -179,13 +179,13 @@ spec: {selector: %[2]s, ports: [{name: app, port: 8080}]}`, name, labels, owner)
 	})
 }
 
-// havingAdoptable makes children by hand that consent to their adoption.
+// havingAdoptable creates a Deployment and a Service for each name, with the consent to their adoption.
 func havingAdoptable(ctx context.Context, names []string) {
 	GinkgoHelper()
 	forEach(names, func(name string) { createManually(ctx, name, fmt.Sprintf("{%s: %s}", v1alpha1.AnnotationAdopt, name)) })
 }
 
-// createManually makes what an Application would make, but for its owner.
+// createManually creates the Deployment and Service that the spec exposed would produce, but without an owner reference.
 func createManually(ctx context.Context, name, annotations string) {
 	GinkgoHelper()
 	labels := fmt.Sprintf("{app: %s, owner: application-operator}", name)
@@ -205,7 +205,7 @@ metadata: {name: %s, annotations: %s}
 spec: {selector: %s, ports: [{name: app, port: 8080, targetPort: app}]}`, name, annotations, labels))).To(Succeed())
 }
 
-// havingYielded makes Applications that leave their replicas to somebody else.
+// havingYielded creates Applications that have yielded their replicas to another manager.
 func havingYielded(ctx context.Context, names []string) {
 	GinkgoHelper()
 	givenSynced(ctx, names, yielding)
@@ -213,27 +213,28 @@ func havingYielded(ctx context.Context, names []string) {
 	Eventually(ctx, yieldProblems).Should(BeEmpty())
 }
 
-// havingHandedOver makes Applications that once set their replicas, and now leave them to whoever wants them.
+// havingHandedOver creates Applications with replicas, and then removes replicas from their specs.
 func havingHandedOver(ctx context.Context, names []string) {
 	GinkgoHelper()
 	givenSynced(ctx, names, scaled)
 	givenSynced(ctx, names, exposed)
 }
 
-// releasing has the other manager give the replicas up.
+// releasing makes the manager "rival" release its fields of the Deployment.
 func releasing(ctx context.Context, name string) {
 	GinkgoHelper()
 	applyAsRival(ctx, name, "{}")
 }
 
-// applyAsRival applies a part of the spec of a Deployment as another manager, who insists on it, and gives up what it had applied before.
+// applyAsRival force-applies part of a Deployment's spec as the manager "rival". This releases the fields that it
+// applied before and now omits.
 func applyAsRival(ctx context.Context, name, spec string) {
 	GinkgoHelper()
 	Expect(env.ApplyYAML(ctx, "rival", namespace, fmt.Sprintf("{apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: %s}", name, spec),
 		client.ForceOwnership)).To(Succeed())
 }
 
-// wiping changes the image as clients do that see no use in managedFields.
+// wiping changes the Application's image and clears its managedFields, as some clients do.
 func wiping(ctx context.Context, name string) {
 	GinkgoHelper()
 	Expect(env.MergeYAML(ctx, "wiper", application(ctx, name), "{metadata: {managedFields: [{}]}, spec: {image: 'registry.example/web:2'}}")).To(Succeed())
@@ -251,7 +252,7 @@ func application(ctx context.Context, name string) *v1alpha1.Application {
 	return app
 }
 
-// yieldProblems is unsettled for Applications that leave their replicas, and nothing else, to the other manager.
+// yieldProblems is like unsettledProblems, for Applications that must have yielded their replicas to the manager "rival".
 func yieldProblems(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {
@@ -266,8 +267,8 @@ func yieldProblems(ctx context.Context) ([]string, error) {
 	return all, nil
 }
 
-// handOverProblems is unsettled for Applications whose Deployments keep their replicas, whoever owns them. If they once fell to the API
-// server's default, they stay there.
+// handOverProblems is like unsettledProblems, and also requires each Deployment to still have scaledTo replicas. A
+// count that a failed hand-over has reset to the default stays reset, so checking the end state is enough.
 func handOverProblems(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {
@@ -282,7 +283,7 @@ func handOverProblems(ctx context.Context) ([]string, error) {
 	return all, nil
 }
 
-// orphanProblems tells of Applications that are still there, and of children that have an owner.
+// orphanProblems returns a line for each Application that still exists, and for each child that still has a controller.
 func orphanProblems(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {

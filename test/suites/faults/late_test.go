@@ -15,7 +15,7 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 	It("are undone", func(ctx SpecContext) {
 		names := numbered(5)
 		givenSynced(ctx, names, internal)
-		catchUp(ctx) // a status that is sent again would take the place of a late one
+		catchUp(ctx) // otherwise a repeated status write could be delayed instead of the intended one
 
 		By("editing, with the first write of each kind under way for long")
 		resources := []string{"deployments", "services", "applications/status"}
@@ -40,7 +40,7 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 	})
 })
 
-// outdated selects what the operator wrote for newImage.
+// outdated selects the operator's writes for the spec newImage.
 func outdated(e cluster.Event) bool {
 	return slices.ContainsFunc([]string{"web:2", `"kind":"Service"`, `"observedGeneration":2`}, func(part string) bool { return strings.Contains(e.RequestBody(), part) })
 }

@@ -14,7 +14,7 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// watched is what the operator lists and watches.
+// watched lists the resources that the operator lists and watches.
 var watched = []string{v1alpha1.Resource, "deployments", "services"}
 
 var _ = Describe("Edits that a broken list or watch hides arrive once it works", func() {
@@ -30,10 +30,10 @@ var _ = Describe("Edits that a broken list or watch hides arrive once it works",
 	}
 	for _, fault := range everyFault {
 		It(fmt.Sprintf("and had failed: %s", fault), func(ctx SpecContext) {
-			runWith(ctx, operatorFlags...) // else back-off went on from one fault to the next
+			runWith(ctx, operatorFlags...) // restart, or the back-off would carry over from the previous fault
 			times := 3
 			if fault.String() == "slow" {
-				times = 1 // the watch that comes of it stays
+				times = 1 // a slow watch succeeds, so the operator sends no further request
 			}
 			faults := map[string][]faultproxy.Fault{}
 			for _, resource := range watched {
@@ -48,9 +48,9 @@ var _ = Describe("An API server that is behind", func() {
 	It("hides no edit where it lists old children", func(ctx SpecContext) {
 		listOld(ctx, "deployments", "services")
 		givenSynced(ctx, numbered(applicationCount), newPort)
-		givenSynced(ctx, numbered(applicationCount), exposed) // as the lists have it
+		givenSynced(ctx, numbered(applicationCount), exposed) // the spec that the stale children match
 		proxy.Clear()
-		catchUp(ctx) // other specs need its watches
+		catchUp(ctx) // later specs need the operator's watches to work
 	})
 
 	It("hides edits for as long as it lists old Applications, and undoes none", func(ctx SpecContext) {
@@ -62,8 +62,8 @@ var _ = Describe("An API server that is behind", func() {
 	})
 })
 
-// listOld edits Applications, and has the operator list resources as they were before. It cannot watch them. It returns when the edits had been
-// applied.
+// listOld edits the Applications, and then makes the operator list the resources as they were before the edits, while
+// its watches of them fail. It returns the audit log's position after the edits were applied.
 func listOld(ctx context.Context, resources ...string) cluster.Mark {
 	GinkgoHelper()
 	givenSynced(ctx, numbered(applicationCount), exposed)
@@ -82,7 +82,8 @@ func listOld(ctx context.Context, resources ...string) cluster.Mark {
 	return edited
 }
 
-// relist edits Applications after all watches broke, while each list and watch of a resource meets the next fault.
+// relist breaks all watches, edits the Applications, and expects them to settle. The following lists and watches of
+// each resource get that resource's faults, one per request.
 func relist(ctx context.Context, faults map[string][]faultproxy.Fault) {
 	GinkgoHelper()
 	names := numbered(applicationCount)

@@ -15,7 +15,7 @@ import (
 
 var _ = Describe("I9: made-up managedFields that are too large to be decoded", func() {
 	const name, manager = "app-0", "made-up"
-	// setEntries replaces the made-up entries of an object.
+	// setEntries replaces the object's forged entries with the given ones.
 	setEntries := func(ctx context.Context, object client.Object, entries ...metav1.ManagedFieldsEntry) {
 		GinkgoHelper()
 		Eventually(ctx, func(g Gomega) {

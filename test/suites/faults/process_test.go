@@ -87,7 +87,8 @@ var _ = Describe("The operator goes on without a restart", func() {
 	})
 })
 
-// runInstead runs another process of the operator for the rest of the spec, with its output where the shell is told to send it.
+// runInstead replaces the operator, for the rest of the spec, with a process that uses the given kubeconfig.
+// redirection is appended to its shell command line.
 func runInstead(ctx context.Context, kubeconfig, redirection string) {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
@@ -101,7 +102,8 @@ func runInstead(ctx context.Context, kubeconfig, redirection string) {
 	DeferCleanup(process.Stop)
 }
 
-// issueToken writes a new token of the operator's into a file. It holds as long as the returned object is there.
+// issueToken writes a new token for the operator's ServiceAccount to a file. The token is valid as long as the returned
+// Secret exists.
 func issueToken(ctx context.Context, file string) *corev1.Secret {
 	GinkgoHelper()
 	bound := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: harness.OperatorNamespace, GenerateName: "token-"}}

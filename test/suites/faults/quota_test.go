@@ -38,7 +38,8 @@ var _ = Describe("C8: an exhausted quota", func() {
 		Consistently(func(g Gomega) {
 			writes := requests(mark, cluster.Writes())
 			g.Expect(len(writes)).To(BeNumerically("<=", (attempts+2)*applications), "writes, Events included")
-			// Before something is created, the operator may look whether it is there, and whether it is still wanted.
+			// Before it creates a child, the operator may check that the child is absent and that the Application still
+			// exists.
 			g.Expect(len(requests(mark))).To(BeNumerically("<=", (2*attempts+3)*applications), "requests of all kinds")
 		}).WithTimeout(observationPeriod).Should(Succeed())
 		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
@@ -62,7 +63,8 @@ var _ = Describe("C8: an exhausted quota", func() {
 	})
 })
 
-// setQuota sets the number of Deployments that a quota permits. The quota controller, if there were one, would fill the status.
+// setQuota sets the number of Deployments that a quota permits. It also writes the quota's status, because no quota
+// controller runs here.
 func setQuota(ctx context.Context, quota *corev1.ResourceQuota, deployments string) {
 	GinkgoHelper()
 	const name = corev1.ResourceName("count/deployments.apps")

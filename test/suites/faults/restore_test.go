@@ -18,7 +18,7 @@ import (
 
 var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 	It("leaves no child behind, without a restart of the operator", func(ctx SpecContext) {
-		// Behind a load balancer, or the Service of the API server, nobody is let through before it is ready.
+		// As with a real load balancer or the API server's Service, no request gets through before the API server is ready.
 		balancer := &balancer{address: must(env.ReserveAddress())}
 		balancer.open()
 		Expect(env.StopOperator()).To(Succeed())
@@ -72,7 +72,8 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 	})
 })
 
-// balancer refuses connections unless it is open, and passes them to the proxy.
+// balancer imitates a load balancer. It passes requests to the proxy after open, and refuses connections once its
+// server is closed.
 type balancer struct {
 	address string
 	server  *http.Server

@@ -29,7 +29,7 @@ var _ = Describe("Crashes of the API server and of etcd while everything is bein
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		catchUp(ctx)
 		mark := now()
-		// An Event that got lost is sent again ten seconds later.
+		// Ignore Events, because client-go resends a lost Event ten seconds later.
 		sent := func() cluster.Events {
 			return requests(mark, cluster.Writes(), cluster.Except(cluster.OnResource("events")))
 		}

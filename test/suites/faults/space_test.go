@@ -41,11 +41,11 @@ var _ = Describe("An etcd that has no space left", func() {
 		By("making room")
 		Expect(env.LimitStore(ctx, 0)).To(Succeed())
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
-		catchUp(ctx) // other specs need its watches
+		catchUp(ctx) // later specs need the operator's watches to work
 	})
 })
 
-// fill stores half a megabyte.
+// fill stores a ConfigMap of half a megabyte in etcd.
 func fill(ctx context.Context) error {
 	return env.Client.Create(ctx, &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, GenerateName: "filler-"}, Data: map[string]string{"filler": strings.Repeat("x", 1<<19)},

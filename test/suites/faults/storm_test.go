@@ -21,7 +21,7 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-// faultPeriod is how long a fault of a storm lasts.
+// faultPeriod is how long each set of faults lasts during a storm.
 const faultPeriod = 300 * time.Millisecond
 
 var _ = Describe("A storm of faults over a population that is being edited", func() {
@@ -75,7 +75,7 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 			Expect(w.services).NotTo(HaveKey(name))
 		}
 		mark := now()
-		// An Event that got lost is sent again ten seconds later.
+		// Ignore Events, because client-go resends a lost Event ten seconds later.
 		sent := func() cluster.Events { return requests(mark, cluster.Except(cluster.OnResource("events"))) }
 		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "nothing is sent at rest, not even to read")
 		if long() {
@@ -88,13 +88,15 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 	})
 })
 
-// leavers and goners are Applications that are deleted in a storm. Leavers leave their children behind.
+// These Applications are deleted during a storm. orphaningApps have the deletion policy Orphan, and cascadingApps have
+// Delete.
 var (
 	orphaningApps = []string{"leaver-0", "leaver-1", "leaver-2", "leaver-3", "leaver-4"}
 	cascadingApps = []string{"goner-0", "goner-1", "goner-2", "goner-3", "goner-4"}
 )
 
-// deleteWithGC deletes an Application and, as a garbage collector does, its children.
+// deleteWithGC deletes an Application. If it is one of cascadingApps, it also deletes the children, as the garbage
+// collector would.
 func deleteWithGC(ctx context.Context, name string) {
 	GinkgoHelper()
 	deleting(ctx, name)
@@ -106,7 +108,8 @@ func deleteWithGC(ctx context.Context, name string) {
 	Expect(env.Client.Delete(ctx, &corev1.Service{ObjectMeta: meta})).To(Succeed())
 }
 
-// runStorm lets requests fail in ever other ways while people act.
+// runStorm injects changing random faults for the given duration. Meanwhile the other managers write, and orphaningApps
+// and cascadingApps are deleted.
 func runStorm(ctx context.Context, duration time.Duration, random *rand.Rand, others *writers) {
 	GinkgoHelper()
 	toDelete := slices.Concat(cascadingApps, orphaningApps)
@@ -134,7 +137,7 @@ func runStorm(ctx context.Context, duration time.Duration, random *rand.Rand, ot
 	}
 }
 
-// randomMatch selects the requests about an Application, a resource, or all of a verb.
+// randomMatch selects, at random, the requests for one Application, one resource or one verb, or all requests.
 func randomMatch(random *rand.Rand, names []string) faultproxy.Match {
 	switch random.IntN(4) {
 	case 0:
@@ -148,17 +151,19 @@ func randomMatch(random *rand.Rand, names []string) faultproxy.Match {
 	}
 }
 
-// ports are those of the Applications in a storm.
+// ports lists the values of spec.port during a storm.
 var ports = []int32{8080, 8081, 8082}
 
-// stormSpec is the spec of an Application in a storm. It wants a pull policy that is not the default.
+// stormSpec returns the spec of an Application in a storm. It sets a pull policy, so that another manager can conflict
+// with it.
 func stormSpec(version int, port int32) string {
 	return fmt.Sprintf("{image: 'registry.example/web:%d', port: %d, expose: ClusterIP, imagePullPolicy: Always}", version, port)
 }
 
 func referenceName(port int32) string { return fmt.Sprint("newcomer-", port) }
 
-// owned returns the fields of a child that the operator owns. They are the same for all Applications of the same fields and ports.
+// owned returns the operator's field set of a child as JSON, with the owner's UID masked. It is equal for all
+// Applications that set the same fields and port.
 func owned(child client.Object) string {
 	for _, entry := range child.GetManagedFields() {
 		if entry.Manager == v1alpha1.FieldManager {
@@ -168,8 +173,8 @@ func owned(child client.Object) string {
 	return "null"
 }
 
-// writers are an author who edits specs, an autoscaler, a program that annotates children, and a rival who insists on another pull
-// policy for a while. They remember what they wrote last.
+// writers simulates the other managers in a storm: an author who edits specs, an autoscaler, a program that annotates
+// children, and a rival that temporarily forces another pull policy. It remembers the last write of each.
 type writers struct {
 	random      *rand.Rand
 	names       []string
@@ -215,14 +220,15 @@ func (p *writers) act(ctx context.Context) {
 	}
 }
 
-// release has the rival give up what it insists on.
+// release makes the rival release the pull policy, which ends the conflict.
 func (p *writers) release(ctx context.Context, name string) {
 	GinkgoHelper()
 	delete(p.conflicting, name)
 	applyAsRival(ctx, name, "{}")
 }
 
-// lostWrites tells of what people and programs wrote on children and is not there any more, or is there although it was given up.
+// lostWrites returns a line for each Deployment that lacks a value that the other managers last wrote, or still has a
+// value that the rival released.
 func (p *writers) lostWrites(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {
@@ -251,7 +257,8 @@ func (p *writers) lostWrites(ctx context.Context) ([]string, error) {
 	return all, nil
 }
 
-// reportProblems tells of Applications whose status does not name what is contested, and that alone, and of others that are not done.
+// reportProblems is like unsettledProblems, except that an Application whose pull policy the rival owns must report
+// exactly that conflict.
 func (p *writers) reportProblems(ctx context.Context) ([]string, error) {
 	w, err := takeSnapshot(ctx)
 	if err != nil {

@@ -1,8 +1,8 @@
-// Package faults proves that nobody harms the others: whatever the network, the API server or one bad Application does,
-// no edit is lost, no loop is hot, and all heals by itself. The operator's real binary runs under the shipped rights
-// against a real etcd and kube-apiserver, and through a proxy that makes requests fail.
+// Package faults tests that failures stay isolated and temporary: whatever the network, the API server or one bad
+// Application does, no edit is lost, retries back off, and the operator recovers by itself. The built operator runs
+// with the shipped RBAC roles against a real etcd and kube-apiserver, through a proxy that makes requests fail.
 //
-// FAULTS=all plays the long form, in which every request of the operator meets every fault on every Application.
+// FAULTS=all runs the long form, which injects every fault into every kind of request, for all Applications at once.
 package faults
 
 import (
@@ -25,34 +25,34 @@ import (
 )
 
 var (
-	// env and proxy run for the whole suite.
+	// env and proxy are shared by all specs of this process.
 	env   *harness.Environment
 	proxy *faultproxy.Proxy
-	// namespace is the running spec's own, begin is where its audit log begins.
+	// namespace is created anew for each spec, and auditStart is the audit log's position at the start of the spec.
 	namespace  string
 	auditStart cluster.Mark
-	// raceDetectorLost tells that specs have left an operator without the race detector, which others want.
+	// raceDetectorLost is true if a crash spec has left an operator without the race detector, which other specs need.
 	raceDetectorLost bool
 )
 
 const (
-	// maxBackoff is the cap on the time between two tries.
+	// maxBackoff is the longest time between two of the operator's attempts.
 	maxBackoff = 3 * time.Second
-	// holdPeriod is how long a fault lasts once it was met.
+	// holdPeriod is how long a spec keeps a fault in place after its first hit.
 	holdPeriod = 2 * time.Second
 )
 
-// operatorFlags make tries follow each other fast. A request that is held back costs its worker no more than a moment, and a whole crowd
-// meets its faults at the same time.
+// operatorFlags shorten the back-off, so that retries come quickly, and the timeout, so that a hanging request blocks
+// its worker only briefly. With one worker per Application, all Applications get their faults at the same time.
 var operatorFlags = []string{
 	"--min-backoff=100ms", "--max-backoff=" + maxBackoff.String(), "--reconciliation-timeout=5s", fmt.Sprint("--max-concurrent-reconciles=", applicationCount),
 }
 
-// long reports whether the long form is asked for.
+// long reports whether FAULTS=all selects the long form of the suite.
 func long() bool { return os.Getenv("FAULTS") == "all" }
 
-// shipped reports whether this process runs the operator as it is shipped. The race detector slows it down, so in the short form only
-// one process has it.
+// shipped reports whether this process runs the operator without the race detector, as it is shipped. The detector
+// slows the operator down, so in the short form only the first process uses it.
 func shipped() bool { return !long() && GinkgoParallelProcess() != 1 }
 
 func TestFaults(t *testing.T) { suite.Run(t, "Faults") }
@@ -72,7 +72,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 
 var _ = BeforeEach(func(ctx SpecContext) {
 	crashing := slices.Contains(CurrentSpecReport().Labels(), crashes)
-	if raceDetectorLost && !crashing || env.OperatorPid() == 0 { // an attempt that failed may have left none
+	if raceDetectorLost && !crashing || env.OperatorPid() == 0 { // a failed spec may have left no operator running
 		Expect(env.StopOperator()).To(Succeed())
 		Expect(env.Ship(ctx, shipped())).To(Succeed())
 		start(ctx, operatorFlags...)
@@ -121,7 +121,7 @@ func start(ctx context.Context, flags ...string) {
 	Expect(env.StartOperatorThrough(ctx, proxy.URL(), flags...)).To(Succeed())
 }
 
-// runWith starts the operator anew with other flags, none being its defaults, for the rest of the spec.
+// runWith restarts the operator with the given flags instead of operatorFlags, for the rest of the spec.
 func runWith(ctx context.Context, flags ...string) {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
@@ -132,13 +132,13 @@ func runWith(ctx context.Context, flags ...string) {
 	})
 }
 
-// now marks the end of the audit log.
+// now returns the current end of the audit log.
 func now() cluster.Mark {
 	GinkgoHelper()
 	return suite.Mark(env)
 }
 
-// requests returns what the operator has asked the API server for in the spec's namespace.
+// requests returns the operator's requests in the spec's namespace since the mark.
 func requests(since cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
 	events, err := env.OperatorRequests(since, append(filters, cluster.InNamespace(namespace))...)
@@ -146,7 +146,7 @@ func requests(since cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return events
 }
 
-// childWrites and statusWrites select requests.
+// childWrites selects writes to Deployments and Services.
 func childWrites(e cluster.Event) bool {
 	return cluster.Writes()(e) && cluster.Any(cluster.OnResource("deployments"), cluster.OnResource("services"))(e)
 }

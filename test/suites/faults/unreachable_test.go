@@ -51,7 +51,7 @@ var _ = Describe("C10: requests about children that all die with their connectio
 	)
 })
 
-// eventsOf returns the names of the Applications that have an Event with that reason.
+// eventsOf returns a function that lists the names of the Applications that have an Event with the given reason.
 func eventsOf(reason string) func(context.Context) ([]string, error) {
 	return func(ctx context.Context) (names []string, _ error) {
 		list := &eventsv1.EventList{}

@@ -36,10 +36,11 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 			applyAll(ctx, names, newImage)
 
 			By("waiting for several tries of each")
-			const tries = 5 // with the last ones seconds apart
+			const tries = 5 // the last attempts are seconds apart
 			Eventually(func() []string { return denying.reviewedLessThan(names, tries) }).Should(BeEmpty())
 			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + reason))
-			// On a slow machine, the API server itself may be late. That is told, and then the denial again.
+			// On a slow machine, a request can time out. The status then reports ApplyFailed, and afterwards the denial
+			// again.
 			late := func(names ...string) int {
 				return len(requests(mark, statusWrites, func(e cluster.Event) bool {
 					return slices.Contains(names, e.ObjectRef.Name) && strings.Contains(e.RequestBody(), v1alpha1.ReasonApplyFailed)
@@ -62,7 +63,7 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 	)
 })
 
-// denier denies what it reviews.
+// denier is a validating webhook that denies every request with a random message, and counts the requests.
 type denier struct {
 	code    int32
 	webhook *harness.Webhook
@@ -78,14 +79,14 @@ func (b *denier) review(request *admissionv1.AdmissionRequest) *admissionv1.Admi
 	return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: b.code, Message: randomMessage()}}
 }
 
-// randomMessage returns a few words in any order, and a number.
+// randomMessage returns a random number and a few words in random order.
 func randomMessage() string {
 	words := []string{"not", "on", "a", "Friday"}
 	rand.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
 	return fmt.Sprint("ticket ", rand.Uint64(), ": ", words)
 }
 
-// reviewedLessThan returns those of the Applications whose Deployment was reviewed less often.
+// reviewedLessThan returns the named Applications whose Deployment the webhook has reviewed fewer than the given times.
 func (b *denier) reviewedLessThan(names []string, times int) (rest []string) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -97,7 +98,7 @@ func (b *denier) reviewedLessThan(names []string, times int) (rest []string) {
 	return rest
 }
 
-// serveDenier registers such a webhook for the Deployments of the spec's namespace. It goes with the spec at the latest.
+// serveDenier registers a denier for the Deployments in the spec's namespace, until the end of the spec.
 func serveDenier(ctx context.Context, code int32) *denier {
 	GinkgoHelper()
 	b := &denier{code: code, reviews: map[string]int{}}
@@ -109,8 +110,8 @@ func serveDenier(ctx context.Context, code int32) *denier {
 	return b
 }
 
-// eventuallyDryRun waits until a Deployment that somebody else would create meets with what the matcher wants: quotas and
-// webhooks take effect a little later.
+// eventuallyDryRun waits until the error from a dry-run creation of a Deployment satisfies the matcher, because quotas
+// and webhooks take effect after a delay.
 func eventuallyDryRun(ctx context.Context, matcher types.GomegaMatcher) {
 	GinkgoHelper()
 	labels := map[string]string{"probe": "probe"}

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// This file is added to the operator by clock_test.go, and so is time.Ahead to the standard library.
+// clock_test.go adds this file to the operator's build, and adds time.Ahead to the standard library.
 func init() {
 	go func() {
 		for {
