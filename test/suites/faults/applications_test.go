@@ -121,7 +121,7 @@ func unsettledProblemsOf(names []string) func(context.Context) ([]string, error)
 
 func statusProblems(app *v1alpha1.Application, want string) (problems []string) {
 	if app.Status.ObservedGeneration != app.Generation {
-		problems = append(problems, fmt.Sprintf("status is of generation %d, and not %d", app.Status.ObservedGeneration, app.Generation))
+		problems = append(problems, fmt.Sprintf("the status is for generation %d, want %d", app.Status.ObservedGeneration, app.Generation))
 	}
 	if synced := syncedOf(app); synced != want {
 		problems = append(problems, fmt.Sprintf("Synced is %q", synced))
@@ -140,7 +140,7 @@ func deploymentProblems(app *v1alpha1.Application, child *appsv1.Deployment) (pr
 		return []string{"there is no Deployment"}
 	}
 	if image := child.Spec.Template.Spec.Containers[0].Image; image != app.Spec.Image {
-		problems = append(problems, fmt.Sprintf("the Deployment has image %s, and not %s", image, app.Spec.Image))
+		problems = append(problems, fmt.Sprintf("the Deployment has image %s, want %s", image, app.Spec.Image))
 	}
 	return append(problems, ownershipProblems(app, "Deployment", child)...)
 }
@@ -150,23 +150,23 @@ func serviceProblems(app *v1alpha1.Application, child *corev1.Service) (problems
 	case app.Spec.Expose == "" && child == nil:
 		return nil
 	case app.Spec.Expose == "":
-		return []string{"there is a Service"}
+		return []string{"the Service still exists"}
 	case child == nil:
 		return []string{"there is no Service"}
 	}
 	if ports := child.Spec.Ports; len(ports) != 1 || ports[0].Port != *app.Spec.Port {
-		problems = append(problems, fmt.Sprintf("the Service has ports %v, and not %d", ports, *app.Spec.Port))
+		problems = append(problems, fmt.Sprintf("the Service has ports %v, want %d", ports, *app.Spec.Port))
 	}
 	return append(problems, ownershipProblems(app, "Service", child)...)
 }
 
 func ownershipProblems(app *v1alpha1.Application, kind string, child client.Object) (problems []string) {
 	if !metav1.IsControlledBy(child, app) {
-		problems = append(problems, fmt.Sprintf("the %s is not controlled by it", kind))
+		problems = append(problems, fmt.Sprintf("the %s is not controlled by the Application", kind))
 	}
 	for _, entry := range child.GetManagedFields() {
 		if entry.Manager == v1alpha1.FieldManager && entry.Operation != metav1.ManagedFieldsOperationApply {
-			problems = append(problems, fmt.Sprintf("the %s has an entry of an older operator", kind))
+			problems = append(problems, fmt.Sprintf("the %s still has an older operator's Update entry in managedFields", kind))
 		}
 	}
 	return problems

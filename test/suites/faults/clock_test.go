@@ -23,10 +23,10 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("A wall clock that jumps by a day, both ways,", func() {
-	It("moves no retry, causes no write, and changes no leader", func(ctx SpecContext) {
+var _ = Describe("A wall clock that jumps a day forward or back", func() {
+	It("delays no retry, causes no write, and does not change the leader", func(ctx SpecContext) {
 		if !long() {
-			Skip("all of the operator has to be compiled again")
+			Skip("only with FAULTS=all, because the whole operator must be compiled again")
 		}
 		binary := buildWithSettableClock(ctx)
 		Expect(env.StopOperator()).To(Succeed())
@@ -51,7 +51,7 @@ var _ = Describe("A wall clock that jumps by a day, both ways,", func() {
 			proxy.Clear()
 			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
-			By("jumping back at rest, and having all reconciled")
+			By("resetting the clock while the operator is idle, and triggering a reconcile of each Application")
 			mark := now()
 			jump(0)
 			for _, name := range names {

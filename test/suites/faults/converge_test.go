@@ -50,14 +50,14 @@ func sameFaultForAll(fault faultproxy.Fault) []subject {
 	return subjects
 }
 
-var _ = Describe("Edits arrive once it stops that", func() {
+var _ = Describe("The operator applies all edits after it recovers from a failure of", func() {
 	for _, k := range requestKinds {
 		if !long() {
-			It(k.name+" fails, for each Application in another way", func(ctx SpecContext) { converge(ctx, k, oneFaultEach()) })
+			It(k.name+", with a different fault for each Application", func(ctx SpecContext) { converge(ctx, k, oneFaultEach()) })
 			continue
 		}
 		for _, fault := range everyFault {
-			It(fmt.Sprintf("%s fails: %s", k.name, fault), func(ctx SpecContext) { converge(ctx, k, sameFaultForAll(fault)) })
+			It(fmt.Sprintf("%s, with the fault %s", k.name, fault), func(ctx SpecContext) { converge(ctx, k, sameFaultForAll(fault)) })
 		}
 	}
 })
@@ -90,7 +90,7 @@ func converge(ctx context.Context, k requestKind, subjects []subject) {
 	}
 	forEach(names, func(name string) { k.cause(ctx, name) })
 	if !k.optional {
-		Eventually(func() []string { return unhitRules(faults) }).Should(BeEmpty(), "all Applications meet their fault")
+		Eventually(func() []string { return unhitRules(faults) }).Should(BeEmpty(), "every fault must be injected at least once")
 	}
 	Eventually(ctx, func(ctx context.Context) ([]string, error) {
 		problems, err := pending(ctx)
@@ -98,8 +98,8 @@ func converge(ctx context.Context, k requestKind, subjects []subject) {
 			name, _, _ := strings.Cut(problem, ":")
 			return !slices.Contains(healthy, name)
 		}), err
-	}).Should(BeEmpty(), "those that meet none are as well as ever")
-	Consistently(func() []string { return excessiveHits(faults, max(1, k.children)*maxAttempts(begun)) }).WithTimeout(holdPeriod).Should(BeEmpty(), "requests are bounded")
+	}).Should(BeEmpty(), "Applications without a fault must settle")
+	Consistently(func() []string { return excessiveHits(faults, max(1, k.children)*maxAttempts(begun)) }).WithTimeout(holdPeriod).Should(BeEmpty(), "the number of retries must be bounded")
 
 	By("letting all requests pass")
 	proxy.Clear()
@@ -154,5 +154,5 @@ var _ = AfterSuite(func() {
 			unknown[fmt.Sprint(request.Verb, request.Resource, request.Subresource)] = e
 		}
 	}
-	Expect(unknown).To(BeEmpty(), "each kind of request that the operator sends has to meet the faults")
+	Expect(unknown).To(BeEmpty(), "requestKinds must list every kind of request that the operator sends")
 })

@@ -23,12 +23,12 @@ const maxRestarts = 12
 // then starts in a fifth of the time.
 const crashes = "crashes"
 
-var _ = Describe("An operator that is killed after each of its writes comes to the same end", Label(crashes), func() {
+var _ = Describe("An operator that is killed after each write produces the same children as an uninterrupted one,", Label(crashes), func() {
 	for _, k := range requestKinds {
 		if k.optional || k.repeats {
 			continue // this kind has no edit of its own
 		}
-		It("as one that lives: "+k.name, func(ctx SpecContext) { crash(ctx, k) })
+		It("for an edit that causes "+k.name, func(ctx SpecContext) { crash(ctx, k) })
 	}
 })
 
@@ -48,10 +48,10 @@ func crash(ctx context.Context, k requestKind) {
 	k.cause(ctx, killed)
 	count := 0
 	for working := true; working; count++ {
-		Expect(count).To(BeNumerically("<", maxRestarts), "each life has to bring the work forward")
+		Expect(count).To(BeNumerically("<", maxRestarts), "the operator must make progress after each restart")
 		Eventually(ctx, func(ctx context.Context) bool {
 			return writes.Hits() > 1 || len(must(problemsOf(killed, pending)(ctx))) == 0
-		}).Should(BeTrue(), "it goes on")
+		}).Should(BeTrue(), "the operator must finish or attempt its next write")
 		env.KillOperator()
 		proxy.Clear()
 		// Add the rule before the restart, because the operator starts writing before it reports ready.
@@ -61,7 +61,7 @@ func crash(ctx context.Context, k requestKind) {
 		Expect(env.Ship(ctx, true)).To(Succeed())
 		start(ctx, operatorFlags...)
 	}
-	AddReportEntry("lives", count)
+	AddReportEntry("restarts", count)
 	Eventually(ctx, pending).Should(BeEmpty())
 	for _, child := range []string{"Deployment", "Service"} {
 		Eventually(ctx, func(ctx context.Context) string { return normalizedChild(ctx, child, killed) }).Should(MatchJSON(normalizedChild(ctx, child, reference)), child)

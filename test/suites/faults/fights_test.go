@@ -26,8 +26,8 @@ const (
 	pause = 300 * time.Millisecond
 )
 
-var _ = Describe("I8: contests that never end", func() {
-	It("cost no more than the budget of each Application, are told, and hold up nobody else", func(ctx SpecContext) {
+var _ = Describe("Endless fights with other controllers", func() {
+	It("stay within each Application's write budget, are reported, and do not delay other Applications", func(ctx SpecContext) {
 		each, duration := 1, 5*time.Second
 		if long() {
 			each, duration = 4, 2*time.Minute
@@ -49,7 +49,7 @@ var _ = Describe("I8: contests that never end", func() {
 		apply(ctx, "bystander", exposed)
 		Eventually(ctx, unsettledProblemsOf([]string{"bystander"})).Should(BeEmpty())
 
-		By("fighting")
+		By("starting the competing clients, and editing an unrelated Application")
 		mark, begun := now(), time.Now()
 		fighting, end := context.WithCancel(ctx)
 		defer end()
@@ -74,7 +74,7 @@ var _ = Describe("I8: contests that never end", func() {
 		end()
 		Expect(running.Wait()).To(Succeed())
 
-		By("counting")
+		By("counting the operator's writes and Events")
 		budget := writeBurst + int(time.Since(begun)/writeInterval) + 2
 		for _, c := range contests.All {
 			for _, name := range names[c.Name] {

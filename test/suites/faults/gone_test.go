@@ -10,8 +10,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("C5: edits arrive although meanwhile, for some seconds,", func() {
-	DescribeTable("there is only one answer:",
+var _ = Describe("The operator applies all edits after a period", func() {
+	DescribeTable("in which requests get",
 		func(ctx SpecContext, match faultproxy.Match, fault faultproxy.Fault) {
 			names := numbered(20)
 			givenSynced(ctx, names, exposed)
@@ -21,16 +21,16 @@ var _ = Describe("C5: edits arrive although meanwhile, for some seconds,", func(
 			rule := proxy.Add(match, fault)
 			applyAll(ctx, names, newImage)
 			Eventually(func() []string { return unaffected(names, rule) }).Should(BeEmpty())
-			Consistently(func() bool { return rule.Hits() <= len(names)*maxAttempts(begun) }).WithTimeout(holdPeriod).Should(BeTrue(), "requests are bounded")
+			Consistently(func() bool { return rule.Hits() <= len(names)*maxAttempts(begun) }).WithTimeout(holdPeriod).Should(BeTrue(), "the number of retries must be bounded")
 
-			By("ending it")
+			By("ending the fault")
 			proxy.Clear()
 			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
-		Entry("404 on everything, of a load balancer", faultproxy.Match{}, faultproxy.NotServed()),
-		Entry("404 on everything, of the API server", faultproxy.Match{}, faultproxy.Status(http.StatusNotFound)),
+		Entry("a load balancer's 404 for every resource", faultproxy.Match{}, faultproxy.NotServed()),
+		Entry("the API server's 404 for every resource", faultproxy.Match{}, faultproxy.Status(http.StatusNotFound)),
 		// The short form covers this fault for a single Application in converge_test.go.
-		onlyLong(Entry("409 on the status", faultproxy.Match{Resource: "applications/status"}, faultproxy.Status(http.StatusConflict))),
+		onlyLong(Entry("a 409 for every status write", faultproxy.Match{Resource: "applications/status"}, faultproxy.Status(http.StatusConflict))),
 	)
 })
 

@@ -9,7 +9,7 @@ import (
 )
 
 var _ = Describe("A webhook that hangs in one namespace", func() {
-	It("holds up the Applications there, and no others", func(ctx SpecContext) {
+	It("does not delay Applications in other namespaces", func(ctx SpecContext) {
 		const applications = 40
 		runWith(ctx)
 		givenSynced(ctx, []string{"bystander"}, exposed)
@@ -31,9 +31,9 @@ var _ = Describe("A webhook that hangs in one namespace", func() {
 		})
 		Eventually(reviews.Load).ShouldNot(BeZero())
 
-		By("editing an Application elsewhere")
+		By("editing an Application in another namespace")
 		apply(ctx, "bystander", "{image: 'registry.example/web:2', port: 8080, expose: ClusterIP}")
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
-		Expect(reviews.Load()).To(BeNumerically("<", applications/2), "it had to wait for them")
+		Expect(reviews.Load()).To(BeNumerically("<", applications/2), "the edit must not queue behind the blocked Applications")
 	})
 })

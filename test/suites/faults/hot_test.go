@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("An Application that is edited without a pause", func() {
-	It("lets others have their turn, even if one at a time is reconciled", func(ctx SpecContext) {
+var _ = Describe("An Application that is edited continuously", func() {
+	It("does not starve other Applications, even with a single worker", func(ctx SpecContext) {
 		runWith(ctx, slices.Concat(operatorFlags, []string{"--max-concurrent-reconciles=1"})...)
 		givenSynced(ctx, []string{"hot", "bystander"}, exposed)
 		version := editContinuously(ctx)
@@ -23,17 +23,17 @@ var _ = Describe("An Application that is edited without a pause", func() {
 		var late []int // one late round is allowed, because this process proxies all requests and can stall
 		for n := range 10 {
 			mark := now()
-			Eventually(func() cluster.Events { return requests(mark, cluster.Named("hot"), childWrites) }).ShouldNot(BeEmpty(), "it is hot")
+			Eventually(func() cluster.Events { return requests(mark, cluster.Named("hot"), childWrites) }).ShouldNot(BeEmpty(), "the operator must be busy with the hot Application")
 			mark = now()
 			apply(ctx, "bystander", fmt.Sprintf(numberedImage, n+2))
 			// The operator sees this version of the hot Application, and all later ones, only after the bystander's edit.
 			later := version.Load() + 1
-			Eventually(func() cluster.Events { return requests(mark, cluster.Named("bystander"), childWrites) }).ShouldNot(BeEmpty(), "its turn comes")
+			Eventually(func() cluster.Events { return requests(mark, cluster.Named("bystander"), childWrites) }).ShouldNot(BeEmpty(), "the operator must apply the bystander's edit")
 			if first := overtaking(requests(mark, childWrites), later); first > 5 {
 				late = append(late, first)
 			}
 		}
-		Expect(len(late)).To(BeNumerically("<=", 1), "later edits that came first: %v", late)
+		Expect(len(late)).To(BeNumerically("<=", 1), "the number of later edits that overtook the bystander's, for each late round: %v", late)
 	})
 })
 

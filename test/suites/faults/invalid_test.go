@@ -17,8 +17,8 @@ import (
 // observationPeriod is how long a spec counts requests. The back-off allows five attempts in that time.
 const observationPeriod = 8 * time.Second
 
-var _ = Describe("What the API server refuses as invalid", func() {
-	It("C3: heals by itself when another object was in the way", func(ctx SpecContext) {
+var _ = Describe("A child that the API server rejects as invalid", func() {
+	It("is applied without an edit once another Service frees its node port", func(ctx SpecContext) {
 		other := &corev1.Service{
 			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "other"},
 			Spec: corev1.ServiceSpec{
@@ -35,7 +35,7 @@ var _ = Describe("What the API server refuses as invalid", func() {
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 
-	It("C1: is told once and tried by back-off alone, though it is told in another order each time", func(ctx SpecContext) {
+	It("is reported once and retried only with back-off, although the order of the errors varies", func(ctx SpecContext) {
 		runWith(ctx)
 		var keys []string
 		for _, letter := range "abcdefghij" {
@@ -45,12 +45,12 @@ var _ = Describe("What the API server refuses as invalid", func() {
 		apply(ctx, "web", "{image: 'registry.example/web:1', deployment: {metadata: {annotations: {"+strings.Join(keys, ", ")+"}}}}")
 		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonInvalid))
 		Consistently(func(g Gomega) {
-			g.Expect(len(requests(mark, childWrites))).To(BeNumerically("<=", 7), "tries")
+			g.Expect(len(requests(mark, childWrites))).To(BeNumerically("<=", 7), "writes of the children")
 			g.Expect(len(requests(mark, statusWrites))).To(BeNumerically("<=", 2), "writes of the status")
 			g.Expect(len(requests(mark, cluster.OnResource("events")))).To(BeNumerically("<=", 2), "Events")
 			g.Expect(len(requests(mark))).To(BeNumerically("<=", 25), "requests of all kinds")
 		}).WithTimeout(observationPeriod).Should(Succeed())
-		Expect(len(requests(mark, childWrites))).To(BeNumerically(">", 1), "it is tried again")
+		Expect(len(requests(mark, childWrites))).To(BeNumerically(">", 1), "the operator must retry")
 
 		By("correcting the spec")
 		apply(ctx, "web", exposed)

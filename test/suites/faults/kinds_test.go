@@ -66,7 +66,7 @@ var requestKinds = []requestKind{
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
 		before: havingAdoptable, cause: applying(exposed),
 	}, {
-		name:   "an apply that yields a contested field",
+		name:   "an apply that yields a conflicting field",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "deployments"},
 		before: havingYielded, cause: applying(newCount), pending: yieldProblems,
 	}, {
@@ -90,7 +90,7 @@ var requestKinds = []requestKind{
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "services"},
 		before: having(exposed), cause: applying(newPort),
 	}, {
-		name:   "the delete of a Service",
+		name:   "the deletion of a Service",
 		match:  faultproxy.Match{Verbs: []string{"delete"}, Resource: "services"},
 		before: having(exposed), cause: applying(internal),
 	}, {
@@ -102,27 +102,27 @@ var requestKinds = []requestKind{
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications"},
 		before: having(exposed), cause: applying(orphaned),
 	}, {
-		name:   "an apply that gives the finalizer up",
+		name:   "an apply that removes the finalizer",
 		match:  faultproxy.Match{Verbs: []string{"apply"}, Resource: "applications"},
 		before: having(orphaned), cause: applying(newImage),
 	}, {
-		name:   "a patch of the record of a child that an older operator made",
+		name:   "a managedFields patch that migrates an older operator's child",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
 		before: havingLegacyChildren, cause: applying(newImage),
 	}, {
-		name:   "a patch of the record of a child that is orphaned",
+		name:   "a patch that orphans a child",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, FieldManager: v1alpha1.FieldManager},
 		before: having(orphaned), cause: deleting, pending: orphanProblems,
 	}, {
-		name:   "a patch that lets a deleted Application go",
+		name:   "a patch that removes the finalizer of a deleted Application",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerFinalizer},
 		before: having(orphaned), cause: deleting, pending: orphanProblems, repeats: true,
 	}, {
-		name:   "a patch of the record of the status",
+		name:   "a managedFields patch that repairs the status entry",
 		match:  faultproxy.Match{Verbs: []string{"patch"}, Resource: "applications", FieldManager: v1alpha1.FieldManagerStatus},
 		before: having(exposed), cause: wiping,
 	}, {
-		name:   "a get",
+		name:   "a get request",
 		match:  faultproxy.Match{Verbs: []string{"get"}},
 		before: nothing, cause: applying(exposed), children: 2, optional: true,
 	}, {
@@ -261,7 +261,7 @@ func yieldProblems(ctx context.Context) ([]string, error) {
 	all := w.problems("True/" + v1alpha1.ReasonFieldsYielded)
 	for name, child := range w.deployments {
 		if *child.Spec.Replicas != rivalReplicas {
-			all = append(all, fmt.Sprintf("%s: has %d replicas, and not those of the other manager", name, *child.Spec.Replicas))
+			all = append(all, fmt.Sprintf("%s: has %d replicas instead of the other manager's count", name, *child.Spec.Replicas))
 		}
 	}
 	return all, nil
@@ -277,7 +277,7 @@ func handOverProblems(ctx context.Context) ([]string, error) {
 	all := w.problems("True/" + v1alpha1.ReasonSynced)
 	for name, child := range w.deployments {
 		if *child.Spec.Replicas != scaledTo {
-			all = append(all, fmt.Sprintf("%s: has %d replicas, and not %d", name, *child.Spec.Replicas, scaledTo))
+			all = append(all, fmt.Sprintf("%s: has %d replicas, want %d", name, *child.Spec.Replicas, scaledTo))
 		}
 	}
 	return all, nil
@@ -291,7 +291,7 @@ func orphanProblems(ctx context.Context) ([]string, error) {
 	}
 	var all []string
 	for _, app := range w.applications {
-		all = append(all, app.Name+": is still there")
+		all = append(all, app.Name+": still exists")
 	}
 	for name, child := range w.deployments {
 		if owner := metav1.GetControllerOf(child); owner != nil {

@@ -12,12 +12,12 @@ import (
 )
 
 var _ = Describe("Writes that the network delivers after later ones", func() {
-	It("are undone", func(ctx SpecContext) {
+	It("do not leave outdated children or an outdated status", func(ctx SpecContext) {
 		names := numbered(5)
 		givenSynced(ctx, names, internal)
 		catchUp(ctx) // otherwise a repeated status write could be delayed instead of the intended one
 
-		By("editing, with the first write of each kind under way for long")
+		By("editing, while the proxy delays the first write to each resource")
 		resources := []string{"deployments", "services", "applications/status"}
 		late := map[string]*faultproxy.Rule{}
 		for _, name := range names {
@@ -29,7 +29,7 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 		givenSynced(ctx, names, newImage)
 		Expect(unhitRules(late)).To(BeEmpty())
 
-		By("editing again: what the late writes want is not wanted any more")
+		By("reverting the edit, and then delivering the delayed writes")
 		givenSynced(ctx, names, internal)
 		mark := now()
 		proxy.Clear()

@@ -17,9 +17,9 @@ import (
 // watched lists the resources that the operator lists and watches.
 var watched = []string{v1alpha1.Resource, "deployments", "services"}
 
-var _ = Describe("Edits that a broken list or watch hides arrive once it works", func() {
+var _ = Describe("The operator applies the edits that it missed once its lists and watches recover", func() {
 	if !long() {
-		It("and had failed in several ways", func(ctx SpecContext) {
+		It("from a mix of faults", func(ctx SpecContext) {
 			relist(ctx, map[string][]faultproxy.Fault{
 				v1alpha1.Resource: {faultproxy.Status(http.StatusGone), faultproxy.Status(http.StatusTooManyRequests), faultproxy.Truncated()},
 				"deployments":     {faultproxy.Status(http.StatusInternalServerError), faultproxy.CutAfter(), faultproxy.Status(http.StatusForbidden)},
@@ -29,7 +29,7 @@ var _ = Describe("Edits that a broken list or watch hides arrive once it works",
 		return
 	}
 	for _, fault := range everyFault {
-		It(fmt.Sprintf("and had failed: %s", fault), func(ctx SpecContext) {
+		It(fmt.Sprintf("from the fault %s", fault), func(ctx SpecContext) {
 			runWith(ctx, operatorFlags...) // restart, or the back-off would carry over from the previous fault
 			times := 3
 			if fault.String() == "slow" {
@@ -44,8 +44,8 @@ var _ = Describe("Edits that a broken list or watch hides arrive once it works",
 	}
 })
 
-var _ = Describe("An API server that is behind", func() {
-	It("hides no edit where it lists old children", func(ctx SpecContext) {
+var _ = Describe("An API server that returns stale lists", func() {
+	It("does not make the operator skip an edit if the children are stale", func(ctx SpecContext) {
 		listOld(ctx, "deployments", "services")
 		givenSynced(ctx, numbered(applicationCount), newPort)
 		givenSynced(ctx, numbered(applicationCount), exposed) // the spec that the stale children match
@@ -53,7 +53,7 @@ var _ = Describe("An API server that is behind", func() {
 		catchUp(ctx) // later specs need the operator's watches to work
 	})
 
-	It("hides edits for as long as it lists old Applications, and undoes none", func(ctx SpecContext) {
+	It("delays edits, but does not make the operator revert any, if the Applications are stale", func(ctx SpecContext) {
 		edited := listOld(ctx, v1alpha1.Resource)
 		Consistently(func() cluster.Events { return requests(edited, childWrites) }).WithTimeout(holdPeriod).Should(BeEmpty())
 		applyAll(ctx, numbered(applicationCount), newPort)

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-var _ = Describe("I9: made-up managedFields that are too large to be decoded", func() {
+var _ = Describe("Forged managedFields entries that are too large to decode", func() {
 	const name, manager = "app-0", "made-up"
 	// setEntries replaces the object's forged entries with the given ones.
 	setEntries := func(ctx context.Context, object client.Object, entries ...metav1.ManagedFieldsEntry) {
@@ -40,7 +40,7 @@ var _ = Describe("I9: made-up managedFields that are too large to be decoded", f
 		Expect(application(ctx, name).ManagedFields).To(ContainElement(HaveField("Manager", manager)))
 	})
 
-	It("hold up the updates of a child, and are named, until they are removed", func(ctx SpecContext) {
+	It("block the updates of a child, and are named in the status, until they are removed", func(ctx SpecContext) {
 		givenSynced(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
 		deployment := must(takeSnapshot(ctx)).deployments[name]
 		setEntries(ctx, deployment, madeUp("apps/v1"))
@@ -52,7 +52,7 @@ var _ = Describe("I9: made-up managedFields that are too large to be decoded", f
 		setEntries(ctx, deployment)
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 
-		By("deleting the Application, which they do not hold up")
+		By("deleting the Application, which the entries must not block")
 		setEntries(ctx, deployment, madeUp("apps/v1"))
 		deleting(ctx, name)
 		Eventually(ctx, syncedStates).Should(BeEmpty())

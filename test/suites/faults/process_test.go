@@ -25,16 +25,16 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("The operator goes on without a restart", func() {
-	It("when its log finds no space", func(ctx SpecContext) {
+var _ = Describe("The operator keeps working without a restart", func() {
+	It("when the disk for its log is full", func(ctx SpecContext) {
 		runInstead(ctx, must(env.KubeconfigFor(harness.OperatorUser)), " >/dev/full 2>&1")
 		givenSynced(ctx, numbered(3), exposed)
 		givenSynced(ctx, numbered(3), newImage)
 	})
 
-	It("when its token was revoked and there is a new one", func(ctx SpecContext) {
+	It("when its token is revoked and replaced", func(ctx SpecContext) {
 		if !long() {
-			Skip("client-go reads the file once a minute")
+			Skip("only with FAULTS=all, because client-go reads the token file once a minute")
 		}
 		file, config := filepath.Join(GinkgoT().TempDir(), "token"), env.Config()
 		bound := issueToken(ctx, file)
@@ -44,7 +44,7 @@ var _ = Describe("The operator goes on without a restart", func() {
 		names := numbered(3)
 		givenSynced(ctx, names, exposed)
 
-		By("deleting what the token is bound to, and editing until the API server does not accept it any more")
+		By("deleting the Secret that the token is bound to, and editing until the API server rejects the token")
 		mark, version := now(), 1
 		Expect(env.Client.Delete(ctx, bound)).To(Succeed())
 		Eventually(ctx, func(ctx context.Context) cluster.Events {
@@ -54,14 +54,14 @@ var _ = Describe("The operator goes on without a restart", func() {
 		}).WithPolling(500 * time.Millisecond).ShouldNot(BeEmpty())
 		applyAll(ctx, names, newPort)
 
-		By("writing a new one into the file, as the kubelet does")
+		By("writing a new token to the file, as the kubelet does")
 		issueToken(ctx, file)
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})
 
-	It("when another authority issues the API server's certificate", func(ctx SpecContext) {
+	It("when the API server gets a certificate from a new CA", func(ctx SpecContext) {
 		if !long() {
-			Skip("client-go reads the file every five minutes")
+			Skip("only with FAULTS=all, because client-go reads the CA file every five minutes")
 		}
 		file, serving := filepath.Join(GinkgoT().TempDir(), "ca.crt"), atomic.Pointer[tls.Config]{}
 		issue := func() {

@@ -17,7 +17,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("C8: an exhausted quota", func() {
+var _ = Describe("An exhausted quota", func() {
 	const (
 		applications = 20
 		// attempts bounds the applies for one Application in the first 25 s, with a back-off from 100 ms that jitter may shorten by a fifth.
@@ -25,7 +25,7 @@ var _ = Describe("C8: an exhausted quota", func() {
 		longest  = 30 * time.Second
 	)
 
-	It("is retried with back-off, and all Applications recover once it is raised", func(ctx SpecContext) {
+	It("causes retries with back-off, and all Applications recover once it is raised", func(ctx SpecContext) {
 		runWith(ctx, "--max-backoff="+longest.String())
 		quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "few"}}
 		Expect(env.Client.Create(ctx, quota)).To(Succeed())
@@ -34,7 +34,7 @@ var _ = Describe("C8: an exhausted quota", func() {
 		mark := now()
 		names := numbered(applications)
 		applyAll(ctx, names, "{image: 'registry.example/web:1'}")
-		By("counting: for each Application its attempts, a status and an Event")
+		By("allowing each Application its attempts, one status write and one Event")
 		Consistently(func(g Gomega) {
 			writes := requests(mark, cluster.Writes())
 			g.Expect(len(writes)).To(BeNumerically("<=", (attempts+2)*applications), "writes, Events included")
@@ -44,7 +44,7 @@ var _ = Describe("C8: an exhausted quota", func() {
 		}).WithTimeout(observationPeriod).Should(Succeed())
 		Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 
-		By("editing an Application elsewhere")
+		By("editing an Application in another namespace")
 		elsewhere := createNamespace(ctx)
 		for _, image := range []string{"registry.example/web:1", "registry.example/web:2"} {
 			Expect(env.ApplyYAML(ctx, author, elsewhere, fmt.Sprintf(
@@ -57,7 +57,7 @@ var _ = Describe("C8: an exhausted quota", func() {
 		}
 		Expect(syncedStates(ctx)).To(HaveExactElements("False/" + v1alpha1.ReasonForbidden))
 
-		By("raising it")
+		By("raising the quota")
 		setQuota(ctx, quota, "100")
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 	})

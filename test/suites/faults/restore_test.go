@@ -16,8 +16,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("C11: an etcd that is put back to an older copy", func() {
-	It("leaves no child behind, without a restart of the operator", func(ctx SpecContext) {
+var _ = Describe("After etcd is restored from an older backup, the operator", func() {
+	It("brings all children in line with the restored Applications, without a restart", func(ctx SpecContext) {
 		// As with a real load balancer or the API server's Service, no request gets through before the API server is ready.
 		balancer := &balancer{address: must(env.ReserveAddress())}
 		balancer.open()
@@ -33,7 +33,7 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 		older, err := env.CopyStore()
 		Expect(err).NotTo(HaveOccurred())
 
-		By("creating and deleting one, and editing all, then putting etcd back")
+		By("creating one Application, deleting one and editing the others, and then restoring etcd")
 		const created = "created"
 		deleted := names[len(names)-1]
 		givenSynced(ctx, []string{created}, exposed)
@@ -54,18 +54,18 @@ var _ = Describe("C11: an etcd that is put back to an older copy", func() {
 		Expect(balancer.server.Close()).To(Succeed())
 		Expect(env.RestoreStore(ctx, older)).To(Succeed())
 		balancer.open()
-		Eventually(func() cluster.Events { return requests(mark, cluster.Named(created)) }).ShouldNot(BeEmpty(), "it misses the children of what it still knows")
+		Eventually(func() cluster.Events { return requests(mark, cluster.Named(created)) }).ShouldNot(BeEmpty(), "the operator must notice the missing children of the Application that is only in its cache")
 		proxy.Remove(hidden)
 		Expect(application(ctx, names[0])).To(HaveField("Generation", BeEquivalentTo(1)))
 		names = append(names, deleted)
 
-		By("editing half of them in another way: each generation comes for the second time")
+		By("editing half of the Applications differently, which reuses their generation numbers")
 		applyAll(ctx, names[:len(names)/2], "{image: 'registry.example/web:3', port: 9090, expose: ClusterIP}")
 		Expect(application(ctx, names[0])).To(HaveField("Generation", BeEquivalentTo(2)))
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		Consistently(ctx, unsettledProblems).WithTimeout(2 * maxBackoff).Should(BeEmpty())
 
-		By("editing all once more")
+		By("editing all Applications once more")
 		applyAll(ctx, names, "{image: 'registry.example/web:4', port: 9090, expose: ClusterIP}")
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		Expect(must(takeSnapshot(ctx)).deployments).To(And(HaveLen(len(names)), Not(HaveKey(created))))

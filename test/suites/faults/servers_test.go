@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("Crashes of the API server and of etcd while everything is being edited", func() {
-	It("lose no edit, and leave peace", func(ctx SpecContext) {
+var _ = Describe("Crashes of the API server and of etcd while all Applications are being edited", func() {
+	It("lose no edit, and the operator stops writing afterwards", func(ctx SpecContext) {
 		crashes := 2
 		if long() {
 			crashes = 50
@@ -33,6 +33,6 @@ var _ = Describe("Crashes of the API server and of etcd while everything is bein
 		sent := func() cluster.Events {
 			return requests(mark, cluster.Writes(), cluster.Except(cluster.OnResource("events")))
 		}
-		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "nothing is sent at rest")
+		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "the operator must not write at rest")
 	})
 })

@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("While a write of the operator's is not answered", func() {
-	It("its metrics are served", func(ctx SpecContext) {
+var _ = Describe("While one of its writes hangs, the operator", func() {
+	It("still serves its metrics", func(ctx SpecContext) {
 		givenSynced(ctx, []string{"web"}, exposed)
 		hanging := proxy.Add(faultproxy.Match{Resource: "applications/status"}, faultproxy.Hang(time.Minute))
 		apply(ctx, "web", newImage)

@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("An etcd that has no space left", func() {
-	It("is not asked too often, and edits arrive once it has room", func(ctx SpecContext) {
+var _ = Describe("When etcd has no space left, the operator", func() {
+	It("retries with back-off, and applies the edits once there is space", func(ctx SpecContext) {
 		names := numbered(5)
 		givenSynced(ctx, names, exposed)
 		Expect(env.LimitStore(ctx, 1<<20)).To(Succeed())
@@ -25,7 +25,7 @@ var _ = Describe("An etcd that has no space left", func() {
 			}
 		})
 
-		By("editing, and filling it before the operator can write")
+		By("editing, and filling etcd before the operator can write")
 		held := proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Namespace: namespace}, faultproxy.CutBefore())
 		applyAll(ctx, names, newImage)
 		Eventually(func() []string { return unaffected(names, held) }).Should(BeEmpty())
@@ -36,9 +36,9 @@ var _ = Describe("An etcd that has no space left", func() {
 		for _, name := range names {
 			Eventually(rejected).WithArguments(name).ShouldNot(BeZero(), name)
 		}
-		Consistently(func() int { return len(requests(mark)) }).WithTimeout(holdPeriod).Should(BeNumerically("<=", len(names)*maxAttempts(begun)), "requests are bounded")
+		Consistently(func() int { return len(requests(mark)) }).WithTimeout(holdPeriod).Should(BeNumerically("<=", len(names)*maxAttempts(begun)), "the number of retries must be bounded")
 
-		By("making room")
+		By("lifting etcd's size limit")
 		Expect(env.LimitStore(ctx, 0)).To(Succeed())
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		catchUp(ctx) // later specs need the operator's watches to work

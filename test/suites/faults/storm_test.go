@@ -24,8 +24,8 @@ import (
 // faultPeriod is how long each set of faults lasts during a storm.
 const faultPeriod = 300 * time.Millisecond
 
-var _ = Describe("A storm of faults over a population that is being edited", func() {
-	It("leaves everything as its managers want it, and then peace", func(ctx SpecContext) {
+var _ = Describe("A storm of random faults while several managers edit many Applications", func() {
+	It("loses no manager's write, and the operator is idle afterwards", func(ctx SpecContext) {
 		seed, duration := uint64(GinkgoRandomSeed()), 15*time.Second
 		if long() {
 			duration = 10 * time.Minute
@@ -39,7 +39,7 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 
 		others := newWriters(seed, names)
 		runStorm(ctx, duration, rand.New(rand.NewPCG(seed, 2)), others)
-		AddReportEntry("acts of people and programs", others.acts)
+		AddReportEntry("writes of other managers", others.acts)
 
 		By("letting all requests pass")
 		for _, name := range orphaningApps {
@@ -49,7 +49,7 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 		Eventually(ctx, others.reportProblems).Should(BeEmpty())
 		Eventually(ctx, others.lostWrites).Should(BeEmpty())
 
-		By("ending the conflicts, and comparing what the operator owns with what it owns of newcomers")
+		By("ending the conflicts, and comparing the operator's fields with those of new Applications")
 		for name := range others.conflicting {
 			others.release(ctx, name)
 		}
@@ -77,14 +77,14 @@ var _ = Describe("A storm of faults over a population that is being edited", fun
 		mark := now()
 		// Ignore Events, because client-go resends a lost Event ten seconds later.
 		sent := func() cluster.Events { return requests(mark, cluster.Except(cluster.OnResource("events"))) }
-		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "nothing is sent at rest, not even to read")
+		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "the operator must send no request at rest, not even a read")
 		if long() {
-			Eventually(ctx, env.Metric).WithArguments("go_goroutines").Should(BeNumerically("<=", 1.1*goroutines), "a storm leaks nothing")
+			Eventually(ctx, env.Metric).WithArguments("go_goroutines").Should(BeNumerically("<=", 1.1*goroutines), "the storm must not leak goroutines")
 		}
 		Expect(env.StopOperator()).To(Succeed())
 		start(ctx, operatorFlags...)
 		Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
-		Expect(sent()).To(BeEmpty(), "a restart changes nothing")
+		Expect(sent()).To(BeEmpty(), "a restart must cause no request for an Application")
 	})
 })
 
@@ -237,7 +237,7 @@ func (p *writers) lostWrites(ctx context.Context) ([]string, error) {
 	var all []string
 	for name, replicas := range p.replicas {
 		if got := w.deployments[name].Spec.Replicas; got == nil || *got != replicas {
-			all = append(all, fmt.Sprintf("%s: has not the %d replicas of the autoscaler", name, replicas))
+			all = append(all, fmt.Sprintf("%s: does not have the autoscaler's %d replicas", name, replicas))
 		}
 	}
 	for name, note := range p.notes {
@@ -251,7 +251,7 @@ func (p *writers) lostWrites(ctx context.Context) ([]string, error) {
 			want = corev1.PullNever
 		}
 		if got := w.deployments[name].Spec.Template.Spec.Containers[0].ImagePullPolicy; got != want {
-			all = append(all, fmt.Sprintf("%s: has the pull policy %s, and not %s", name, got, want))
+			all = append(all, fmt.Sprintf("%s: has the pull policy %s, want %s", name, got, want))
 		}
 	}
 	return all, nil
@@ -277,7 +277,7 @@ func (p *writers) reportProblems(ctx context.Context) ([]string, error) {
 			all = append(all, fmt.Sprintf("%s: Synced is %q", app.Name, synced))
 		}
 		if reported := app.Status.Conflicts; len(reported) != 1 || reported[0].Manager != "rival" || !strings.HasSuffix(reported[0].Field, ".imagePullPolicy") {
-			all = append(all, fmt.Sprintf("%s: tells of the conflicts %v", app.Name, reported))
+			all = append(all, fmt.Sprintf("%s: reports the conflicts %v", app.Name, reported))
 		}
 	}
 	return all, nil

@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/faultproxy"
 )
 
-var _ = Describe("C10: requests about children that all die with their connection", func() {
-	DescribeTable("are told after a few tries, without the words of the network, and all heals",
+var _ = Describe("When every request for a child loses its connection, the operator", func() {
+	DescribeTable("reports the failure once, without network addresses, and recovers",
 		func(ctx SpecContext, before string, fault faultproxy.Fault) {
 			names := numbered(5)
 			if before != "" {
@@ -28,26 +28,26 @@ var _ = Describe("C10: requests about children that all die with their connectio
 			applyAll(ctx, names, newImage)
 			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + v1alpha1.ReasonApplyFailed))
 
-			By("reading what users read")
+			By("checking the conditions and Events")
 			for _, name := range names {
 				for _, conditionType := range []string{v1alpha1.ConditionSynced, v1alpha1.ConditionReady} {
 					c := apimeta.FindStatusCondition(application(ctx, name).Status.Conditions, conditionType)
 					Expect(c).NotTo(BeNil(), conditionType)
-					Expect(c.Message).NotTo(Or(MatchRegexp(`\d+\.\d+\.\d+\.\d+`), MatchRegexp(`:\d+`), ContainSubstring("http")), "addresses and ports")
+					Expect(c.Message).NotTo(Or(MatchRegexp(`\d+\.\d+\.\d+\.\d+`), MatchRegexp(`:\d+`), ContainSubstring("http")), "the message must not contain addresses or ports")
 				}
 			}
 			Eventually(ctx, eventsOf(v1alpha1.ReasonApplyFailed)).Should(ContainElements(names))
 
-			By("waiting: what is told once is not told again")
+			By("checking that the status is not written repeatedly")
 			Consistently(func() int { return len(requests(mark, statusWrites)) }).WithTimeout(2 * maxBackoff).Should(BeNumerically("<=", 2*len(names)))
 
-			By("ending it")
+			By("ending the fault")
 			proxy.Clear()
 			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
-		Entry("when children are to be made", "", faultproxy.CutBefore()),
-		Entry("when children are to be changed", exposed, faultproxy.CutBefore()),
-		Entry("when nothing is ever answered", exposed, faultproxy.Hang(500*time.Millisecond)),
+		Entry("if the children must be created", "", faultproxy.CutBefore()),
+		Entry("if the children must be updated", exposed, faultproxy.CutBefore()),
+		Entry("if the requests hang before they fail", exposed, faultproxy.Hang(500*time.Millisecond)),
 	)
 })
 

@@ -24,8 +24,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("Random words: a webhook that denies Deployments with other words each time", func() {
-	DescribeTable("costs one write of the status, and tries by back-off alone, while it goes on; all heals when it is gone",
+var _ = Describe("A webhook that denies Deployments with a different message each time", func() {
+	DescribeTable("causes one status write and retries with back-off, and the operator recovers once it is removed",
 		func(ctx SpecContext, before string, code int32, reason string) {
 			names := numbered(5)
 			if before != "" {
@@ -35,7 +35,7 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 			mark, begun := now(), time.Now()
 			applyAll(ctx, names, newImage)
 
-			By("waiting for several tries of each")
+			By("waiting for several attempts for each Application")
 			const tries = 5 // the last attempts are seconds apart
 			Eventually(func() []string { return denying.reviewedLessThan(names, tries) }).Should(BeEmpty())
 			Eventually(ctx, syncedStates).Should(HaveExactElements("False/" + reason))
@@ -49,17 +49,17 @@ var _ = Describe("Random words: a webhook that denies Deployments with other wor
 			for _, name := range names {
 				named := cluster.Named(name)
 				Expect(len(requests(mark, named, statusWrites, cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1+2*late(name)), "writes of the status")
-				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", maxAttempts(begun)), "tries")
+				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", maxAttempts(begun)), "writes of the Deployment")
 			}
 			Expect(len(requests(mark, cluster.OnResource("events"), cluster.Writes()))).To(BeNumerically("<=", 2*(len(names)+late(names...))), "Events")
 
-			By("removing it")
+			By("removing the webhook")
 			Expect(denying.webhook.Unregister(ctx)).To(Succeed())
 			Eventually(ctx, unsettledProblems).Should(BeEmpty())
 		},
 		Entry("for new Applications", "", int32(0), v1alpha1.ReasonForbidden),
 		Entry("for edited Applications", exposed, int32(0), v1alpha1.ReasonForbidden),
-		Entry("and a code of its own", exposed, int32(http.StatusUnprocessableEntity), v1alpha1.ReasonForbidden),
+		Entry("if the denial has the status code 422", exposed, int32(http.StatusUnprocessableEntity), v1alpha1.ReasonForbidden),
 	)
 })
 
