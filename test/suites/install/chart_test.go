@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-func charting(s *site) {
+func chartSpecs(s *site) {
 	const template = "helm template application-operator deploy/chart --namespace " + harness.OperatorNamespace
 
 	It("passes Helm's linter, and refuses values that do not exist", func(ctx SpecContext) {
@@ -35,7 +35,7 @@ func charting(s *site) {
 			{" --set monitoring.enabled=true", []string{"monitoring"}},
 			{" --set networkPolicy.enabled=true", []string{"network-policy"}},
 			{" --set routes.enabled=true", []string{"routes"}},
-			{" --set guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,routes.enabled=true,webhook.enabled=true", together()},
+			{" --set guard=Warn,monitoring.enabled=true,networkPolicy.enabled=true,routes.enabled=true,webhook.enabled=true", compatibleComponents()},
 		} {
 			By("helm template" + c.values)
 			want := objects(s.output(ctx, "kubectl kustomize "+overlay("", c.components...)))
@@ -104,7 +104,7 @@ func charting(s *site) {
 	It("installs, upgrades, moves to kustomize and back, and uninstalls", func(ctx SpecContext) {
 		commands, upgrade := section("With Helm"), strings.TrimSpace(section("Upgrade with Helm")[0])
 		Expect(s.run(ctx, commands[0])).To(Succeed())
-		s.applications(ctx)
+		s.startWithApplications(ctx)
 		before, installed := s.children(ctx), s.operator(ctx)
 
 		By("upgrading")

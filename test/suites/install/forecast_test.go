@@ -9,8 +9,8 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// upgradingAfterEdits has Helm 4 upgrade a release in a cluster without the operator and its CustomResourceDefinition.
-func upgradingAfterEdits(s *site) {
+// upgradeAfterEditsSpecs has Helm 4 upgrade a release in a cluster without the operator and its CustomResourceDefinition.
+func upgradeAfterEditsSpecs(s *site) {
 	It("is upgraded without force after the commands that conflicts prints", func(ctx SpecContext) {
 		chart, err := filepath.Abs("testdata/store")
 		Expect(err).NotTo(HaveOccurred())
@@ -38,14 +38,14 @@ func upgradingAfterEdits(s *site) {
 		By("predicting each conflict that Helm meets, and the field that would stay")
 		upgrade := "helm upgrade" + release + " --set release=2"
 		predict := "helm template" + release + " --set release=2 | kubectl application conflicts --namespace shop -f - --field-manager=helm"
-		predicted, met := output(predict, "1"), output(upgrade, "1")
+		predicted, rejected := output(predict, "1"), output(upgrade, "1")
 		for field, row := range map[string]string{
 			`.spec.replicas`: `statefulset/store +\.spec\.replicas +1 +2 +kubectl \(Update, scale\)`,
 			`.spec.template.spec.containers[name="store"].image`: `statefulset/store +\S+image +\S+store:2 +\S+store:hotfix +kubectl-set `,
 			`.data.level`: `configmap/store +\.data\.level +info +debug +kubectl-patch `,
 			`.spec.days`:  `backup/store +\.spec\.days +2 +30 +kubectl-patch `,
 		} {
-			Expect(met).To(ContainSubstring(field))
+			Expect(rejected).To(ContainSubstring(field))
 			Expect(predicted).To(MatchRegexp(row))
 		}
 		Expect(predicted).To(MatchRegexp(`configmap/store +\.data\.legacy +<removed> +true +former `))

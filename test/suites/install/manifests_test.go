@@ -45,7 +45,7 @@ var _ = Describe("The manifests", func() {
 			install(ctx, overlay("", component), "--dry-run=server")
 		}
 		By("all together")
-		install(ctx, overlay("", together()...), "--dry-run=server")
+		install(ctx, overlay("", compatibleComponents()...), "--dry-run=server")
 	})
 
 	It("name nothing that the operator does not know", func(ctx SpecContext) {
@@ -67,7 +67,7 @@ var _ = Describe("The manifests", func() {
 		Expect(env.Client.Create(ctx, pod, client.DryRunAll)).To(Succeed())
 
 		By("loosening each of its bolts")
-		for what, loosen := range map[string]func(*corev1.Pod){
+		for setting, loosen := range map[string]func(*corev1.Pod){
 			"runAsNonRoot": func(p *corev1.Pod) { p.Spec.SecurityContext.RunAsNonRoot = nil },
 			"seccomp":      func(p *corev1.Pod) { p.Spec.SecurityContext.SeccompProfile = nil },
 			"escalation":   func(p *corev1.Pod) { p.Spec.Containers[0].SecurityContext.AllowPrivilegeEscalation = nil },
@@ -77,7 +77,7 @@ var _ = Describe("The manifests", func() {
 			loosen(loose)
 			// Admission hears of the namespace's label a little later.
 			Eventually(func() error { return env.Client.Create(ctx, loose.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
-				Should(MatchError(ContainSubstring("violates PodSecurity")), what)
+				Should(MatchError(ContainSubstring("violates PodSecurity")), setting)
 		}
 		Expect(container(ctx).SecurityContext.ReadOnlyRootFilesystem).To(HaveValue(BeTrue()))
 	})
@@ -128,12 +128,12 @@ var _ = Describe("The manifests", func() {
 		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics-reader"}, secret)).To(Succeed())
 		Expect(secret.Type).To(Equal(corev1.SecretTypeServiceAccountToken))
 		account := "system:serviceaccount:" + harness.OperatorNamespace + ":" + secret.Annotations[corev1.ServiceAccountNameKey]
-		may := func(verb, what string) string {
-			output, _ := env.Kubectl(ctx, "auth", "can-i", verb, what, "--all-namespaces", "--as", account) // no is an error
+		canI := func(verb, resource string) string {
+			output, _ := env.Kubectl(ctx, "auth", "can-i", verb, resource, "--all-namespaces", "--as", account) // no is an error
 			return strings.TrimSpace(output)
 		}
-		Eventually(may).WithContext(ctx).WithArguments("get", "/metrics").Should(Equal("yes"))
-		Expect(may("list", "deployments")).To(Equal("no"))
+		Eventually(canI).WithContext(ctx).WithArguments("get", "/metrics").Should(Equal("yes"))
+		Expect(canI("list", "deployments")).To(Equal("no"))
 	})
 
 	It("tell Go of four fifths of the memory limit", func(ctx SpecContext) {
@@ -141,9 +141,9 @@ var _ = Describe("The manifests", func() {
 		main := container(ctx)
 		Expect(main.Env).To(ContainElement(HaveField("Name", "GOMEMLIMIT")))
 		limit := main.Env[slices.IndexFunc(main.Env, func(e corev1.EnvVar) bool { return e.Name == "GOMEMLIMIT" })].Value
-		told, isMiB := strings.CutSuffix(limit, "MiB")
+		number, isMiB := strings.CutSuffix(limit, "MiB")
 		Expect(isMiB).To(BeTrue(), limit)
-		mebibytes, err := strconv.ParseInt(told, 10, 64)
+		mebibytes, err := strconv.ParseInt(number, 10, 64)
 		Expect(err).NotTo(HaveOccurred())
 		Expect(5 * mebibytes << 20).To(BeNumerically("~", 4*main.Resources.Limits.Memory().Value(), 30<<20))
 	})
@@ -166,7 +166,7 @@ var _ = Describe("The manifests", func() {
 	})
 
 	It("name the image in one place", func(ctx SpecContext) {
-		rendered := render(ctx, overlay("images: [{name: mycompany.io/application-operator, newName: registry.example/operator, newTag: v9.9.9}]", together()...))
+		rendered := render(ctx, overlay("images: [{name: mycompany.io/application-operator, newName: registry.example/operator, newTag: v9.9.9}]", compatibleComponents()...))
 		var images []string
 		for document := range strings.SplitSeq(rendered, "\n---\n") {
 			if strings.Contains(document, "\nkind: CustomResourceDefinition\n") {
@@ -185,7 +185,7 @@ var _ = Describe("The manifests", func() {
 		installDefault(ctx)
 		Expect(env.InstallCRDs(filepath.Join("testdata", "kinds-of-others.yaml"))).To(Succeed())
 		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "elsewhere"}}))).To(Succeed())
-		folder := overlay("namespace: elsewhere\ntransformers: [DEPLOY/components/webhook-cert-manager/namespace]", together()...)
+		folder := overlay("namespace: elsewhere\ntransformers: [DEPLOY/components/webhook-cert-manager/namespace]", compatibleComponents()...)
 		Expect(render(ctx, folder)).NotTo(ContainSubstring(harness.OperatorNamespace))
 		Expect(render(ctx, folder)).To(And(
 			ContainSubstring("- application-operator-webhook.elsewhere.svc\n"),

@@ -54,7 +54,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		begin, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
-		operator, err := env.StartOperatorAs(ctx, account, append(selection(ctx, namespace, "application-operator"), "--leader-elect", "--leader-election-namespace="+namespace)...)
+		operator, err := env.StartOperatorAs(ctx, account, append(watchFlags(ctx, namespace, "application-operator"), "--leader-elect", "--leader-election-namespace="+namespace)...)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(operator.Stop)
 
@@ -89,7 +89,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 			_, err := env.Kubectl(ctx, "delete", "validatingadmissionpolicies,validatingadmissionpolicybindings", "--selector", "app.kubernetes.io/name=application-operator")
 			Expect(err).NotTo(HaveOccurred())
 		})
-		operator, err := env.StartOperatorAs(ctx, account, selection(ctx, namespace, "application-operator")...)
+		operator, err := env.StartOperatorAs(ctx, account, watchFlags(ctx, namespace, "application-operator")...)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(operator.Stop)
 		apply := func(command string) {
@@ -115,8 +115,8 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 	})
 })
 
-// selection returns the flags of the installed operator that say what it watches, as a kubelet would expand them.
-func selection(ctx context.Context, namespace, name string) []string {
+// watchFlags returns the flags of the installed operator that say what it watches, as a kubelet would expand them.
+func watchFlags(ctx context.Context, namespace, name string) []string {
 	GinkgoHelper()
 	deployment := &appsv1.Deployment{}
 	Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, deployment)).To(Succeed())

@@ -13,8 +13,8 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// releasing has Helm ship a program whose chart has an Application.
-func releasing(s *site) {
+// helmReleaseSpecs has Helm ship a program whose chart has an Application.
+func helmReleaseSpecs(s *site) {
 	key := client.ObjectKey{Namespace: shop, Name: "web"}
 	chart, err := filepath.Abs("testdata/release")
 	helm := func(command, flags string) string {

@@ -40,7 +40,7 @@ var _ = Describe("Three shards", func() {
 		By("installing each of the others")
 		for _, shard := range shards {
 			install(ctx, kustomization(strings.NewReplacer("blue", shard, "deploy/", "DEPLOY/").Replace(example("nameSuffix: -blue"))))
-			operator, err := env.StartOperatorAs(ctx, account(shard), append(selection(ctx, "application-operator-"+shard, "application-operator-"+shard),
+			operator, err := env.StartOperatorAs(ctx, account(shard), append(watchFlags(ctx, "application-operator-"+shard, "application-operator-"+shard),
 				"--leader-elect", "--leader-election-namespace=application-operator-"+shard)...)
 			Expect(err).NotTo(HaveOccurred())
 			DeferCleanup(operator.Stop)

@@ -48,17 +48,17 @@ var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriorit
 		Expect(os.WriteFile(filepath.Join(s.root, "values.yaml"), []byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
 		plugin, err := harness.BuildPlugin(ctx)
 		Expect(err).NotTo(HaveOccurred())
-		helm := strings.TrimSpace(build(ctx, "-C", "test/tools/pinned/helm", "tool", "-n", "helm"))
+		helm := strings.TrimSpace(runGo(ctx, "-C", "test/tools/pinned/helm", "tool", "-n", "helm"))
 		kubectl, err := cluster.KubectlPath()
 		Expect(err).NotTo(HaveOccurred())
 		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")}, string(os.PathListSeparator))
 
-		DeferCleanup(s.leave)
+		DeferCleanup(s.stopCluster)
 	})
 	BeforeEach(func(ctx SpecContext) {
 		DeferCleanup(func() {
 			if CurrentSpecReport().Failed() { // nobody knows what is left there, and another attempt begins with nothing
-				s.leave()
+				s.stopCluster()
 			}
 		})
 		if s.Environment != nil {
@@ -70,14 +70,14 @@ var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriorit
 		Expect(s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: shop}})).To(Succeed())
 		Expect(s.run(ctx, "kubectl delete --ignore-not-found -k deploy/default")).To(Succeed(), "what the harness has installed for the operator")
 	})
-	Describe("U1: uninstalling", func() { uninstalling(&s) })
-	Describe("A program that Helm ships as an Application", func() { releasing(&s) })
-	Describe("A Helm release without the operator", func() { upgradingAfterEdits(&s) })
-	Describe("With Helm", func() { charting(&s) })
+	Describe("U1: uninstalling", func() { uninstallSpecs(&s) })
+	Describe("A program that Helm ships as an Application", func() { helmReleaseSpecs(&s) })
+	Describe("A Helm release without the operator", func() { upgradeAfterEditsSpecs(&s) })
+	Describe("With Helm", func() { chartSpecs(&s) })
 })
 
-// leave ends the cluster, if there is one.
-func (s *site) leave() {
+// stopCluster ends the cluster, if there is one.
+func (s *site) stopCluster() {
 	GinkgoHelper()
 	if s.Environment == nil {
 		return
@@ -88,8 +88,8 @@ func (s *site) leave() {
 	Expect(stopped).NotTo(HaveOccurred())
 }
 
-// build runs the Go command at the root of the repository and returns what it printed.
-func build(ctx context.Context, args ...string) string {
+// runGo runs the Go command at the root of the repository and returns what it printed.
+func runGo(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	command := exec.CommandContext(ctx, "go", args...)
 	command.Dir, command.Stderr = filepath.Join("..", "..", ".."), GinkgoWriter
@@ -110,8 +110,8 @@ func (s *site) run(ctx context.Context, commands string) error {
 	return shell.Run()
 }
 
-// applications starts the operator, as the installed Deployment would, and has it look after an Application of either policy.
-func (s *site) applications(ctx context.Context) {
+// startWithApplications starts the operator, as the installed Deployment would, and has it look after an Application of either policy.
+func (s *site) startWithApplications(ctx context.Context) {
 	GinkgoHelper()
 	DeferCleanup(func(ctx SpecContext) {
 		Expect(s.run(ctx, "kubectl delete deployments,services --all --namespace shop")).To(Succeed())

@@ -146,8 +146,8 @@ func components() []string {
 	return names
 }
 
-// together are all components that one installation can have. Those that deny are another form of those that warn.
-func together() []string {
+// compatibleComponents are all components that one installation can have. Those that deny are another form of those that warn.
+func compatibleComponents() []string {
 	GinkgoHelper()
 	return slices.DeleteFunc(components(), func(name string) bool {
 		return name == "single-namespace" || name == "shard" || strings.HasSuffix(name, "-deny")

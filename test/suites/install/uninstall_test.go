@@ -13,13 +13,13 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-func uninstalling(s *site) {
+func uninstallSpecs(s *site) {
 	var before map[string][]types.UID
 	BeforeEach(func(ctx SpecContext) {
 		check := strings.TrimSpace(section("Uninstall")[0]) + " --check"
 		Expect(s.run(ctx, check)).To(Succeed(), "nothing is there to be lost")
 		Expect(s.run(ctx, section("With kustomize")[0])).To(Succeed())
-		s.applications(ctx)
+		s.startWithApplications(ctx)
 		before = s.children(ctx)
 		Expect(before).To(And(HaveLen(2), HaveEach(HaveLen(2))))
 		Expect(s.run(ctx, check)).To(MatchError("exit status 1"))
@@ -66,8 +66,8 @@ func uninstalling(s *site) {
 		s.expectGone(ctx, before)
 	})
 
-	// half removes the installation the wrong way round: the operator first, and with the definition all Applications.
-	half := func(ctx context.Context) {
+	// uninstallOperatorFirst removes the installation the wrong way round: the operator first, and with the definition all Applications.
+	uninstallOperatorFirst := func(ctx context.Context) {
 		GinkgoHelper()
 		Expect(s.StopOperator()).To(Succeed())
 		Expect(s.run(ctx, "kubectl delete -k deploy/default --wait=false")).To(Succeed())
@@ -78,7 +78,7 @@ func uninstalling(s *site) {
 	}
 
 	It("comes back from half of it with another operator", func(ctx SpecContext) {
-		half(ctx)
+		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(section("Recover from a partial uninstall")[0], "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Expect(s.StartOperator(ctx)).To(Succeed())
@@ -87,7 +87,7 @@ func uninstalling(s *site) {
 	})
 
 	It("comes back from half of it without an operator", func(ctx SpecContext) {
-		half(ctx)
+		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(strings.ReplaceAll(section("Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Eventually(func() error { return s.run(ctx, commands[1]) }).Should(Succeed())
