@@ -39,7 +39,7 @@ func chartSpecs(s *site) {
 		} {
 			By("helm template" + c.values)
 			want := objects(s.output(ctx, "kubectl kustomize "+overlay("", c.components...)))
-			// Helm does not make the namespace that it keeps its records in.
+			// The chart has no Namespace, because Helm needs it beforehand to store the release.
 			delete(want, "Namespace  "+harness.OperatorNamespace)
 			definition := "CustomResourceDefinition  applications.application.mycompany.io"
 			annotations := want[definition]["metadata"].(map[string]any)["annotations"].(map[string]any)
@@ -135,7 +135,7 @@ func (s *site) operator(ctx context.Context) *appsv1.Deployment {
 	return deployment
 }
 
-// output returns what a command prints.
+// output runs a shell command in the site's root directory, expects success, and returns its standard output.
 func (s *site) output(ctx context.Context, command string) string {
 	GinkgoHelper()
 	shell := exec.CommandContext(ctx, "sh", "-ec", strings.Join(strings.Fields(command), " "))
@@ -146,7 +146,7 @@ func (s *site) output(ctx context.Context, command string) string {
 	return string(output)
 }
 
-// objects returns the objects of manifests by kind, namespace and name.
+// objects parses manifests, and returns the objects keyed by "KIND NAMESPACE NAME".
 func objects(manifests string) map[string]map[string]any {
 	GinkgoHelper()
 	found := map[string]map[string]any{}

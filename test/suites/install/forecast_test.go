@@ -9,13 +9,14 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// upgradeAfterEditsSpecs has Helm 4 upgrade a release in a cluster without the operator and its CustomResourceDefinition.
+// upgradeAfterEditsSpecs declares the specs in which Helm 4 upgrades a manually edited release, in a cluster without
+// the operator and its CRD.
 func upgradeAfterEditsSpecs(s *site) {
 	It("is upgraded without force after the commands that conflicts prints", func(ctx SpecContext) {
 		chart, err := filepath.Abs("testdata/store")
 		Expect(err).NotTo(HaveOccurred())
 		release := " store '" + chart + "' --namespace shop"
-		// output returns what commands print, and checks their exit code.
+		// output runs shell commands, checks their exit code, and returns their combined output.
 		output := func(commands, code string) string {
 			GinkgoHelper()
 			Expect(s.run(ctx, "code=0; { "+commands+"; } >output 2>&1 || code=$?; cat output; test $code = "+code)).To(Succeed())

@@ -38,10 +38,10 @@ var _ = Describe("The manifests", func() {
 		Expect(components()).To(ContainElements("network-policy", "single-namespace"))
 		for _, component := range components() {
 			if component == "single-namespace" {
-				continue // it takes a namespace: see there
+				continue // it needs a namespace; namespace_test.go covers it
 			}
 			By(component)
-			// A dry run passes validation and admission, and leaves nothing that would warn or deny in other stories.
+			// A dry run goes through validation and admission, and leaves no policy or webhook that would affect other specs.
 			install(ctx, overlay("", component), "--dry-run=server")
 		}
 		By("all together")
@@ -75,7 +75,7 @@ var _ = Describe("The manifests", func() {
 		} {
 			loose := podOf(operatorDeployment(ctx))
 			loosen(loose)
-			// Admission hears of the namespace's label a little later.
+			// Admission sees the namespace's label only after a delay.
 			Eventually(func() error { return env.Client.Create(ctx, loose.DeepCopy(), client.DryRunAll) }).WithContext(ctx).
 				Should(MatchError(ContainSubstring("violates PodSecurity")), setting)
 		}
@@ -129,7 +129,7 @@ var _ = Describe("The manifests", func() {
 		Expect(secret.Type).To(Equal(corev1.SecretTypeServiceAccountToken))
 		account := "system:serviceaccount:" + harness.OperatorNamespace + ":" + secret.Annotations[corev1.ServiceAccountNameKey]
 		canI := func(verb, resource string) string {
-			output, _ := env.Kubectl(ctx, "auth", "can-i", verb, resource, "--all-namespaces", "--as", account) // no is an error
+			output, _ := env.Kubectl(ctx, "auth", "can-i", verb, resource, "--all-namespaces", "--as", account) // kubectl exits with 1 when it prints "no"
 			return strings.TrimSpace(output)
 		}
 		Eventually(canI).WithContext(ctx).WithArguments("get", "/metrics").Should(Equal("yes"))
@@ -170,7 +170,7 @@ var _ = Describe("The manifests", func() {
 		var images []string
 		for document := range strings.SplitSeq(rendered, "\n---\n") {
 			if strings.Contains(document, "\nkind: CustomResourceDefinition\n") {
-				continue // its descriptions have examples
+				continue // the CRD's descriptions contain example images
 			}
 			for line := range strings.Lines(document) {
 				if image, found := strings.CutPrefix(strings.TrimSpace(line), "image: "); found {
@@ -210,12 +210,12 @@ func container(ctx context.Context) *corev1.Container {
 	return &containers[0]
 }
 
-// podOf returns a pod as the controllers would make it of the Deployment.
+// podOf returns a pod built from the Deployment's template, as the ReplicaSet controller would create it.
 func podOf(deployment *appsv1.Deployment) *corev1.Pod {
 	template := deployment.Spec.Template.DeepCopy()
 	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
 	pod.Namespace, pod.GenerateName = deployment.Namespace, deployment.Name+"-"
-	pod.Spec.AutomountServiceAccountToken = new(false) // nobody makes the account's volume here
+	pod.Spec.AutomountServiceAccountToken = new(false) // the test cluster provides no token volume
 	return pod
 }
 

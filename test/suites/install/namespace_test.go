@@ -45,7 +45,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 	})
 
 	It("does all its work there, and nothing elsewhere", func(ctx SpecContext) {
-		DeferCleanup(func(ctx SpecContext) { // or another attempt would have nothing to create
+		DeferCleanup(func(ctx SpecContext) { // otherwise a retry of the spec would find the children already there
 			_, err := env.Kubectl(ctx, "delete", "--ignore-not-found", "--namespace", namespace,
 				"applications.application.mycompany.io/web", "deployment/web", "service/web", "lease/"+v1alpha1.LeaseName)
 			Expect(err).NotTo(HaveOccurred())
@@ -74,7 +74,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 		}).WithContext(ctx).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
 		Expect(operator.Stop()).To(Succeed())
 		Expect(env.Denied(account, begin)).To(BeEmpty())
-		// It needed what this little takes, and is granted more.
+		// UnusedRights must list a permission that this spec did not need, and none of those that it needed.
 		Expect(env.UnusedRights(ctx, account, begin)).To(And(
 			ContainElement(harness.Right{Verb: "delete", Resource: "services"}),
 			Not(ContainElement(harness.Right{Verb: "create", Resource: "services"})),
@@ -115,7 +115,8 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 	})
 })
 
-// watchFlags returns the flags of the installed operator that say what it watches, as a kubelet would expand them.
+// watchFlags returns the installed operator's flags that refer to $(POD_NAMESPACE), expanded as the kubelet would.
+// These flags select the Applications that it watches.
 func watchFlags(ctx context.Context, namespace, name string) []string {
 	GinkgoHelper()
 	deployment := &appsv1.Deployment{}

@@ -13,7 +13,7 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// helmReleaseSpecs has Helm ship a program whose chart has an Application.
+// helmReleaseSpecs declares the specs in which Helm installs a chart that contains an Application.
 func helmReleaseSpecs(s *site) {
 	key := client.ObjectKey{Namespace: shop, Name: "web"}
 	chart, err := filepath.Abs("testdata/release")
@@ -28,7 +28,8 @@ func helmReleaseSpecs(s *site) {
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(s.run(ctx, "helm uninstall web --namespace shop --ignore-not-found; kubectl delete appl --all --namespace shop")).To(Succeed())
 			Expect(s.StopOperator()).To(Succeed())
-			// The garbage collector may not know of Applications yet, and would leave the children for the next spec to find.
+			// The garbage collector may not have discovered the Application kind yet, and would leave the children to
+			// the next spec.
 			Expect(s.run(ctx, "kubectl delete deployments,services --all --namespace shop")).To(Succeed())
 			Expect(s.run(ctx, "kubectl delete -k deploy/default")).To(Succeed())
 		})

@@ -30,7 +30,7 @@ var _ = Describe("Three shards", func() {
 		Expect(err).NotTo(HaveOccurred())
 
 		By("restricting the operator that is there, as the manual says")
-		installed = false // the default is changed from here on
+		installed = false // this spec changes the default installation
 		install(ctx, kustomization("resources: [DEPLOY/default]\n"+example("!application.mycompany.io/shard")))
 		args := container(ctx).Args
 		first, err := env.StartOperatorAs(ctx, harness.OperatorUser, args[len(args)-1])

@@ -21,22 +21,22 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// site is a cluster of its own, with all controllers, on which people type what the manual says. The other specs
-// need a CustomResourceDefinition that stays.
+// site is a separate cluster, with all controllers, on which the manual's commands run. They delete the CRD, which the
+// specs on the shared cluster need.
 type site struct {
 	*harness.Environment
-	root string // like that of the repository, with the files that people save there
-	path string // of the programs that people have
+	root string // working directory that mirrors the repository's root, plus the files that users save there
+	path string // PATH with the plugin, helm and kubectl
 }
 
 const (
 	// shop is the namespace of the site's Applications.
 	shop = "shop"
-	// onSite labels the specs that use nothing but the site.
+	// onSite labels the specs that use only the site, and not the shared cluster.
 	onSite = "site"
 )
 
-// It takes longest, and so begins first.
+// These specs take longest, so their priority makes them start first.
 var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriority(1), func() {
 	var s site
 	BeforeAll(func(ctx SpecContext) {
@@ -57,7 +57,7 @@ var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriorit
 	})
 	BeforeEach(func(ctx SpecContext) {
 		DeferCleanup(func() {
-			if CurrentSpecReport().Failed() { // nobody knows what is left there, and another attempt begins with nothing
+			if CurrentSpecReport().Failed() { // the cluster's state is unknown, so the next spec gets a new one
 				s.stopCluster()
 			}
 		})
@@ -76,7 +76,7 @@ var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriorit
 	Describe("With Helm", func() { chartSpecs(&s) })
 })
 
-// stopCluster ends the cluster, if there is one.
+// stopCluster stops the site's operator and cluster, if they are running.
 func (s *site) stopCluster() {
 	GinkgoHelper()
 	if s.Environment == nil {
@@ -88,7 +88,7 @@ func (s *site) stopCluster() {
 	Expect(stopped).NotTo(HaveOccurred())
 }
 
-// runGo runs the Go command at the root of the repository and returns what it printed.
+// runGo runs the go command at the root of the repository, and returns its standard output.
 func runGo(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	command := exec.CommandContext(ctx, "go", args...)
@@ -98,7 +98,7 @@ func runGo(ctx context.Context, args ...string) string {
 	return string(output)
 }
 
-// run runs commands as a person pastes them at the root of the repository.
+// run runs shell commands against the site, as if a user had pasted them at the root of the repository.
 func (s *site) run(ctx context.Context, commands string) error {
 	GinkgoHelper()
 	kubectl, err := s.KubectlCommand(ctx)
@@ -110,7 +110,8 @@ func (s *site) run(ctx context.Context, commands string) error {
 	return shell.Run()
 }
 
-// startWithApplications starts the operator, as the installed Deployment would, and has it look after an Application of either policy.
+// startWithApplications starts the operator in place of the installed Deployment's pods, creates one Application for
+// each deletion policy, and waits until both are ready.
 func (s *site) startWithApplications(ctx context.Context) {
 	GinkgoHelper()
 	DeferCleanup(func(ctx SpecContext) {
@@ -123,14 +124,14 @@ func (s *site) startWithApplications(ctx context.Context) {
 	Expect(s.run(ctx, "kubectl wait --for=condition=Ready appl --all --namespace shop --timeout=5m")).To(Succeed())
 }
 
-// apply applies an Application with a deletionPolicy.
+// apply applies an Application with the given deletionPolicy in the namespace shop.
 func (s *site) apply(ctx context.Context, name, policy string) {
 	GinkgoHelper()
 	Expect(s.ApplyYAML(ctx, "user", shop, `{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: `+name+`},
 		spec: {image: registry.example/web:1, port: 8080, expose: ClusterIP, deletionPolicy: `+policy+`}}`)).To(Succeed())
 }
 
-// children returns the Deployments and Services that are there, by name.
+// children returns the UIDs of the Deployments and Services in the namespace shop, keyed by name.
 func (s *site) children(ctx context.Context) map[string][]types.UID {
 	GinkgoHelper()
 	found := map[string][]types.UID{}
@@ -146,16 +147,17 @@ func (s *site) children(ctx context.Context) map[string][]types.UID {
 	return found
 }
 
-// expectGone awaits that nothing is left of the installation but these children, which have no owner.
+// expectGone waits until the CRD and the operator's namespace are gone, and only the kept children remain, without
+// owner references.
 func (s *site) expectGone(ctx context.Context, kept map[string][]types.UID) {
 	GinkgoHelper()
-	Expect(s.StopOperator()).To(Succeed()) // as its pods were, with their namespace
+	Expect(s.StopOperator()).To(Succeed()) // real pods would have been deleted with their namespace
 	Expect(s.run(ctx, `kubectl wait --for=delete --timeout=5m crd/applications.application.mycompany.io namespace/`+harness.OperatorNamespace)).To(Succeed())
 	Eventually(s.children).WithContext(ctx).Should(Equal(kept))
 	Expect(s.run(ctx, `test -z "$(kubectl get deployments,services --namespace shop --output jsonpath='{.items[*].metadata.ownerReferences}')"`)).To(Succeed())
 }
 
-// section returns the commands in a section of the manual, without its subsections, a block at a time.
+// section returns the sh code blocks of the manual's section with the given title, excluding its subsections.
 func section(title string) []string {
 	GinkgoHelper()
 	_, text, found := strings.Cut(manual(), "# "+title+"\n")

@@ -1,4 +1,5 @@
-// Package install applies what deploy ships to a real API server, as the manual says, and proves what it promises there.
+// Package install applies the manifests and the chart in deploy to a real API server, as the manual describes, and
+// tests the result.
 package install
 
 import (
@@ -20,7 +21,7 @@ import (
 
 var (
 	env *harness.Environment
-	// deploy is the folder with what is shipped.
+	// deploy is the directory of the shipped manifests, chart and manual.
 	deploy = filepath.Join("..", "..", "..", "deploy")
 )
 
@@ -43,7 +44,7 @@ var _ = AfterSuite(func() {
 	}
 })
 
-// install applies a folder of manifests as a person does. A warning of the API server is a failure.
+// install applies a kustomization directory with kubectl. A warning from the API server fails the spec.
 func install(ctx context.Context, folder string, flags ...string) (stdout string) {
 	GinkgoHelper()
 	cmd, err := env.KubectlCommand(ctx, append([]string{"apply", "--server-side", "--warnings-as-errors", "-k", folder}, flags...)...)
@@ -55,10 +56,10 @@ func install(ctx context.Context, folder string, flags ...string) (stdout string
 	return out.String()
 }
 
-// installed tells that the cluster of this process has the default, unchanged.
+// installed is true while this process's cluster has the unchanged default installation.
 var installed bool
 
-// installDefault sees to it that the default is there, for specs that only look at it.
+// installDefault applies the default installation unless it is already there. It is for specs that do not change it.
 func installDefault(ctx context.Context) {
 	GinkgoHelper()
 	if !installed {
@@ -67,7 +68,7 @@ func installDefault(ctx context.Context) {
 	}
 }
 
-// render returns what kustomize makes of a folder.
+// render returns the output of kubectl kustomize for a directory.
 func render(ctx context.Context, folder string) string {
 	GinkgoHelper()
 	manifests, err := env.Kubectl(ctx, "kustomize", folder)
@@ -75,8 +76,8 @@ func render(ctx context.Context, folder string) string {
 	return manifests
 }
 
-// overlay writes an overlay of the default with components, as a user would, and returns its folder. In what else it has,
-// DEPLOY stands for the path to what is shipped.
+// overlay writes a kustomization of the default installation with the given components, and returns its directory. rest
+// is additional YAML, in which DEPLOY is replaced by the path of the deploy directory.
 func overlay(rest string, components ...string) string {
 	GinkgoHelper()
 	var content strings.Builder
@@ -87,7 +88,7 @@ func overlay(rest string, components ...string) string {
 	return kustomization(content.String())
 }
 
-// manual returns the pages whose examples are executed.
+// manual returns the concatenated text of the manual's pages, whose examples the specs run.
 func manual() string {
 	GinkgoHelper()
 	pages, err := filepath.Glob(filepath.Join(deploy, "docs", "*.md"))
@@ -101,13 +102,13 @@ func manual() string {
 	return text.String()
 }
 
-// documented writes the one kustomization of the manual that has the given words, and returns its folder.
+// documented writes the manual's only kustomization that contains the given words, and returns its directory.
 func documented(words string) string {
 	GinkgoHelper()
 	return kustomization(strings.ReplaceAll(example(words), "deploy/", "DEPLOY/"))
 }
 
-// example returns the one YAML file in the manual that has the given words.
+// example returns the manual's YAML block that contains the given words. It fails the spec unless there is exactly one.
 func example(words string) string {
 	GinkgoHelper()
 	var found []string
@@ -120,11 +121,12 @@ func example(words string) string {
 	return found[0]
 }
 
-// kustomization writes a kustomization, in which DEPLOY stands for the path to what is shipped, and returns its folder.
+// kustomization writes content to a kustomization.yaml, with DEPLOY replaced by the path of the deploy directory, and
+// returns the file's directory.
 func kustomization(content string) string {
 	GinkgoHelper()
 	folder := GinkgoT().TempDir()
-	// kustomize takes relative paths only.
+	// kustomize accepts only relative paths.
 	target, err := filepath.Abs(deploy)
 	Expect(err).NotTo(HaveOccurred())
 	relative, err := filepath.Rel(folder, target)
@@ -134,7 +136,7 @@ func kustomization(content string) string {
 	return folder
 }
 
-// components are the optional parts that are shipped.
+// components returns the names of the kustomize components in deploy/components.
 func components() []string {
 	GinkgoHelper()
 	entries, err := os.ReadDir(filepath.Join(deploy, "components"))
@@ -146,7 +148,8 @@ func components() []string {
 	return names
 }
 
-// compatibleComponents are all components that one installation can have. Those that deny are another form of those that warn.
+// compatibleComponents returns the components that can be combined in one cluster-wide installation. A "-deny"
+// component is left out, because it is an alternative to the one that warns.
 func compatibleComponents() []string {
 	GinkgoHelper()
 	return slices.DeleteFunc(components(), func(name string) bool {

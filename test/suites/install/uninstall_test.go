@@ -28,7 +28,7 @@ func uninstallSpecs(s *site) {
 	It("keeps what runs, also after a backup was restored", func(ctx SpecContext) {
 		commands := section("With the operator stopped")
 		Expect(s.run(ctx, commands[0])).To(Succeed())
-		Expect(s.StopOperator()).To(Succeed()) // as its pods were
+		Expect(s.StopOperator()).To(Succeed()) // the previous commands would have stopped its pods
 		// A restored Application has another UID, and its children no owner reference.
 		Expect(s.run(ctx, "kubectl delete appl/policy-delete --namespace shop --cascade=orphan")).To(Succeed())
 		s.apply(ctx, "policy-delete", "Delete")
@@ -66,7 +66,8 @@ func uninstallSpecs(s *site) {
 		s.expectGone(ctx, before)
 	})
 
-	// uninstallOperatorFirst removes the installation the wrong way round: the operator first, and with the definition all Applications.
+	// uninstallOperatorFirst uninstalls in the wrong order: it stops the operator, and then deletes the CRD and with it
+	// all Applications. The finalizer of the Application with deletionPolicy Orphan blocks the deletion.
 	uninstallOperatorFirst := func(ctx context.Context) {
 		GinkgoHelper()
 		Expect(s.StopOperator()).To(Succeed())
