@@ -16,14 +16,14 @@ import (
 func chartSpecs(s *site) {
 	const template = "helm template application-operator deploy/chart --namespace " + harness.OperatorNamespace
 
-	It("passes Helm's linter, and refuses values that do not exist", func(ctx SpecContext) {
+	It("passes Helm's linter, and rejects unknown or invalid values", func(ctx SpecContext) {
 		Expect(s.run(ctx, "helm lint --strict deploy/chart")).To(Succeed())
 		for _, values := range []string{"replica=2", "replicas=two", "guard=deny", "webhook.enabled=yes", "watchNamespaces={a/b}", "image.name=x"} {
 			Expect(s.run(ctx, template+" --set '"+values+"'")).NotTo(Succeed(), values)
 		}
 	})
 
-	It("makes what kustomize makes, field by field", func(ctx SpecContext) {
+	It("renders the same objects as kustomize, field by field", func(ctx SpecContext) {
 		for _, c := range []struct {
 			values     string
 			components []string
@@ -60,7 +60,7 @@ func chartSpecs(s *site) {
 		Expect(notes).To(And(Not(ContainSubstring("WARNING")), ContainSubstring("kubectl rollout status")))
 	})
 
-	It("sets what its values are for", func(ctx SpecContext) {
+	It("applies its values to the rendered objects", func(ctx SpecContext) {
 		rendered := s.output(ctx, template+` --set image.repository=registry.example/operator,image.tag=v9 --set-string watchNamespaces='{shop,42}' --set enabled=true
 			--set applicationSelector='tier in (a\,b)' --set metrics.enabled=false --set webhook.enabled=true,webhook.caBundle=QQ== --set nodeSelector.disk=ssd
 			--set extraArgs='{--max-concurrent-reconciles=8}' --set networkPolicy.enabled=true,networkPolicy.apiServerPorts='{8443}' --set monitoring.enabled=true --set guard=Deny`)
@@ -79,14 +79,14 @@ func chartSpecs(s *site) {
 		Expect(found).To(And(HaveKey("RoleBinding shop application-operator"), HaveKey("RoleBinding 42 application-operator")))
 		Expect(found).NotTo(Or(HaveKey("ClusterRoleBinding  application-operator"), HaveKey("ClusterRole  application-operator-cluster"),
 			HaveKey("Certificate "+harness.OperatorNamespace+" application-operator-webhook"),
-			HaveKey("PrometheusRule "+harness.OperatorNamespace+" application-operator")), "without metrics, it would fire forever")
+			HaveKey("PrometheusRule "+harness.OperatorNamespace+" application-operator")), "the values disable these objects; without metrics, the PrometheusRule would fire forever")
 		Expect(rendered).To(ContainSubstring("caBundle: QQ==\n"))
 		policy := found["NetworkPolicy "+harness.OperatorNamespace+" application-operator"]["spec"]
 		Expect(policy).To(HaveKeyWithValue("egress", ConsistOf(HaveKeyWithValue("ports", ConsistOf(HaveKeyWithValue("port", BeEquivalentTo(8443)))))))
 
 		watched := HaveKeyWithValue("namespaceSelector", HaveKeyWithValue("matchExpressions", ConsistOf(
 			Equal(map[string]any{"key": "kubernetes.io/metadata.name", "operator": "In", "values": []any{"shop", "42"}}))))
-		Expect(found["ValidatingWebhookConfiguration  application-operator-warnings"]["webhooks"]).To(ConsistOf(watched), "no others are its business")
+		Expect(found["ValidatingWebhookConfiguration  application-operator-warnings"]["webhooks"]).To(ConsistOf(watched), "the webhook must select only the watched namespaces")
 		for _, children := range []string{"deployments", "services"} {
 			binding := found["ValidatingAdmissionPolicyBinding  application-operator-guard-"+children]["spec"]
 			Expect(binding).To(HaveKeyWithValue("matchResources", watched), children)
@@ -107,14 +107,14 @@ func chartSpecs(s *site) {
 		s.startWithApplications(ctx)
 		before, installed := s.children(ctx), s.operator(ctx)
 
-		By("upgrading")
+		By("upgrading the release")
 		Expect(s.run(ctx, upgrade+" --set replicas=3")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))
 		By("moving to kustomize")
 		Expect(s.run(ctx, commands[1])).To(Succeed())
 		Expect(s.run(ctx, "! helm status application-operator --namespace "+harness.OperatorNamespace)).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
-		By("moving back")
+		By("moving back to Helm")
 		Expect(s.run(ctx, strings.TrimSpace(commands[0])+" --take-ownership --force-conflicts")).To(Succeed())
 		Expect(s.run(ctx, upgrade+" --set replicas=3 --force-conflicts")).To(Succeed())
 		Expect(s.operator(ctx).Spec.Replicas).To(HaveValue(BeEquivalentTo(3)))

@@ -36,7 +36,7 @@ func upgradeAfterEditsSpecs(s *site) {
 			echo '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "store"}, "data": {"legacy": "true"}}' |
 				kubectl --namespace shop apply --server-side --field-manager=former --filename -`)).To(Succeed())
 
-		By("predicting each conflict that Helm meets, and the field that would stay")
+		By("predicting each conflict that Helm then reports, and the leftover")
 		upgrade := "helm upgrade" + release + " --set release=2"
 		predict := "helm template" + release + " --set release=2 | kubectl application conflicts --namespace shop -f - --field-manager=helm"
 		predicted, rejected := output(predict, "1"), output(upgrade, "1")

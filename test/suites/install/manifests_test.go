@@ -24,7 +24,7 @@ import (
 )
 
 var _ = Describe("The manifests", func() {
-	It("are applied by one command without a warning, and once more without a change", func(ctx SpecContext) {
+	It("are applied by one command without a warning, and a second apply changes nothing", func(ctx SpecContext) {
 		folder := overlay("")
 		Expect(install(ctx, folder)).To(ContainSubstring("deployment.apps/application-operator serverside-applied"))
 		before := versions(ctx)
@@ -32,7 +32,7 @@ var _ = Describe("The manifests", func() {
 		Expect(versions(ctx)).To(Equal(before))
 	})
 
-	It("may have each of the components, and all that go together", func(ctx SpecContext) {
+	It("are valid with each component, and with all compatible components together", func(ctx SpecContext) {
 		installDefault(ctx)
 		Expect(env.InstallCRDs(filepath.Join("testdata", "kinds-of-others.yaml"))).To(Succeed())
 		Expect(components()).To(ContainElements("network-policy", "single-namespace"))
@@ -44,11 +44,11 @@ var _ = Describe("The manifests", func() {
 			// A dry run goes through validation and admission, and leaves no policy or webhook that would affect other specs.
 			install(ctx, overlay("", component), "--dry-run=server")
 		}
-		By("all together")
+		By("combining all compatible components")
 		install(ctx, overlay("", compatibleComponents()...), "--dry-run=server")
 	})
 
-	It("name nothing that the operator does not know", func(ctx SpecContext) {
+	It("pass only flags that the operator accepts", func(ctx SpecContext) {
 		installDefault(ctx)
 		args := container(ctx).Args
 		Expect(args).To(ContainElement("--leader-elect"))
@@ -57,7 +57,7 @@ var _ = Describe("The manifests", func() {
 		Expect(string(output)).To(HavePrefix("application-operator v"))
 	})
 
-	It("make pods that the strictest level of Pod Security admits, and only such", func(ctx SpecContext) {
+	It("enforce the restricted Pod Security level, and the operator's pods meet it", func(ctx SpecContext) {
 		installDefault(ctx)
 		namespace := &corev1.Namespace{}
 		Expect(env.Client.Get(ctx, client.ObjectKey{Name: harness.OperatorNamespace}, namespace)).To(Succeed())
@@ -66,7 +66,7 @@ var _ = Describe("The manifests", func() {
 		pod := podOf(operatorDeployment(ctx))
 		Expect(env.Client.Create(ctx, pod, client.DryRunAll)).To(Succeed())
 
-		By("loosening each of its bolts")
+		By("removing each security setting in turn")
 		for setting, loosen := range map[string]func(*corev1.Pod){
 			"runAsNonRoot": func(p *corev1.Pod) { p.Spec.SecurityContext.RunAsNonRoot = nil },
 			"seccomp":      func(p *corev1.Pod) { p.Spec.SecurityContext.SeccompProfile = nil },
@@ -82,11 +82,11 @@ var _ = Describe("The manifests", func() {
 		Expect(container(ctx).SecurityContext.ReadOnlyRootFilesystem).To(HaveValue(BeTrue()))
 	})
 
-	It("run two replicas that are disrupted one at a time and are given the time to stop", func(ctx SpecContext) {
+	It("run two replicas that are disrupted one at a time and have enough time to stop", func(ctx SpecContext) {
 		installDefault(ctx)
 		deployment := operatorDeployment(ctx)
 		Expect(deployment.Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
-		Expect(deployment.Spec.Template.Spec.TerminationGracePeriodSeconds).To(HaveValue(BeNumerically(">", 30)), "longer than the manager's own grace period")
+		Expect(deployment.Spec.Template.Spec.TerminationGracePeriodSeconds).To(HaveValue(BeNumerically(">", 30)), "the pod's grace period must exceed the manager's shutdown timeout")
 
 		budget := &policyv1.PodDisruptionBudget{}
 		Expect(env.Client.Get(ctx, operatorKey, budget)).To(Succeed())
@@ -94,7 +94,7 @@ var _ = Describe("The manifests", func() {
 		Expect(budget.Spec.Selector).To(selectLabels(deployment.Spec.Template.Labels))
 	})
 
-	It("have a Service that leads to the port of the metrics, and a probe that leads to the port of health", func(ctx SpecContext) {
+	It("point the Service at the metrics port, and the readiness probe at the health port", func(ctx SpecContext) {
 		installDefault(ctx)
 		service := &corev1.Service{}
 		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics"}, service)).To(Succeed())
@@ -108,18 +108,18 @@ var _ = Describe("The manifests", func() {
 		}
 		Expect(main.Args).To(ContainElements(
 			"--metrics-bind-address=:"+ports["metrics"], "--health-probe-bind-address=:"+ports["health"]))
-		Expect(main.LivenessProbe).To(BeNil(), "it would restart an operator that waits for the API server")
+		Expect(main.LivenessProbe).To(BeNil(), "a liveness probe would restart an operator that waits for the API server")
 		Expect(main.ReadinessProbe.HTTPGet.Port).To(Equal(intstr.FromString("health")))
 	})
 
-	It("give Prometheus a token that opens the metrics and nothing else, and only for the operator's own namespace", func(ctx SpecContext) {
+	It("give Prometheus a token that can only read metrics, and scrape only the operator's namespace", func(ctx SpecContext) {
 		installDefault(ctx)
 		Expect(env.InstallCRDs(filepath.Join("testdata", "kinds-of-others.yaml"))).To(Succeed())
 		folder := overlay("", "monitoring")
 		install(ctx, folder)
 		found := objects(render(ctx, folder))
 		monitor := found["ServiceMonitor "+harness.OperatorNamespace+" application-operator"]["spec"]
-		Expect(monitor).NotTo(HaveKey("namespaceSelector"), "a Service of anybody could have these labels")
+		Expect(monitor).NotTo(HaveKey("namespaceSelector"), "a Service in any other namespace could copy the labels and receive the token")
 		Expect(monitor).To(HaveKeyWithValue("endpoints", ConsistOf(And(
 			Not(HaveKey("bearerTokenFile")),
 			HaveKeyWithValue("authorization", HaveKeyWithValue("credentials", Equal(map[string]any{"name": "application-operator-metrics-reader", "key": "token"})))))))
@@ -136,7 +136,7 @@ var _ = Describe("The manifests", func() {
 		Expect(canI("list", "deployments")).To(Equal("no"))
 	})
 
-	It("tell Go of four fifths of the memory limit", func(ctx SpecContext) {
+	It("set GOMEMLIMIT to 80% of the memory limit", func(ctx SpecContext) {
 		installDefault(ctx)
 		main := container(ctx)
 		Expect(main.Env).To(ContainElement(HaveField("Name", "GOMEMLIMIT")))
@@ -148,7 +148,7 @@ var _ = Describe("The manifests", func() {
 		Expect(5 * mebibytes << 20).To(BeNumerically("~", 4*main.Resources.Limits.Memory().Value(), 30<<20))
 	})
 
-	It("let only the API server reach the webhook by the manual's overlay", func(ctx SpecContext) {
+	It("let only the API server reach the webhook with the manual's NetworkPolicy overlay", func(ctx SpecContext) {
 		installDefault(ctx)
 		folder := documented("kind: NetworkPolicy")
 		install(ctx, folder, "--dry-run=server")
@@ -165,7 +165,7 @@ var _ = Describe("The manifests", func() {
 		Expect(policy.Spec.Egress).To(ConsistOf(HaveField("To", peers)))
 	})
 
-	It("name the image in one place", func(ctx SpecContext) {
+	It("let one kustomize images entry replace every image", func(ctx SpecContext) {
 		rendered := render(ctx, overlay("images: [{name: mycompany.io/application-operator, newName: registry.example/operator, newTag: v9.9.9}]", compatibleComponents()...))
 		var images []string
 		for document := range strings.SplitSeq(rendered, "\n---\n") {
@@ -181,7 +181,7 @@ var _ = Describe("The manifests", func() {
 		Expect(images).To(ConsistOf("registry.example/operator:v9.9.9"))
 	})
 
-	It("follow an overlay into another namespace, with all components", func(ctx SpecContext) {
+	It("move entirely to another namespace with an overlay, including all components", func(ctx SpecContext) {
 		installDefault(ctx)
 		Expect(env.InstallCRDs(filepath.Join("testdata", "kinds-of-others.yaml"))).To(Succeed())
 		Expect(client.IgnoreAlreadyExists(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "elsewhere"}}))).To(Succeed())

@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("The operator of a single namespace", Ordered, func() {
+var _ = Describe("An operator for a single namespace", Ordered, func() {
 	const (
 		namespace = "shop"
 		account   = "system:serviceaccount:" + namespace + ":application-operator"
@@ -26,10 +26,10 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 		install(ctx, documented("deploy/components/single-namespace"))
 	})
 
-	It("is installed into a namespace that stays as it is, and has no rights outside of it", func(ctx SpecContext) {
+	It("is installed without changing the namespace's labels, and has no permissions outside it", func(ctx SpecContext) {
 		shop := &corev1.Namespace{}
 		Expect(env.Client.Get(ctx, client.ObjectKey{Name: namespace}, shop)).To(Succeed())
-		Expect(shop.Labels).To(HaveLen(1), "its name, as the API server labels each: %v", shop.Labels)
+		Expect(shop.Labels).To(HaveLen(1), "the namespace must have only the name label that the API server adds: %v", shop.Labels)
 
 		bindings := &rbacv1.ClusterRoleBindingList{}
 		Expect(env.Client.List(ctx, bindings)).To(Succeed())
@@ -44,7 +44,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 		Expect(binding.Subjects).To(ConsistOf(rbacv1.Subject{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "application-operator"}))
 	})
 
-	It("does all its work there, and nothing elsewhere", func(ctx SpecContext) {
+	It("reconciles Applications in its own namespace only", func(ctx SpecContext) {
 		DeferCleanup(func(ctx SpecContext) { // otherwise a retry of the spec would find the children already there
 			_, err := env.Kubectl(ctx, "delete", "--ignore-not-found", "--namespace", namespace,
 				"applications.application.mycompany.io/web", "deployment/web", "service/web", "lease/"+v1alpha1.LeaseName)
@@ -83,7 +83,7 @@ var _ = Describe("The operator of a single namespace", Ordered, func() {
 			Not(ContainElement(HaveField("Resource", "leases.coordination.k8s.io")))))
 	})
 
-	It("is known there to the guard, which denies others what it may", func(ctx SpecContext) {
+	It("can update its children while the guard denies the edits of other users", func(ctx SpecContext) {
 		install(ctx, overlay("namespace: "+namespace, "single-namespace", "guard-deny"))
 		DeferCleanup(func(ctx SpecContext) {
 			_, err := env.Kubectl(ctx, "delete", "validatingadmissionpolicies,validatingadmissionpolicybindings", "--selector", "app.kubernetes.io/name=application-operator")

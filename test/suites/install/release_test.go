@@ -35,20 +35,20 @@ func helmReleaseSpecs(s *site) {
 		})
 	})
 
-	It("is waited for, upgraded, rolled back and uninstalled, and what others have set stays", func(ctx SpecContext) {
+	It("can be awaited, upgraded, rolled back and uninstalled, and keeps a manually set replica count", func(ctx SpecContext) {
 		deployment := &appsv1.Deployment{}
 		Expect(s.run(ctx, helm("install", ""))).To(Succeed())
 		Expect(s.Client.Get(ctx, key, deployment)).To(Succeed())
 		Expect(deployment.Status.AvailableReplicas).To(Equal(deployment.Status.Replicas), "Helm did not wait")
 
-		By("upgrading after somebody has scaled")
+		By("upgrading after kubectl scale")
 		Expect(s.run(ctx, "kubectl scale deployment/web --replicas=3 --namespace shop")).To(Succeed())
 		Expect(s.run(ctx, helm("upgrade", "--set image=registry.example/web:2"))).To(Succeed())
 		Expect(s.Client.Get(ctx, key, deployment)).To(Succeed())
 		Expect(deployment.Spec.Template.Spec.Containers[0].Image).To(Equal("registry.example/web:2"))
 		Expect(deployment.Status.UpdatedReplicas).To(BeEquivalentTo(3))
 
-		By("upgrading to what the API server refuses, and rolling back")
+		By("upgrading to a spec that the API server rejects, and rolling back")
 		Expect(s.run(ctx, helm("upgrade", "--set strategy=Sometimes --timeout 10s"))).NotTo(Succeed())
 		Expect(s.run(ctx, "helm rollback web 2 --namespace shop --wait --timeout 3m")).To(Succeed())
 		app := &v1alpha1.Application{}
@@ -60,11 +60,11 @@ func helmReleaseSpecs(s *site) {
 		Eventually(func() bool { return apierrors.IsNotFound(s.Client.Get(ctx, key, deployment)) }).Should(BeTrue())
 	})
 
-	It("takes over an Application that is there", func(ctx SpecContext) {
+	It("takes over an existing Application with --take-ownership", func(ctx SpecContext) {
 		Expect(s.run(ctx, "helm template web '"+chart+"' | kubectl apply --server-side --namespace shop --filename -")).To(Succeed())
 		before, after := &v1alpha1.Application{}, &v1alpha1.Application{}
 		Expect(s.Client.Get(ctx, key, before)).To(Succeed())
-		Expect(s.run(ctx, helm("install", ""))).NotTo(Succeed(), "Helm does not know it")
+		Expect(s.run(ctx, helm("install", ""))).NotTo(Succeed(), "Helm must reject an existing object that is not part of the release")
 		Expect(s.run(ctx, helm("install", "--take-ownership"))).To(Succeed())
 		Expect(s.Client.Get(ctx, key, after)).To(Succeed())
 		Expect(after.UID).To(Equal(before.UID))

@@ -18,7 +18,7 @@ import (
 )
 
 var _ = Describe("Three shards", func() {
-	It("have Applications of their own, which move by a label and without a write", func(ctx SpecContext) {
+	It("each reconcile only their own Applications, and moving one by its label does not write its Deployment", func(ctx SpecContext) {
 		const perShard = 3
 		shards := []string{"red", "green", "blue"}
 		account := func(shard string) string {
@@ -29,7 +29,7 @@ var _ = Describe("Three shards", func() {
 		begin, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
 
-		By("restricting the operator that is there, as the manual says")
+		By("restricting the default operator to unlabelled Applications, as the manual says")
 		installed = false // this spec changes the default installation
 		install(ctx, kustomization("resources: [DEPLOY/default]\n"+example("!application.mycompany.io/shard")))
 		args := container(ctx).Args
@@ -37,7 +37,7 @@ var _ = Describe("Three shards", func() {
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(first.Stop)
 
-		By("installing each of the others")
+		By("installing an operator for each shard")
 		for _, shard := range shards {
 			install(ctx, kustomization(strings.NewReplacer("blue", shard, "deploy/", "DEPLOY/").Replace(example("nameSuffix: -blue"))))
 			operator, err := env.StartOperatorAs(ctx, account(shard), append(watchFlags(ctx, "application-operator-"+shard, "application-operator-"+shard),
@@ -84,7 +84,7 @@ var _ = Describe("Three shards", func() {
 		}
 		expectWrites(harness.OperatorUser, "unlabelled")
 
-		By("moving one")
+		By("moving an Application to another shard")
 		Eventually(func(ctx context.Context) (int64, error) {
 			app := &v1alpha1.Application{}
 			err := env.Client.Get(ctx, client.ObjectKey{Namespace: namespace, Name: "red-0"}, app)

@@ -37,7 +37,7 @@ const (
 )
 
 // These specs take longest, so their priority makes them start first.
-var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriority(1), func() {
+var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPriority(1), func() {
 	var s site
 	BeforeAll(func(ctx SpecContext) {
 		manifests, err := filepath.Abs(deploy)
@@ -68,12 +68,12 @@ var _ = Describe("By the manual's commands", Ordered, Label(onSite), SpecPriorit
 		s.Environment, err = harness.Start(ctx, harness.Options{Controllers: true, Shipped: true, Output: GinkgoWriter})
 		Expect(err).NotTo(HaveOccurred())
 		Expect(s.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: shop}})).To(Succeed())
-		Expect(s.run(ctx, "kubectl delete --ignore-not-found -k deploy/default")).To(Succeed(), "what the harness has installed for the operator")
+		Expect(s.run(ctx, "kubectl delete --ignore-not-found -k deploy/default")).To(Succeed(), "removing the installation that the harness made")
 	})
-	Describe("U1: uninstalling", func() { uninstallSpecs(&s) })
-	Describe("A program that Helm ships as an Application", func() { helmReleaseSpecs(&s) })
-	Describe("A Helm release without the operator", func() { upgradeAfterEditsSpecs(&s) })
-	Describe("With Helm", func() { chartSpecs(&s) })
+	Describe("uninstalling", func() { uninstallSpecs(&s) })
+	Describe("a Helm release that contains an Application", func() { helmReleaseSpecs(&s) })
+	Describe("a manually edited Helm release in a cluster without the operator", func() { upgradeAfterEditsSpecs(&s) })
+	Describe("the operator's Helm chart", func() { chartSpecs(&s) })
 })
 
 // stopCluster stops the site's operator and cluster, if they are running.

@@ -17,7 +17,7 @@ func uninstallSpecs(s *site) {
 	var before map[string][]types.UID
 	BeforeEach(func(ctx SpecContext) {
 		check := strings.TrimSpace(section("Uninstall")[0]) + " --check"
-		Expect(s.run(ctx, check)).To(Succeed(), "nothing is there to be lost")
+		Expect(s.run(ctx, check)).To(Succeed(), "the check must pass while no Application exists")
 		Expect(s.run(ctx, section("With kustomize")[0])).To(Succeed())
 		s.startWithApplications(ctx)
 		before = s.children(ctx)
@@ -25,7 +25,7 @@ func uninstallSpecs(s *site) {
 		Expect(s.run(ctx, check)).To(MatchError("exit status 1"))
 	})
 
-	It("keeps what runs, also after a backup was restored", func(ctx SpecContext) {
+	It("can keep all workloads, even after a restore from a backup", func(ctx SpecContext) {
 		commands := section("With the operator stopped")
 		Expect(s.run(ctx, commands[0])).To(Succeed())
 		Expect(s.StopOperator()).To(Succeed()) // the previous commands would have stopped its pods
@@ -41,13 +41,13 @@ func uninstallSpecs(s *site) {
 		s.expectGone(ctx, before)
 	})
 
-	It("deletes everything but what its policy keeps", func(ctx SpecContext) {
+	It("can delete all workloads except those with deletionPolicy Orphan", func(ctx SpecContext) {
 		Expect(s.run(ctx, section("Delete everything")[0])).To(Succeed())
 		delete(before, "policy-delete")
 		s.expectGone(ctx, before)
 	})
 
-	It("removes the operator of one namespace without touching the others", func(ctx SpecContext) {
+	It("can remove the operator of one namespace without affecting other namespaces", func(ctx SpecContext) {
 		const folder, elsewhere = "one", "store"
 		Expect(os.MkdirAll(filepath.Join(s.root, folder), 0o700)).To(Succeed())
 		content := strings.ReplaceAll(example("deploy/components/single-namespace"), "deploy/", "../deploy/")
@@ -75,10 +75,10 @@ func uninstallSpecs(s *site) {
 		delete(before, "policy-delete")
 		Eventually(s.children).WithContext(ctx).Should(Equal(before))
 		Expect(s.run(ctx, "kubectl wait --for=delete namespace/"+harness.OperatorNamespace+" --timeout=5m")).To(Succeed())
-		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-orphan --namespace shop")).To(Succeed(), "it waits for an operator")
+		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-orphan --namespace shop")).To(Succeed(), "the Application must wait for an operator to remove its finalizer")
 	}
 
-	It("comes back from half of it with another operator", func(ctx SpecContext) {
+	It("in the wrong order can be completed by starting an operator again", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(section("Recover from a partial uninstall")[0], "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
@@ -87,7 +87,7 @@ func uninstallSpecs(s *site) {
 		s.expectGone(ctx, before)
 	})
 
-	It("comes back from half of it without an operator", func(ctx SpecContext) {
+	It("in the wrong order can be completed without an operator", func(ctx SpecContext) {
 		uninstallOperatorFirst(ctx)
 		commands := strings.SplitAfterN(strings.ReplaceAll(section("Recover from a partial uninstall")[1], "/web ", "/policy-orphan "), "\n", 2)
 		Expect(s.run(ctx, commands[0])).To(Succeed())
