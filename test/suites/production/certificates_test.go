@@ -55,8 +55,8 @@ func (c *certificates) authority() []byte {
 	return content
 }
 
-// served returns the certificate that a server presents now, or nil.
-func served(address string) *x509.Certificate {
+// servedCertificate returns the certificate that a server presents now, or nil.
+func servedCertificate(address string) *x509.Certificate {
 	connection, err := tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // it is the certificate that is looked at
 	if err != nil {
 		return nil
@@ -65,7 +65,7 @@ func served(address string) *x509.Certificate {
 	return connection.ConnectionState().PeerCertificates[0]
 }
 
-func firstOf(bundle []byte) *x509.Certificate {
+func parseFirstCertificate(bundle []byte) *x509.Certificate {
 	GinkgoHelper()
 	block, _ := pem.Decode(bundle)
 	certificate, err := x509.ParseCertificate(block.Bytes)

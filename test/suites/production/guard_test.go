@@ -21,7 +21,7 @@ import (
 )
 
 var _ = Describe("The guard that denies", func() {
-	asShipped()
+	withoutRaceDetector()
 
 	const denied = "belongs in "
 
@@ -36,9 +36,9 @@ var _ = Describe("The guard that denies", func() {
 	}
 
 	It("lets an operator of any namespace work, and nobody who has but its name", func(ctx SpecContext) {
-		shop, office := newNamespace(ctx), newNamespace(ctx)
-		account := "system:serviceaccount:" + office + ":" + suffixed
-		bind(ctx, office, shop, "ClusterRole", "application-operator")
+		shop, accountNamespace := newNamespace(ctx), newNamespace(ctx)
+		account := "system:serviceaccount:" + accountNamespace + ":" + shardAccount
+		bind(ctx, accountNamespace, shop, "ClusterRole", "application-operator")
 		operator, err := env.StartOperatorAs(ctx, account, "--watch-namespaces="+shop)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(operator.Stop)
@@ -59,7 +59,7 @@ var _ = Describe("The guard that denies", func() {
 			Rules:      []rbacv1.PolicyRule{{APIGroups: []string{appsv1.GroupName}, Resources: []string{"deployments"}, Verbs: []string{"patch"}}},
 		})).To(Succeed())
 		bind(ctx, another, shop, "Role", "editor")
-		namesake, err := client.New(env.ConfigFor("system:serviceaccount:"+another+":"+suffixed), client.Options{Scheme: env.Client.Scheme()})
+		namesake, err := client.New(env.ConfigFor("system:serviceaccount:"+another+":"+shardAccount), client.Options{Scheme: env.Client.Scheme()})
 		Expect(err).NotTo(HaveOccurred())
 		Eventually(func(ctx context.Context) error {
 			return edit(ctx, namesake, &appsv1.Deployment{}, shop, `{"spec":{"revisionHistoryLimit":3}}`)
@@ -137,9 +137,9 @@ var _ = Describe("The guard that denies", func() {
 			apply(ctx, namespace, fmt.Sprintf("other-%d", i), "{image: registry.example/web:1, paused: true}")
 		}
 		Eventually(func(ctx context.Context) (int, error) {
-			before := leftOut(ctx)
+			before := skippedEvaluations(ctx)
 			err := edit(ctx, env.Client, &appsv1.Deployment{}, namespace, app(`"image":"other"`))
-			return leftOut(ctx) - before, err
+			return skippedEvaluations(ctx) - before, err
 		}).WithContext(ctx).Should(Equal(others))
 	})
 
@@ -153,10 +153,10 @@ var _ = Describe("The guard that denies", func() {
 		Expect(err).NotTo(HaveOccurred())
 		plugin := func(args ...string) string {
 			GinkgoHelper()
-			like, err := env.KubectlCommand(ctx)
+			kubectlCommand, err := env.KubectlCommand(ctx)
 			Expect(err).NotTo(HaveOccurred())
 			command := exec.CommandContext(ctx, path, append(args, "--namespace="+namespace)...)
-			command.Env = like.Env
+			command.Env = kubectlCommand.Env
 			output, _ := command.CombinedOutput() // a difference is an error
 			return string(output)
 		}
@@ -173,9 +173,9 @@ var _ = Describe("The guard that denies", func() {
 	})
 })
 
-// leftOut returns for how many Applications match conditions have ended the evaluation of the policy for Deployments so far. The API
+// skippedEvaluations returns for how many Applications match conditions have ended the evaluation of the policy for Deployments so far. The API
 // server counts no others.
-func leftOut(ctx context.Context) int {
+func skippedEvaluations(ctx context.Context) int {
 	GinkgoHelper()
 	count := regexp.MustCompile(`apiserver_admission_match_condition_evaluation_seconds_count\{.*name="application-operator-guard-deployments".*\} (\d+)`).
 		FindStringSubmatch(kubectl(ctx, "get", "--raw=/metrics"))
@@ -187,15 +187,15 @@ func leftOut(ctx context.Context) int {
 	return number
 }
 
-// suffixed is the ServiceAccount of one operator of several.
-const suffixed = "application-operator-blue"
+// shardAccount is the ServiceAccount of one operator of several.
+const shardAccount = "application-operator-blue"
 
 // bind gives this ServiceAccount of a namespace, its office, the rights of a role in another.
-func bind(ctx context.Context, office, namespace, kind, role string) {
+func bind(ctx context.Context, accountNamespace, namespace, kind, role string) {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: role},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: kind, Name: role},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: office, Name: suffixed}},
+		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: accountNamespace, Name: shardAccount}},
 	})).To(Succeed())
 }

@@ -42,8 +42,8 @@ var _ = Describe("Two replicas", Ordered, func() {
 		metrics   map[string]string            // their addresses
 	)
 
-	// given starts two replicas, of which one leads, at rest with some Applications.
-	given := func(ctx context.Context, leaseDuration, renewDeadline time.Duration) {
+	// startReplicas starts two replicas, of which one leads, at rest with some Applications.
+	startReplicas := func(ctx context.Context, leaseDuration, renewDeadline time.Duration) {
 		GinkgoHelper()
 		namespace = newNamespace(ctx)
 		replicas, networks, metrics = map[string]*cluster.Process{}, map[string]*faultproxy.Proxy{}, map[string]string{}
@@ -53,26 +53,26 @@ var _ = Describe("Two replicas", Ordered, func() {
 				"--leader-election-lease-duration="+leaseDuration.String(), "--leader-election-renew-deadline="+renewDeadline.String(),
 				"--watch-namespaces="+namespace, "--kube-api-qps=20", "--kube-api-burst=5", "--metrics-bind-address="+metrics[name])
 		}
-		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:1, replicas: 1}") })
+		inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:1, replicas: 1}") })
 		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:1")
 	}
 
-	// takenOver waits for another holder of the Lease. It returns when that one got it, and how much later than on a quiet
+	// awaitTakeover waits for another holder of the Lease. It returns when that one got it, and how much later than on a quiet
 	// machine that may be: a replica that wants the Lease looks at it, waits, and writes it, and is slowed down like this test.
-	takenOver := func(ctx context.Context, from string) (at time.Time, delay time.Duration) {
+	awaitTakeover := func(ctx context.Context, from string) (at time.Time, delay time.Duration) {
 		GinkgoHelper()
 		var lease *coordinationv1.Lease
-		looked := time.Now()
+		lastPoll := time.Now()
 		Eventually(func() string {
 			lease = readLease(ctx)
-			delay, looked = max(delay, time.Since(looked)-2*suite.PollingInterval), time.Now()
+			delay, lastPoll = max(delay, time.Since(lastPoll)-2*suite.PollingInterval), time.Now()
 			return ptr.Deref(lease.Spec.HolderIdentity, "")
 		}).Should(And(Not(BeEmpty()), Not(Equal(from))))
 		return lease.Spec.AcquireTime.Time, 4 * delay
 	}
 
 	It("take over from a leader that was killed, within the lease duration and two seconds, with warm caches", func(ctx SpecContext) {
-		given(ctx, leaseDuration, renewDeadline)
+		startReplicas(ctx, leaseDuration, renewDeadline)
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		for series, length := range seriesOf(ctx, metrics[follower], "workqueue_depth") {
@@ -80,14 +80,14 @@ var _ = Describe("Two replicas", Ordered, func() {
 		}
 		before := mark()
 		const edited = applications / 2
-		atOnce(edited, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
+		inParallel(edited, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
 		killed := time.Now()
 		Expect(replicas[leader].Kill()).To(Succeed())
-		taken, delay := takenOver(ctx, holder)
-		looked := killed
-		for _, look := range requests(before, by(follower), cluster.OnResource("leases")) { // once a second at least, unless it stands still
-			delay += max(0, look.RequestReceivedTimestamp.Sub(looked)-time.Second)
-			looked = look.StageTimestamp.Time
+		taken, delay := awaitTakeover(ctx, holder)
+		lastPoll := killed
+		for _, poll := range requests(before, by(follower), cluster.OnResource("leases")) { // once a second at least, unless it stands still
+			delay += max(0, poll.RequestReceivedTimestamp.Sub(lastPoll)-time.Second)
+			lastPoll = poll.StageTimestamp.Time
 		}
 		AddReportEntry("fail-over", taken.Sub(killed), ReportEntryVisibilityFailureOrVerbose)
 		Expect(taken).To(BeTemporally("<=", killed.Add(leaseDuration+2*time.Second+delay)))
@@ -106,12 +106,12 @@ var _ = Describe("Two replicas", Ordered, func() {
 	})
 
 	It("hand over at once when the leader is asked to stop", func(ctx SpecContext) {
-		given(ctx, 5*leaseDuration, 4*leaseDuration) // long beside what the race detector and a busy machine cost both
+		startReplicas(ctx, 5*leaseDuration, 4*leaseDuration) // long beside what the race detector and a busy machine cost both
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		before, asked := mark(), time.Now()
 		Expect(replicas[leader].Stop()).To(Succeed(), "it ends with 0")
-		taken, _ := takenOver(ctx, holder)
+		taken, _ := awaitTakeover(ctx, holder)
 		AddReportEntry("hand-over", taken.Sub(asked), ReportEntryVisibilityFailureOrVerbose)
 		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)), "a Lease that was not given up would have lasted longer")
 
@@ -126,21 +126,21 @@ var _ = Describe("Two replicas", Ordered, func() {
 	})
 
 	It("are never active together, not even when a frozen leader wakes up amid its work", func(ctx SpecContext) {
-		given(ctx, leaseDuration, renewDeadline)
+		startReplicas(ctx, leaseDuration, renewDeadline)
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 
 		By("freezing the leader while it works")
 		before := mark()
-		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
+		inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
 		Eventually(func() cluster.Events { return operatorWrites(before, leader) }).ShouldNot(BeEmpty())
 		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGSTOP)).To(Succeed())
-		takenOver(ctx, holder)
+		awaitTakeover(ctx, holder)
 		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:2")
 		Expect(len(operatorWrites(before, leader))).To(BeNumerically("<", 2*applications), "it was frozen before it was done")
 
 		By("waking it up while the other works")
-		atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:3, replicas: 1}") })
+		inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:3, replicas: 1}") })
 		woken := mark()
 		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGCONT)).To(Succeed())
 		Eventually(replicas[leader].Done()).Should(BeClosed())
@@ -154,13 +154,13 @@ var _ = Describe("Two replicas", Ordered, func() {
 	})
 
 	DescribeTable("never write both, and lose no edit, when the leader", func(ctx SpecContext, lost faultproxy.Match) {
-		given(ctx, 2*leaseDuration, renewDeadline) // so that even a slow process has ended when the Lease runs out
+		startReplicas(ctx, 2*leaseDuration, renewDeadline) // so that even a slow process has ended when the Lease runs out
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		before, image := mark(), ""
 		edit := func(version int) {
 			image = fmt.Sprintf("registry.example/web:%d", version)
-			atOnce(applications, func(i int) { apply(ctx, namespace, nameOf(i), fmt.Sprintf("{image: '%s', replicas: 1}", image)) })
+			inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), fmt.Sprintf("{image: '%s', replicas: 1}", image)) })
 		}
 		version := 2
 		edit(version)
@@ -175,9 +175,9 @@ var _ = Describe("Two replicas", Ordered, func() {
 		Eventually(replicas[leader].Done()).Should(BeClosed())
 		eventuallyAllSynced(ctx, namespace, applications, image)
 
-		old, young := operatorWrites(before, leader), operatorWrites(before, follower)
-		Expect(young).NotTo(BeEmpty())
-		Expect(old[len(old)-1].StageTimestamp.Time).To(BeTemporally("<", young[0].RequestReceivedTimestamp.Time))
+		older, newer := operatorWrites(before, leader), operatorWrites(before, follower)
+		Expect(newer).NotTo(BeEmpty())
+		Expect(older[len(older)-1].StageTimestamp.Time).To(BeTemporally("<", newer[0].RequestReceivedTimestamp.Time))
 	},
 		Entry("could go on but for its Lease", faultproxy.Match{Resource: "leases"}),
 		Entry("is cut off from the API server", faultproxy.Match{}),

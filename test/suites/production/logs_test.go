@@ -13,7 +13,7 @@ import (
 )
 
 var _ = Describe("The log", func() {
-	asShipped()
+	withoutRaceDetector()
 
 	const secret = "correct-horse-battery-staple"
 
@@ -51,16 +51,16 @@ var _ = Describe("The log", func() {
 		Eventually(log).Should(ContainElement(`Synced False FieldConflict [Deployment .spec.template.spec.containers[name="app"].env[name="TOKEN"].value: "ops" (Update)]`))
 		apply(ctx, namespace, "web", `{image: registry.example/web:2, replicas: 1, env: [{name: "A=B", value: `+secret+`}]}`)
 		Eventually(log).Should(ContainElement("Synced False Invalid"))
-		told := log()
-		Expect(told).To(ContainElements("Synced False Paused "+replicas, "Synced True Synced"))
+		logged := log()
+		Expect(logged).To(ContainElements("Synced False Paused "+replicas, "Synced True Synced"))
 		counts := map[string]int{}
-		for _, outcome := range told {
+		for _, outcome := range logged {
 			counts[outcome]++
 		}
 		delete(counts, "Synced True Synced")  // it came twice to that
 		delete(counts, "Deployment Rejected") // it is tried again
 		for outcome, count := range counts {
-			Expect(count).To(Equal(1), "%s: %v", outcome, told)
+			Expect(count).To(Equal(1), "%s: %v", outcome, logged)
 		}
 
 		By("resting")
@@ -86,7 +86,7 @@ var _ = Describe("The log", func() {
 // outcomes sums up the lines that have an outcome or a condition.
 func outcomes(lines []string) []string {
 	GinkgoHelper()
-	var told []string
+	var summaries []string
 	for _, line := range lines {
 		entry := struct {
 			Name, Namespace            string
@@ -99,16 +99,16 @@ func outcomes(lines []string) []string {
 		Expect(json.Unmarshal([]byte(line), &entry)).To(Succeed(), line)
 		switch {
 		case entry.Outcome != "":
-			told = append(told, strings.TrimSuffix(fmt.Sprintf("%s %s %v", entry.Child, entry.Outcome, entry.Changed), " []"))
+			summaries = append(summaries, strings.TrimSuffix(fmt.Sprintf("%s %s %v", entry.Child, entry.Outcome, entry.Changed), " []"))
 		case entry.Condition != "":
-			told = append(told, strings.TrimSuffix(fmt.Sprintf("%s %s %s %v", entry.Condition, entry.Status, entry.Reason, entry.Conflicts), " []"))
+			summaries = append(summaries, strings.TrimSuffix(fmt.Sprintf("%s %s %s %v", entry.Condition, entry.Status, entry.Reason, entry.Conflicts), " []"))
 		default:
 			continue
 		}
 		Expect(entry.Application.Name).To(Equal("web"), line)
 		Expect(entry.Application.Namespace).NotTo(BeEmpty(), line)
 	}
-	return told
+	return summaries
 }
 
 // editEnv sets a variable of the container by hand.

@@ -33,31 +33,31 @@ var _ = Describe("Metrics", func() {
 		certificates := newCertificates()
 		address := reserveAddress()
 		start(ctx, "metrics", "--metrics-secure=true", "--metrics-bind-address="+address, "--metrics-cert-dir="+certificates.folder)
-		prometheus, nobody := token(ctx, namespace, "prometheus"), token(ctx, namespace, "nobody")
+		prometheus, unbound := token(ctx, namespace, "prometheus"), token(ctx, namespace, "nobody")
 		Expect(env.Client.Create(ctx, &rbacv1.ClusterRoleBinding{
 			ObjectMeta: metav1.ObjectMeta{Name: namespace},
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "application-operator-metrics-reader"},
 			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace, Name: "prometheus"}},
 		})).To(Succeed())
 
-		ask := func(token string) (int, string) { return get(ctx, address, certificates.authority(), token) }
-		code, body := ask("")
+		scrape := func(token string) (int, string) { return get(ctx, address, certificates.authority(), token) }
+		code, body := scrape("")
 		Expect(code).To(Equal(http.StatusUnauthorized), body)
-		code, body = ask("made up")
+		code, body = scrape("made up")
 		Expect(code).To(Equal(http.StatusUnauthorized), body)
 		Expect(body).NotTo(ContainSubstring("application_operator"))
-		code, body = ask(nobody)
+		code, body = scrape(unbound)
 		Expect(code).To(Equal(http.StatusForbidden), body)
 		// The binding reaches the API server's authorizer a moment later, and a denial is remembered for half a minute.
-		Eventually(func() int { code, body = ask(prometheus); return code }).Should(Equal(http.StatusOK), body)
+		Eventually(func() int { code, body = scrape(prometheus); return code }).Should(Equal(http.StatusOK), body)
 		Expect(body).To(ContainSubstring("application_operator_applies_total{"))
 
 		By("rotating the certificate under the running process")
 		for range 2 {
-			next := firstOf(certificates.rotate())
-			Eventually(func() bool { return next.Equal(served(address)) }).Should(BeTrue())
+			next := parseFirstCertificate(certificates.rotate())
+			Eventually(func() bool { return next.Equal(servedCertificate(address)) }).Should(BeTrue())
 		}
-		code, _ = ask(prometheus)
+		code, _ = scrape(prometheus)
 		Expect(code).To(Equal(http.StatusOK))
 	})
 
@@ -104,7 +104,7 @@ var _ = Describe("Metrics", func() {
 		address := reserveAddress()
 		flags := []string{"--metrics-bind-address=" + address, "--kube-api-qps=1000", "--kube-api-burst=1000", "--watch-namespaces=" + namespace}
 		operator := start(ctx, "series", flags...)
-		atOnce(many, func(i int) {
+		inParallel(many, func(i int) {
 			apply(ctx, namespace, nameOf(i), "{image: registry.example/web:1, replicas: 1}")
 		})
 		series := func() map[string]float64 { return seriesOf(ctx, address, "application_operator_") }
@@ -112,31 +112,31 @@ var _ = Describe("Metrics", func() {
 			return fmt.Sprintf(`application_operator_applications{phase=%q}`, phase)
 		}
 		conflicts := `application_operator_field_conflicts{kind="Deployment",manager="kubectl"}`
-		contested := `application_operator_application_conditions{condition="Synced",reason="FieldConflict",status="False"}`
-		asWanted := `application_operator_application_conditions{condition="Synced",reason="Synced",status="True"}`
-		Eventually(series).Should(And(HaveKeyWithValue(asWanted, 60.0), HaveKeyWithValue(applications("Pending"), 60.0),
+		conflicting := `application_operator_application_conditions{condition="Synced",reason="FieldConflict",status="False"}`
+		inSync := `application_operator_application_conditions{condition="Synced",reason="Synced",status="True"}`
+		Eventually(series).Should(And(HaveKeyWithValue(inSync, 60.0), HaveKeyWithValue(applications("Pending"), 60.0),
 			HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 60.0)))
-		quiet := len(series())
+		baseline := len(series())
 
 		By("contesting half of them")
-		atOnce(many/2, func(i int) { scale(ctx, namespace, nameOf(i), 3) })
-		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 30.0), HaveKeyWithValue(contested, 30.0), HaveKeyWithValue(asWanted, 30.0)))
-		Expect(len(series())).To(BeNumerically("<=", quiet+4), "no series for single objects: %v", series())
+		inParallel(many/2, func(i int) { scale(ctx, namespace, nameOf(i), 3) })
+		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 30.0), HaveKeyWithValue(conflicting, 30.0), HaveKeyWithValue(inSync, 30.0)))
+		Expect(len(series())).To(BeNumerically("<=", baseline+4), "no series for single objects: %v", series())
 
 		By("resolving one")
 		scale(ctx, namespace, nameOf(0), 1)
-		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 29.0), HaveKeyWithValue(contested, 29.0)))
+		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 29.0), HaveKeyWithValue(conflicting, 29.0)))
 
 		By("deleting one, and creating another of its name")
 		remove(ctx, namespace, nameOf(1))
 		Eventually(series).Should(HaveKeyWithValue(conflicts, 28.0))
 		apply(ctx, namespace, nameOf(1), "{image: registry.example/web:1, replicas: 1}")
-		Eventually(series).Should(HaveKeyWithValue(asWanted, 32.0))
+		Eventually(series).Should(HaveKeyWithValue(inSync, 32.0))
 
 		By("restarting the operator")
 		Expect(operator.Stop()).To(Succeed())
 		start(ctx, "series-2", flags...)
-		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 28.0), HaveKeyWithValue(contested, 28.0), HaveKeyWithValue(asWanted, 32.0)))
+		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 28.0), HaveKeyWithValue(conflicting, 28.0), HaveKeyWithValue(inSync, 32.0)))
 		Expect(series()).To(HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 0.0), "what was observed is not observed again")
 		Expect(series()).To(HaveKeyWithValue(`application_operator_applies_total{kind="Deployment",outcome="Configured"}`, 0.0))
 
@@ -167,7 +167,7 @@ var _ = Describe("Metrics", func() {
 	It("include the deprecated counters of deletions, hand-overs and migrations", func(ctx SpecContext) {
 		const (
 			deletions  = `application_operator_deletions_total{kind="Service"}`
-			givenUp    = `application_operator_handovers_total{direction="GivenUp",kind="Deployment"}`
+			handedOver = `application_operator_handovers_total{direction="GivenUp",kind="Deployment"}`
 			takenBack  = `application_operator_handovers_total{direction="TakenBack",kind="Deployment"}`
 			migrations = `application_operator_migrations_total{kind="Deployment"}`
 		)
@@ -183,7 +183,7 @@ var _ = Describe("Metrics", func() {
 
 		By("removing the Service and the replica count from the spec")
 		apply(ctx, namespace, "web", "{image: registry.example/web:1}")
-		Eventually(series).Should(And(HaveKeyWithValue(deletions, 1.0), HaveKeyWithValue(givenUp, 1.0), HaveKeyWithValue(takenBack, 0.0)))
+		Eventually(series).Should(And(HaveKeyWithValue(deletions, 1.0), HaveKeyWithValue(handedOver, 1.0), HaveKeyWithValue(takenBack, 0.0)))
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 
 		By("deleting the Deployment, which returns with its replica count")
@@ -197,14 +197,14 @@ var _ = Describe("Metrics", func() {
 		By("writing as a legacy field manager")
 		Expect(env.MergeYAML(ctx, "older", deployment(), "{metadata: {annotations: {a: b}}}")).To(Succeed())
 		Eventually(series).Should(HaveKeyWithValue(migrations, 1.0))
-		Expect(series()).To(And(HaveKeyWithValue(deletions, 1.0), HaveKeyWithValue(givenUp, 1.0), HaveKeyWithValue(takenBack, 1.0)))
+		Expect(series()).To(And(HaveKeyWithValue(deletions, 1.0), HaveKeyWithValue(handedOver, 1.0), HaveKeyWithValue(takenBack, 1.0)))
 	})
 })
 
 func nameOf(i int) string { return fmt.Sprintf("web-%d", i) }
 
-// atOnce does something for each number below n, some at a time.
-func atOnce(n int, do func(i int)) {
+// inParallel does something for each number below n, some at a time.
+func inParallel(n int, do func(i int)) {
 	numbers := make(chan int)
 	var workers sync.WaitGroup
 	for range 8 {

@@ -31,9 +31,9 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	env = suite.Start(ctx, harness.Options{})
 })
 
-// asShipped has the specs of a container run operators without the race detector, which start in a fifth of the time: the operator is
+// withoutRaceDetector has the specs of a container run operators without the race detector, which start in a fifth of the time: the operator is
 // watched for races where it is what the specs are about.
-func asShipped() {
+func withoutRaceDetector() {
 	BeforeEach(func(ctx SpecContext) {
 		Expect(env.Ship(ctx, true)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) { Expect(env.Ship(ctx, false)).To(Succeed()) })

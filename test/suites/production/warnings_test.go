@@ -55,7 +55,7 @@ var _ = Describe("The webhook", func() {
 
 		By("taking up a new certificate")
 		next := certificates.rotate()
-		Eventually(func() bool { return firstOf(next).Equal(served(address)) }).Should(BeTrue())
+		Eventually(func() bool { return parseFirstCertificate(next).Equal(servedCertificate(address)) }).Should(BeTrue())
 		registerWebhook(ctx, namespace, address, next)
 		Eventually(func() string {
 			return kubectl(ctx, "apply", "--dry-run=server", "--namespace", namespace, "-f", application("{image: registry.example/web:3, replicas: 6, port: 80, expose: ClusterIP, conflictPolicy: Yield}"))
@@ -114,7 +114,7 @@ var _ = Describe("The webhook", func() {
 })
 
 var _ = Describe("The guard", func() {
-	asShipped()
+	withoutRaceDetector()
 	var namespace string
 
 	BeforeEach(func(ctx SpecContext) {
