@@ -14,8 +14,8 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 )
 
-// certificates is a folder with a certificate, as the kubelet makes it of a Secret: the files are links into a folder that
-// is exchanged as a whole.
+// certificates is a directory with a TLS certificate, laid out like a Secret that the kubelet mounts: the files are
+// symbolic links into a subdirectory that is replaced atomically.
 type certificates struct {
 	folder  string
 	version int
@@ -31,7 +31,7 @@ func newCertificates() *certificates {
 	return c
 }
 
-// rotate replaces the certificate and its key, and returns the authority that vouches for the new ones.
+// rotate replaces the certificate and its key, and returns the PEM bundle with which clients verify the new certificate.
 func (c *certificates) rotate() (authority []byte) {
 	GinkgoHelper()
 	certificate, key, err := certutil.GenerateSelfSignedCertKey("localhost", []net.IP{net.IPv4(127, 0, 0, 1)}, nil)
@@ -47,7 +47,7 @@ func (c *certificates) rotate() (authority []byte) {
 	return certificate
 }
 
-// authority vouches for the present certificate.
+// authority returns the PEM bundle with which clients verify the current certificate.
 func (c *certificates) authority() []byte {
 	GinkgoHelper()
 	content, err := os.ReadFile(filepath.Join(c.folder, "tls.crt"))
@@ -55,9 +55,9 @@ func (c *certificates) authority() []byte {
 	return content
 }
 
-// servedCertificate returns the certificate that a server presents now, or nil.
+// servedCertificate returns the certificate that the server at address presents, or nil if the connection fails.
 func servedCertificate(address string) *x509.Certificate {
-	connection, err := tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // it is the certificate that is looked at
+	connection, err := tls.Dial("tcp", address, &tls.Config{InsecureSkipVerify: true}) // the caller checks the certificate itself
 	if err != nil {
 		return nil
 	}

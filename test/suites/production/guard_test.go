@@ -25,7 +25,7 @@ var _ = Describe("The guard that denies", func() {
 
 	const denied = "belongs in "
 
-	// edit tries a strategic merge patch of a child of the Application web.
+	// edit sends a strategic merge patch for a child of the Application web, as a dry run.
 	edit := func(ctx context.Context, as client.Client, child client.Object, namespace, patch string) error {
 		child.SetNamespace(namespace)
 		child.SetName("web")
@@ -157,7 +157,7 @@ var _ = Describe("The guard that denies", func() {
 			Expect(err).NotTo(HaveOccurred())
 			command := exec.CommandContext(ctx, path, append(args, "--namespace="+namespace)...)
 			command.Env = kubectlCommand.Env
-			output, _ := command.CombinedOutput() // a difference is an error
+			output, _ := command.CombinedOutput() // diff exits with 1 if there is a difference
 			return string(output)
 		}
 
@@ -173,8 +173,8 @@ var _ = Describe("The guard that denies", func() {
 	})
 })
 
-// skippedEvaluations returns for how many Applications match conditions have ended the evaluation of the policy for Deployments so far. The API
-// server counts no others.
+// skippedEvaluations returns how often a match condition has skipped the Deployment policy for an Application. The API
+// server's metric counts only the evaluations that were skipped.
 func skippedEvaluations(ctx context.Context) int {
 	GinkgoHelper()
 	count := regexp.MustCompile(`apiserver_admission_match_condition_evaluation_seconds_count\{.*name="application-operator-guard-deployments".*\} (\d+)`).
@@ -187,10 +187,10 @@ func skippedEvaluations(ctx context.Context) int {
 	return number
 }
 
-// shardAccount is the ServiceAccount of one operator of several.
+// shardAccount is the name of the ServiceAccount of one operator among several.
 const shardAccount = "application-operator-blue"
 
-// bind gives this ServiceAccount of a namespace, its office, the rights of a role in another.
+// bind grants the role, in namespace, to the ServiceAccount shardAccount of accountNamespace.
 func bind(ctx context.Context, accountNamespace, namespace, kind, role string) {
 	GinkgoHelper()
 	Expect(env.Client.Create(ctx, &rbacv1.RoleBinding{

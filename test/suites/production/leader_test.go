@@ -21,8 +21,8 @@ import (
 	"mycompany.io/application-operator/test/support/suite"
 )
 
-// Both are short, for the sake of the tests' own time, but long enough for a leader on a busy machine to stay one. What is proved
-// does not depend on them.
+// These durations are short to keep the tests fast, but long enough for a leader on a busy machine to keep its Lease.
+// The tested behaviour does not depend on them.
 const (
 	leaseDuration = 12 * time.Second
 	renewDeadline = 10 * time.Second
@@ -33,16 +33,16 @@ var leaseKey = client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "app
 var _ = Describe("Two replicas", Ordered, func() {
 	const (
 		applications = 20
-		workers      = 4 // of each replica, which may each have a write on its way
+		workers      = 4 // per replica; each worker can have one write in flight
 	)
 	var (
 		namespace string
 		replicas  map[string]*cluster.Process
-		networks  map[string]*faultproxy.Proxy // between each and the API server
-		metrics   map[string]string            // their addresses
+		networks  map[string]*faultproxy.Proxy // the proxy between each replica and the API server
+		metrics   map[string]string            // the metrics address of each replica
 	)
 
-	// startReplicas starts two replicas, of which one leads, at rest with some Applications.
+	// startReplicas starts two replicas with leader election, creates the Applications, and waits until all are Synced.
 	startReplicas := func(ctx context.Context, leaseDuration, renewDeadline time.Duration) {
 		GinkgoHelper()
 		namespace = newNamespace(ctx)
@@ -57,8 +57,9 @@ var _ = Describe("Two replicas", Ordered, func() {
 		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:1")
 	}
 
-	// awaitTakeover waits for another holder of the Lease. It returns when that one got it, and how much later than on a quiet
-	// machine that may be: a replica that wants the Lease looks at it, waits, and writes it, and is slowed down like this test.
+	// awaitTakeover waits until the Lease has a holder other than from. It returns the time of the takeover, and a
+	// tolerance for a busy machine. The tolerance is derived from this test's own polling delays, because a candidate
+	// that reads, waits for and writes the Lease is slowed down alike.
 	awaitTakeover := func(ctx context.Context, from string) (at time.Time, delay time.Duration) {
 		GinkgoHelper()
 		var lease *coordinationv1.Lease
@@ -85,7 +86,7 @@ var _ = Describe("Two replicas", Ordered, func() {
 		Expect(replicas[leader].Kill()).To(Succeed())
 		taken, delay := awaitTakeover(ctx, holder)
 		lastPoll := killed
-		for _, poll := range requests(before, by(follower), cluster.OnResource("leases")) { // once a second at least, unless it stands still
+		for _, poll := range requests(before, by(follower), cluster.OnResource("leases")) { // a gap of over a second between polls means that the follower stalled
 			delay += max(0, poll.RequestReceivedTimestamp.Sub(lastPoll)-time.Second)
 			lastPoll = poll.StageTimestamp.Time
 		}
@@ -101,12 +102,12 @@ var _ = Describe("Two replicas", Ordered, func() {
 			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))), "about what was at rest")
 		}
 		Expect(sent).NotTo(BeEmpty())
-		// A watch is complete only when it ends: those that have begun are looked for, too.
+		// Read the audit log directly to include watches that are still open, since requests returns only completed ones.
 		Expect(env.Audit().Since(before, by(follower), cluster.WithVerb("list", "watch"), cluster.Except(cluster.OnResource("leases")))).To(BeEmpty())
 	})
 
 	It("hand over at once when the leader is asked to stop", func(ctx SpecContext) {
-		startReplicas(ctx, 5*leaseDuration, 4*leaseDuration) // long beside what the race detector and a busy machine cost both
+		startReplicas(ctx, 5*leaseDuration, 4*leaseDuration) // much longer than any delay from the race detector or a busy machine
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		before, asked := mark(), time.Now()
@@ -154,7 +155,7 @@ var _ = Describe("Two replicas", Ordered, func() {
 	})
 
 	DescribeTable("never write both, and lose no edit, when the leader", func(ctx SpecContext, lost faultproxy.Match) {
-		startReplicas(ctx, 2*leaseDuration, renewDeadline) // so that even a slow process has ended when the Lease runs out
+		startReplicas(ctx, 2*leaseDuration, renewDeadline) // so that even a slow leader exits before the Lease expires
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		before, image := mark(), ""
@@ -184,13 +185,13 @@ var _ = Describe("Two replicas", Ordered, func() {
 	)
 })
 
-// operatorWrites are the writes of a replica to Applications and their children.
+// operatorWrites returns a replica's writes to Applications and their children since the mark.
 func operatorWrites(since cluster.Mark, replica string) cluster.Events {
 	GinkgoHelper()
 	return requests(since, by(replica), cluster.Writes(), cluster.Except(cluster.OnResource("leases"), cluster.OnResource("events")))
 }
 
-// roles tells the replicas apart: the one that renewed the Lease last leads.
+// roles returns the names of the two replicas. The leader is the replica that last wrote the Lease.
 func roles() (leader, follower string) {
 	GinkgoHelper()
 	Eventually(func() string {
@@ -227,7 +228,7 @@ func imageOf(namespace, name string) func(context.Context) (string, error) {
 	}
 }
 
-// eventuallyAllSynced waits until n Applications have been applied with an image and say so.
+// eventuallyAllSynced waits until the first n Applications are Synced, and their Deployments have the image.
 func eventuallyAllSynced(ctx context.Context, namespace string, n int, image string) {
 	GinkgoHelper()
 	for i := range n {
@@ -236,7 +237,7 @@ func eventuallyAllSynced(ctx context.Context, namespace string, n int, image str
 	}
 }
 
-// lines returns what a process has logged about a namespace.
+// lines returns the lines of a process's log that mention the namespace.
 func lines(process *cluster.Process, namespace string) []string {
 	GinkgoHelper()
 	var about []string

@@ -57,8 +57,8 @@ var _ = Describe("The log", func() {
 		for _, outcome := range logged {
 			counts[outcome]++
 		}
-		delete(counts, "Synced True Synced")  // it came twice to that
-		delete(counts, "Deployment Rejected") // it is tried again
+		delete(counts, "Synced True Synced")  // the Application reaches this state twice
+		delete(counts, "Deployment Rejected") // each retry logs it
 		for outcome, count := range counts {
 			Expect(count).To(Equal(1), "%s: %v", outcome, logged)
 		}
@@ -83,7 +83,7 @@ var _ = Describe("The log", func() {
 	})
 })
 
-// outcomes sums up the lines that have an outcome or a condition.
+// outcomes returns a short summary of each JSON log line that reports a child's outcome or a condition.
 func outcomes(lines []string) []string {
 	GinkgoHelper()
 	var summaries []string
@@ -111,7 +111,7 @@ func outcomes(lines []string) []string {
 	return summaries
 }
 
-// editEnv sets a variable of the container by hand.
+// editEnv sets a variable in the container of the Deployment web, as the manager "ops".
 func editEnv(ctx context.Context, namespace, name, value string) {
 	GinkgoHelper()
 	deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}

@@ -48,7 +48,7 @@ var _ = Describe("Metrics", func() {
 		Expect(body).NotTo(ContainSubstring("application_operator"))
 		code, body = scrape(unbound)
 		Expect(code).To(Equal(http.StatusForbidden), body)
-		// The binding reaches the API server's authorizer a moment later, and a denial is remembered for half a minute.
+		// The API server's authorizer sees the binding after a delay, and the operator caches a denial for half a minute.
 		Eventually(func() int { code, body = scrape(prometheus); return code }).Should(Equal(http.StatusOK), body)
 		Expect(body).To(ContainSubstring("application_operator_applies_total{"))
 
@@ -203,7 +203,7 @@ var _ = Describe("Metrics", func() {
 
 func nameOf(i int) string { return fmt.Sprintf("web-%d", i) }
 
-// inParallel does something for each number below n, some at a time.
+// inParallel calls do for each number from 0 to n-1, from eight goroutines, and waits for all calls.
 func inParallel(n int, do func(i int)) {
 	numbers := make(chan int)
 	var workers sync.WaitGroup
@@ -248,7 +248,7 @@ func token(ctx context.Context, namespace, name string) string {
 	return request.Status.Token
 }
 
-// get asks for the metrics over a connection of its own.
+// get requests the metrics over a new TLS connection, so that each call verifies the current certificate.
 func get(ctx context.Context, address string, authority []byte, token string) (code int, body string) {
 	GinkgoHelper()
 	roots := x509.NewCertPool()
@@ -281,7 +281,7 @@ func send(ctx context.Context, url string, transport http.RoundTripper, token st
 	return code, body
 }
 
-// seriesOf returns the series whose names begin so, with their values.
+// seriesOf returns the value of each series whose name starts with prefix.
 func seriesOf(ctx context.Context, address, prefix string) map[string]float64 {
 	GinkgoHelper()
 	code, body := getPlain(ctx, address)

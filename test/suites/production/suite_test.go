@@ -1,6 +1,6 @@
-// Package production proves what a platform engineer asks of the operator: who sees its metrics, what it logs, who leads when
-// a replica dies or freezes, what it warns of, and how several of it share a cluster. Its real binary runs under the shipped
-// rights against a real etcd and kube-apiserver.
+// Package production tests the operator's operational features: access to its metrics, its log, leader election when a
+// replica dies or freezes, the warning webhook and the guard. The built operator runs with the shipped RBAC roles
+// against a real etcd and kube-apiserver.
 package production
 
 import (
@@ -31,8 +31,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	env = suite.Start(ctx, harness.Options{})
 })
 
-// withoutRaceDetector has the specs of a container run operators without the race detector, which start in a fifth of the time: the operator is
-// watched for races where it is what the specs are about.
+// withoutRaceDetector makes the specs of a container run operators without the race detector, which start in a fifth of
+// the time. It is for specs that do not test the operator's concurrency.
 func withoutRaceDetector() {
 	BeforeEach(func(ctx SpecContext) {
 		Expect(env.Ship(ctx, true)).To(Succeed())
@@ -45,13 +45,13 @@ func start(ctx context.Context, name string, flags ...string) *cluster.Process {
 	GinkgoHelper()
 	process, err := env.StartReplica(ctx, name, flags...)
 	if process != nil {
-		DeferCleanup(func() { _ = process.Stop() }) // specs about the end of a process see to it themselves
+		DeferCleanup(func() { _ = process.Stop() }) // specs that test the shutdown check its result themselves
 	}
 	Expect(err).NotTo(HaveOccurred())
 	return process
 }
 
-// startThroughProxy is start with a network that can fail.
+// startThroughProxy is like start, but connects the replica through a proxy that can inject faults.
 func startThroughProxy(ctx context.Context, name string, flags ...string) (*cluster.Process, *faultproxy.Proxy) {
 	GinkgoHelper()
 	network, err := faultproxy.Start(env.ConfigFor(harness.OperatorUser, name))
@@ -77,7 +77,7 @@ func apply(ctx context.Context, namespace, name, spec string) {
 		"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: %s}, spec: %s}", name, spec))).To(Succeed())
 }
 
-// synced returns the reason of the Synced condition, if it speaks of the present spec.
+// synced returns a function that reads the reason of the Synced condition, or "" if it is not for the current generation.
 func synced(namespace, name string) func(context.Context) (string, error) {
 	return func(ctx context.Context) (string, error) {
 		app := &v1alpha1.Application{}
@@ -98,7 +98,7 @@ func mark() cluster.Mark {
 	return suite.Mark(env)
 }
 
-// by selects the requests of a replica.
+// by selects the requests of a replica, which has its name as a group in the audit log.
 func by(replica string) cluster.Filter {
 	return func(e cluster.Event) bool { return slices.Contains(e.User.Groups, replica) }
 }
@@ -110,7 +110,7 @@ func requests(since cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	return events
 }
 
-// kubectl returns what kubectl prints, warnings included.
+// kubectl runs kubectl, expects success, and returns its combined output, which includes warnings.
 func kubectl(ctx context.Context, args ...string) string {
 	GinkgoHelper()
 	cmd, err := env.KubectlCommand(ctx, args...)

@@ -191,7 +191,7 @@ var _ = Describe("The guard", func() {
 	})
 })
 
-// application writes the manifest of an Application and returns the file.
+// application writes a manifest of the Application web to a temporary file, and returns its path.
 func application(spec string) string {
 	GinkgoHelper()
 	file := filepath.Join(GinkgoT().TempDir(), "web.yaml")
@@ -199,8 +199,8 @@ func application(spec string) string {
 	return file
 }
 
-// registerWebhook registers the webhook as shipped, but for a namespace alone, and at an address instead of a Service, which
-// leads nowhere here.
+// registerWebhook registers the shipped webhook configuration for one namespace only, and with an address instead of a
+// Service, since Services do not work in this cluster. If it is already registered, only the CA bundle is updated.
 func registerWebhook(ctx context.Context, namespace, address string, authority []byte) {
 	GinkgoHelper()
 	shipped := &admissionregistrationv1.ValidatingWebhookConfiguration{}
@@ -211,7 +211,7 @@ func registerWebhook(ctx context.Context, namespace, address string, authority [
 		HaveField("SideEffects", HaveValue(Equal(admissionregistrationv1.SideEffectClassNone))))))
 	webhook := &shipped.Webhooks[0]
 	shipped.Name = namespace
-	webhook.TimeoutSeconds = new(int32(30)) // a late answer is none, and the race detector slows the operator down
+	webhook.TimeoutSeconds = new(int32(30)) // the race detector slows the operator down, and a timeout would drop the warnings
 	webhook.ClientConfig = admissionregistrationv1.WebhookClientConfig{URL: new("https://" + address + *webhook.ClientConfig.Service.Path), CABundle: authority}
 	webhook.NamespaceSelector = &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}}
 	err := env.Client.Create(ctx, shipped)
@@ -223,7 +223,7 @@ func registerWebhook(ctx context.Context, namespace, address string, authority [
 	Expect(env.Client.Patch(ctx, shipped, client.RawPatch(types.JSONPatchType, []byte(patch)))).To(Succeed())
 }
 
-// installGuard installs a variant of the guard until the end of the spec, and waits until the API server acts on it.
+// installGuard installs a variant of the guard until the end of the spec, and waits until the API server enforces it.
 func installGuard(ctx context.Context, component, namespace string) {
 	GinkgoHelper()
 	folder, err := os.MkdirTemp("", "guard")
@@ -245,7 +245,7 @@ func installGuard(ctx context.Context, component, namespace string) {
 			if err != nil {
 				return "", err
 			}
-			output, _ := cmd.CombinedOutput() // a denial is an error, and just what is waited for
+			output, _ := cmd.CombinedOutput() // kubectl fails on the expected denial
 			return string(output), nil
 		}).Should(ContainSubstring("ValidatingAdmissionPolicy"), command)
 	}
