@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("The guard that denies", func() {
+var _ = Describe("The guard in Deny mode", func() {
 	withoutRaceDetector()
 
 	const denied = "belongs in "
@@ -35,7 +35,7 @@ var _ = Describe("The guard that denies", func() {
 		return `{"spec":{"template":{"spec":{"containers":[{"name":"app",` + fields + `}]}}}}`
 	}
 
-	It("lets an operator of any namespace work, and nobody who has but its name", func(ctx SpecContext) {
+	It("admits an operator from any namespace, but not a ServiceAccount that only has its name", func(ctx SpecContext) {
 		shop, accountNamespace := newNamespace(ctx), newNamespace(ctx)
 		account := "system:serviceaccount:" + accountNamespace + ":" + shardAccount
 		bind(ctx, accountNamespace, shop, "ClusterRole", "application-operator")
@@ -52,7 +52,7 @@ var _ = Describe("The guard that denies", func() {
 		apply(ctx, shop, "web", "{image: registry.example/web:2, port: 81, expose: NodePort, env: [{name: A, value: c}], deployment: {spec: {minReadySeconds: 4}}}")
 		Eventually(synced(shop, "web")).WithContext(ctx).Should(Equal("Synced"))
 
-		By("being edited by its namesake")
+		By("editing as a ServiceAccount with the same name in another namespace")
 		another := newNamespace(ctx)
 		Expect(env.Client.Create(ctx, &rbacv1.Role{
 			ObjectMeta: metav1.ObjectMeta{Namespace: shop, Name: "editor"},
@@ -67,7 +67,7 @@ var _ = Describe("The guard that denies", func() {
 		Expect(edit(ctx, namesake, &appsv1.Deployment{}, shop, app(`"image":"other"`))).To(MatchError(ContainSubstring(denied + "spec.image of Application web")))
 	})
 
-	It("covers what the Application says in its own words, whoever removes the owner at once, and no paused one", func(ctx SpecContext) {
+	It("denies edits of partial-object fields, even along with the owner reference's removal, unless paused", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		start(ctx, "guarded", "--watch-namespaces="+namespace)
 		spec := func(rest string) string {
@@ -98,7 +98,7 @@ var _ = Describe("The guard that denies", func() {
 			Expect(edit(ctx, env.Client, change.child, namespace, change.patch)).To(MatchError(ContainSubstring(denied+change.message)), change.patch)
 		}
 
-		By("changing what the Application does not say, or to what it says")
+		By("changing fields that the spec does not set, or setting the spec's own values")
 		for _, patch := range []string{
 			`{"spec":{"progressDeadlineSeconds":30,"minReadySeconds":3}}`,
 			`{"metadata":{"annotations":{"team":"red","mine":"1"},"labels":{"mine":"1"}}}`,
@@ -108,7 +108,7 @@ var _ = Describe("The guard that denies", func() {
 			Expect(edit(ctx, env.Client, &appsv1.Deployment{}, namespace, patch)).To(Succeed(), patch)
 		}
 
-		By("restarting it beside a webhook that gives every image another name")
+		By("restarting the Deployment while a webhook rewrites its image")
 		webhook, err := env.ServeMutating(ctx, namespace, func(_ *admissionv1.AdmissionRequest) *admissionv1.AdmissionResponse {
 			return &admissionv1.AdmissionResponse{
 				Allowed: true, PatchType: new(admissionv1.PatchTypeJSONPatch),
@@ -124,14 +124,14 @@ var _ = Describe("The guard that denies", func() {
 		}).WithContext(ctx).Should(Equal("mirror.example/web:1"))
 		Expect(webhook.Unregister(ctx)).To(Succeed())
 
-		By("pausing it")
+		By("pausing the Application")
 		apply(ctx, namespace, "web", spec("paused: true,"))
 		for _, change := range changes {
 			Eventually(func(ctx context.Context) error { return edit(ctx, env.Client, change.child, namespace, change.patch) }).
 				WithContext(ctx).Should(Succeed(), change.patch)
 		}
 
-		By("editing it beside others, which a match condition leaves out before anything else is worked out for them")
+		By("checking that a match condition skips unrelated Applications before the policy is evaluated")
 		const others = 3
 		for i := range others {
 			apply(ctx, namespace, fmt.Sprintf("other-%d", i), "{image: registry.example/web:1, paused: true}")
@@ -143,7 +143,7 @@ var _ = Describe("The guard that denies", func() {
 		}).WithContext(ctx).Should(Equal(others))
 	})
 
-	It("lets the plugin return fields to the operator, and show what the operator would do", func(ctx SpecContext) {
+	It("does not block the plugin's take and diff commands", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		start(ctx, "beside", "--watch-namespaces="+namespace)
 		apply(ctx, namespace, "web", "{image: registry.example/web:1, replicas: 2, port: 80, expose: ClusterIP}")
@@ -167,7 +167,7 @@ var _ = Describe("The guard that denies", func() {
 		Expect(plugin("take", "web", "--field=.spec.replicas", "--yes")).To(ContainSubstring("Done."))
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 
-		By("comparing a file that sets more")
+		By("running diff on a file that sets more fields")
 		Expect(plugin("diff", "-f", application("{image: registry.example/web:2, replicas: 2, port: 80, expose: ClusterIP, command: [a], service: {spec: {sessionAffinity: ClientIP}}}"))).To(And(
 			ContainSubstring("+        image: registry.example/web:2"), ContainSubstring("sessionAffinity: ClientIP"), Not(ContainSubstring("denied"))))
 	})

@@ -30,7 +30,7 @@ const (
 
 var leaseKey = client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator.application.mycompany.io"}
 
-var _ = Describe("Two replicas", Ordered, func() {
+var _ = Describe("Two replicas of the operator", Ordered, func() {
 	const (
 		applications = 20
 		workers      = 4 // per replica; each worker can have one write in flight
@@ -72,12 +72,12 @@ var _ = Describe("Two replicas", Ordered, func() {
 		return lease.Spec.AcquireTime.Time, 4 * delay
 	}
 
-	It("take over from a leader that was killed, within the lease duration and two seconds, with warm caches", func(ctx SpecContext) {
+	It("fail over from a killed leader within the lease duration plus two seconds, with warm caches", func(ctx SpecContext) {
 		startReplicas(ctx, leaseDuration, renewDeadline)
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		for series, length := range seriesOf(ctx, metrics[follower], "workqueue_depth") {
-			Expect(length).To(BeZero(), "an edit would wait for these once it leads: %s", series)
+			Expect(length).To(BeZero(), "the follower's work queue must be empty, or edits would wait after a takeover: %s", series)
 		}
 		before := mark()
 		const edited = applications / 2
@@ -93,54 +93,54 @@ var _ = Describe("Two replicas", Ordered, func() {
 		AddReportEntry("fail-over", taken.Sub(killed), ReportEntryVisibilityFailureOrVerbose)
 		Expect(taken).To(BeTemporally("<=", killed.Add(leaseDuration+2*time.Second+delay)))
 
-		By("looking at what the take-over cost, which is nothing but what was left to do")
+		By("checking that the new leader sent requests only for the edited Applications")
 		eventuallyAllSynced(ctx, namespace, edited, "registry.example/web:2")
 		apply(ctx, namespace, nameOf(0), "{image: registry.example/web:3, replicas: 1}")
 		Eventually(imageOf(namespace, nameOf(0))).WithContext(ctx).Should(Equal("registry.example/web:3"))
 		sent := requests(before, by(follower), cluster.Except(cluster.OnResource("leases"), cluster.OnResource("events")))
 		for i := edited; i < applications; i++ {
-			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))), "about what was at rest")
+			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))), "the new leader must send no request for an unchanged Application")
 		}
 		Expect(sent).NotTo(BeEmpty())
 		// Read the audit log directly to include watches that are still open, since requests returns only completed ones.
 		Expect(env.Audit().Since(before, by(follower), cluster.WithVerb("list", "watch"), cluster.Except(cluster.OnResource("leases")))).To(BeEmpty())
 	})
 
-	It("hand over at once when the leader is asked to stop", func(ctx SpecContext) {
+	It("hand the Lease over at once when the leader is stopped gracefully", func(ctx SpecContext) {
 		startReplicas(ctx, 5*leaseDuration, 4*leaseDuration) // much longer than any delay from the race detector or a busy machine
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 		before, asked := mark(), time.Now()
-		Expect(replicas[leader].Stop()).To(Succeed(), "it ends with 0")
+		Expect(replicas[leader].Stop()).To(Succeed(), "the leader must exit with 0")
 		taken, _ := awaitTakeover(ctx, holder)
 		AddReportEntry("hand-over", taken.Sub(asked), ReportEntryVisibilityFailureOrVerbose)
-		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)), "a Lease that was not given up would have lasted longer")
+		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)), "the leader must release the Lease instead of letting it expire")
 
-		By("working on: the new leader alone, who is denied nothing")
+		By("checking that only the new leader writes, and that none of its requests is forbidden")
 		apply(ctx, namespace, nameOf(0), "{image: registry.example/web:2, replicas: 1}")
 		Eventually(imageOf(namespace, nameOf(0))).WithContext(ctx).Should(Equal("registry.example/web:2"))
 		Expect(operatorWrites(before, leader)).To(BeEmpty())
 		Eventually(func() cluster.Events {
 			return requests(before, by(follower), cluster.InNamespace(harness.OperatorNamespace), cluster.OnResource("events"), cluster.WithCode(201))
-		}).ShouldNot(BeEmpty(), "it tells that it leads")
+		}).ShouldNot(BeEmpty(), "the new leader must record a leader election Event")
 		Expect(env.Denied(harness.OperatorUser, before)).To(BeEmpty())
 	})
 
-	It("are never active together, not even when a frozen leader wakes up amid its work", func(ctx SpecContext) {
+	It("are never active together, even when a frozen leader resumes in the middle of its work", func(ctx SpecContext) {
 		startReplicas(ctx, leaseDuration, renewDeadline)
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
 
-		By("freezing the leader while it works")
+		By("freezing the leader while it reconciles")
 		before := mark()
 		inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:2, replicas: 1}") })
 		Eventually(func() cluster.Events { return operatorWrites(before, leader) }).ShouldNot(BeEmpty())
 		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGSTOP)).To(Succeed())
 		awaitTakeover(ctx, holder)
 		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:2")
-		Expect(len(operatorWrites(before, leader))).To(BeNumerically("<", 2*applications), "it was frozen before it was done")
+		Expect(len(operatorWrites(before, leader))).To(BeNumerically("<", 2*applications), "the leader must have been frozen before it finished")
 
-		By("waking it up while the other works")
+		By("resuming the old leader while the new leader reconciles")
 		inParallel(applications, func(i int) { apply(ctx, namespace, nameOf(i), "{image: registry.example/web:3, replicas: 1}") })
 		woken := mark()
 		Expect(syscall.Kill(replicas[leader].Pid(), syscall.SIGCONT)).To(Succeed())
@@ -150,11 +150,11 @@ var _ = Describe("Two replicas", Ordered, func() {
 		eventuallyAllSynced(ctx, namespace, applications, "registry.example/web:3")
 		late := operatorWrites(woken, leader)
 		AddReportEntry("writes of the woken leader", len(late), ReportEntryVisibilityFailureOrVerbose)
-		Expect(len(late)).To(BeNumerically("<=", workers), "it wrote more than what had been on its way when it froze: %s", late)
+		Expect(len(late)).To(BeNumerically("<=", workers), "the old leader sent more writes than it had in flight when it froze: %s", late)
 		Expect(operatorWrites(woken, follower)).NotTo(BeEmpty())
 	})
 
-	DescribeTable("never write both, and lose no edit, when the leader", func(ctx SpecContext, lost faultproxy.Match) {
+	DescribeTable("never write at the same time, and lose no edit, when the leader", func(ctx SpecContext, lost faultproxy.Match) {
 		startReplicas(ctx, 2*leaseDuration, renewDeadline) // so that even a slow leader exits before the Lease expires
 		leader, follower := roles()
 		holder := ptr.Deref(readLease(ctx).Spec.HolderIdentity, "")
@@ -180,7 +180,7 @@ var _ = Describe("Two replicas", Ordered, func() {
 		Expect(newer).NotTo(BeEmpty())
 		Expect(older[len(older)-1].StageTimestamp.Time).To(BeTemporally("<", newer[0].RequestReceivedTimestamp.Time))
 	},
-		Entry("could go on but for its Lease", faultproxy.Match{Resource: "leases"}),
+		Entry("can reach every resource except its Lease", faultproxy.Match{Resource: "leases"}),
 		Entry("is cut off from the API server", faultproxy.Match{}),
 	)
 })

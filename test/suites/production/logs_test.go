@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-var _ = Describe("The log", func() {
+var _ = Describe("The operator's log", func() {
 	withoutRaceDetector()
 
 	const secret = "correct-horse-battery-staple"
@@ -25,7 +25,7 @@ var _ = Describe("The log", func() {
 		Expect(read(process.Log())).To(MatchRegexp(`deprecated flag.*--trusted-operator-namespaces.*--watch-namespaces`))
 	})
 
-	It("has one line for each outcome, with object and fields in keys, none at rest, and never a value of env", func(ctx SpecContext) {
+	It("has one structured line for each outcome, no lines at rest, and no values of variables", func(ctx SpecContext) {
 		const replicas = `[Deployment .spec.replicas: "kubectl" (Update, subresource scale)]`
 		namespace := newNamespace(ctx)
 		process := start(ctx, "log", "--zap-encoder=json", "--watch-namespaces="+namespace)
@@ -44,7 +44,7 @@ var _ = Describe("The log", func() {
 		apply(ctx, namespace, "web", spec("registry.example/web:2", ", expose: ClusterIP, paused: true"))
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Paused"))
 		scale(ctx, namespace, "web", 1)
-		Eventually(log).Should(ContainElement(MatchRegexp("^Synced (True|False) Paused$")), "it has heard of that")
+		Eventually(log).Should(ContainElement(MatchRegexp("^Synced (True|False) Paused$")), "the operator must have seen the scale")
 		apply(ctx, namespace, "web", spec("registry.example/web:2", ""))
 		Eventually(log).Should(ContainElement("Service Deleted"))
 		editEnv(ctx, namespace, "TOKEN", secret+"-2")
@@ -63,20 +63,20 @@ var _ = Describe("The log", func() {
 			Expect(count).To(Equal(1), "%s: %v", outcome, logged)
 		}
 
-		By("resting")
+		By("checking that the log stops growing at rest")
 		count := func() int { return len(lines(process, namespace)) }
 		Eventually(func(g Gomega) { g.Consistently(count).Should(Equal(count())) }).Should(Succeed())
 		Expect(read(process.Log())).NotTo(ContainSubstring(secret))
-		Expect(read(process.Log())).NotTo(ContainSubstring(`"level":"error"`), "U9: a user's mistake is no trouble of the operator's")
+		Expect(read(process.Log())).NotTo(ContainSubstring(`"level":"error"`), "a user's mistake must not be logged as an operator error")
 	})
 
-	It("tells more with -v, and still no value", func(ctx SpecContext) {
+	It("has more detail with -v, but still no field values", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		process := start(ctx, "verbose", "--zap-encoder=json", "--watch-namespaces="+namespace, "-v=5")
 		apply(ctx, namespace, "web", fmt.Sprintf("{image: registry.example/web:1, env: [{name: TOKEN, value: %s}]}", secret))
 		Eventually(func() []string { return outcomes(lines(process, namespace)) }).Should(ContainElements("Deployment Created", "Deployment Unchanged"))
 
-		By("having the API server refuse a value, which the Event quotes")
+		By("applying a value that the API server rejects, and that the Event quotes")
 		apply(ctx, namespace, "web", fmt.Sprintf("{image: registry.example/web:1, deployment: {spec: {template: {spec: {nodeSelector: {disk: '%s!'}}}}}}", secret))
 		Eventually(func() string { return kubectl(ctx, "get", "events", "--namespace", namespace) }).Should(ContainSubstring(secret))
 		Expect(read(process.Log())).NotTo(ContainSubstring(secret))

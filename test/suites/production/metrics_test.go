@@ -27,8 +27,8 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-var _ = Describe("Metrics", func() {
-	It("are served to those who may see them, with the certificate of the day", func(ctx SpecContext) {
+var _ = Describe("The operator's metrics", func() {
+	It("are served only to authorized clients, and with the current certificate after a rotation", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
 		address := reserveAddress()
@@ -61,14 +61,14 @@ var _ = Describe("Metrics", func() {
 		Expect(code).To(Equal(http.StatusOK))
 	})
 
-	It("need a certificate where a flag says that there is one", func(ctx SpecContext) {
+	It("stop the operator from starting if --metrics-cert-dir has no certificate", func(ctx SpecContext) {
 		command := env.OperatorCommand(ctx, "--kubeconfig="+env.Kubeconfig(), "--metrics-cert-dir="+GinkgoT().TempDir())
 		output, err := command.CombinedOutput()
 		Expect(err).To(HaveOccurred())
 		Expect(string(output)).To(And(HavePrefix("application-operator: --metrics-cert-dir must have a certificate in tls.crt"), ContainSubstring("no such file")))
 	})
 
-	It("have the names that rules and dashboard use", func(ctx SpecContext) {
+	It("include every name that the alerting rules and the dashboard use", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		address := reserveAddress()
 		start(ctx, "names", "--metrics-bind-address="+address, "--leader-elect", "--leader-election-namespace="+harness.OperatorNamespace)
@@ -98,7 +98,7 @@ var _ = Describe("Metrics", func() {
 		}
 	})
 
-	It("FR-49: keep no series of what is gone, and are right again after a restart", func(ctx SpecContext) {
+	It("drop the series of deleted Applications, and are correct after a restart", func(ctx SpecContext) {
 		const many = 60
 		namespace := newNamespace(ctx)
 		address := reserveAddress()
@@ -118,16 +118,16 @@ var _ = Describe("Metrics", func() {
 			HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 60.0)))
 		baseline := len(series())
 
-		By("contesting half of them")
+		By("causing a conflict for half of the Applications")
 		inParallel(many/2, func(i int) { scale(ctx, namespace, nameOf(i), 3) })
 		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 30.0), HaveKeyWithValue(conflicting, 30.0), HaveKeyWithValue(inSync, 30.0)))
-		Expect(len(series())).To(BeNumerically("<=", baseline+4), "no series for single objects: %v", series())
+		Expect(len(series())).To(BeNumerically("<=", baseline+4), "there must be no series per object: %v", series())
 
-		By("resolving one")
+		By("resolving one conflict")
 		scale(ctx, namespace, nameOf(0), 1)
 		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 29.0), HaveKeyWithValue(conflicting, 29.0)))
 
-		By("deleting one, and creating another of its name")
+		By("deleting an Application, and creating another with the same name")
 		remove(ctx, namespace, nameOf(1))
 		Eventually(series).Should(HaveKeyWithValue(conflicts, 28.0))
 		apply(ctx, namespace, nameOf(1), "{image: registry.example/web:1, replicas: 1}")
@@ -137,10 +137,10 @@ var _ = Describe("Metrics", func() {
 		Expect(operator.Stop()).To(Succeed())
 		start(ctx, "series-2", flags...)
 		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 28.0), HaveKeyWithValue(conflicting, 28.0), HaveKeyWithValue(inSync, 32.0)))
-		Expect(series()).To(HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 0.0), "what was observed is not observed again")
+		Expect(series()).To(HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 0.0), "a restart must not record the time to Synced again")
 		Expect(series()).To(HaveKeyWithValue(`application_operator_applies_total{kind="Deployment",outcome="Configured"}`, 0.0))
 
-		By("deleting all")
+		By("deleting all Applications")
 		for _, object := range []client.Object{&v1alpha1.Application{}, &appsv1.Deployment{}} {
 			Expect(env.Client.DeleteAllOf(ctx, object, client.InNamespace(namespace))).To(Succeed())
 		}
@@ -149,13 +149,13 @@ var _ = Describe("Metrics", func() {
 			HaveKeyWithValue(applications("Pending"), 0.0), HaveKeyWithValue(applications("Running"), 0.0), HaveKeyWithValue(applications("Failed"), 0.0)))
 	})
 
-	It("count drift", func(ctx SpecContext) {
+	It("count the re-creation of a deleted child as repaired drift", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		address := reserveAddress()
 		start(ctx, "counts", "--metrics-bind-address="+address, "--watch-namespaces="+namespace)
 		series := func() map[string]float64 { return seriesOf(ctx, address, "application_operator_") }
 
-		By("having a child deleted by somebody else")
+		By("deleting the Deployment")
 		apply(ctx, namespace, "web", "{image: registry.example/web:1, replicas: 2}")
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 		drift := `application_operator_drift_repaired_total{kind="Deployment"}`
@@ -277,7 +277,7 @@ func send(ctx context.Context, url string, transport http.RoundTripper, token st
 		content, err := io.ReadAll(response.Body)
 		code, body = response.StatusCode, string(content)
 		return err
-	}).Should(Succeed(), "an operator that is ready may not listen there yet")
+	}).Should(Succeed(), "the metrics server must start listening soon after the operator is ready")
 	return code, body
 }
 

@@ -22,8 +22,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-var _ = Describe("The webhook", func() {
-	It("warns, as kubectl shows, of what will not take effect, and never stands in the way", func(ctx SpecContext) {
+var _ = Describe("The warning webhook", func() {
+	It("warns in kubectl about fields that will not take effect, and never blocks a write", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
 		address := reserveAddress()
@@ -37,7 +37,7 @@ var _ = Describe("The webhook", func() {
 			"application.application.mycompany.io/web created\n"))
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 
-		By("having it scaled by kubectl")
+		By("scaling the Deployment with kubectl")
 		kubectl(ctx, "scale", "deployment/web", "--replicas=5", "--namespace", namespace)
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("FieldConflict"))
 		const warning = "Warning: spec.replicas will not take effect: .spec.replicas of Deployment web is owned by \"kubectl\" (Update, subresource scale)\n"
@@ -47,13 +47,13 @@ var _ = Describe("The webhook", func() {
 		Expect(kubectlApply("{image: registry.example/web:2, replicas: 3, port: 80, expose: ClusterIP, conflictPolicy: Yield}")).To(Equal(warning +
 			"application.application.mycompany.io/web configured\n"))
 		Expect(kubectlApply("{image: registry.example/web:2, replicas: 5, port: 80, expose: ClusterIP}")).To(Equal(
-			"application.application.mycompany.io/web configured\n"), "what all agree on takes effect")
+			"application.application.mycompany.io/web configured\n"), "a spec with the live value must cause no warning")
 
-		By("changing what is no part of the spec")
+		By("changing only the Application's labels")
 		kubectlApply("{image: registry.example/web:2, replicas: 4, port: 80, expose: ClusterIP, conflictPolicy: Yield}")
 		Expect(kubectl(ctx, "label", "application.application.mycompany.io/web", "team=red", "--namespace", namespace)).NotTo(ContainSubstring("Warning"))
 
-		By("taking up a new certificate")
+		By("rotating the webhook's certificate")
 		next := certificates.rotate()
 		Eventually(func() bool { return parseFirstCertificate(next).Equal(servedCertificate(address)) }).Should(BeTrue())
 		registerWebhook(ctx, namespace, address, next)
@@ -61,12 +61,12 @@ var _ = Describe("The webhook", func() {
 			return kubectl(ctx, "apply", "--dry-run=server", "--namespace", namespace, "-f", application("{image: registry.example/web:3, replicas: 6, port: 80, expose: ClusterIP, conflictPolicy: Yield}"))
 		}).Should(HavePrefix(warning))
 
-		By("going on without the operator")
+		By("applying while the operator is stopped")
 		Expect(operator.Stop()).To(Succeed())
 		Expect(kubectlApply("{image: registry.example/web:4, replicas: 6, port: 80, expose: ClusterIP}")).To(Equal("application.application.mycompany.io/web configured\n"))
 	})
 
-	It("names fields of spec.deployment by where they are there, and what no Deployment has", func(ctx SpecContext) {
+	It("names a field of spec.deployment by its path in the spec, and warns about an unknown field", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
 		address := reserveAddress()
@@ -79,7 +79,7 @@ var _ = Describe("The webhook", func() {
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("Synced"))
 		registerWebhook(ctx, namespace, address, certificates.authority())
 
-		By("having another image set by kubectl")
+		By("setting another image with kubectl")
 		kubectl(ctx, "set", "image", "deployment/web", "proxy=registry.example/proxy:theirs", "--namespace", namespace)
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("FieldsYielded"))
 		const field = `.spec.template.spec.containers[name="proxy"].image`
@@ -93,7 +93,7 @@ var _ = Describe("The webhook", func() {
 				"application.application.mycompany.io/web configured\n"))
 	})
 
-	It("asks the API server nothing", func(ctx SpecContext) {
+	It("sends no request to the API server during a review", func(ctx SpecContext) {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
 		address := reserveAddress()
@@ -130,7 +130,7 @@ var _ = Describe("The guard", func() {
 	}
 	const instead = " of Application web: make it there, with kubectl edit applications.application.mycompany.io/web --namespace "
 
-	It("warns who edits by hand what comes from an Application, and nobody else", func(ctx SpecContext) {
+	It("warns only about manual edits of fields that an Application sets", func(ctx SpecContext) {
 		installGuard(ctx, "guard", namespace)
 		image := func(version string) string {
 			return inNamespace(ctx, "set", "image", "deployment/web", "app=registry.example/web:"+version)
@@ -144,7 +144,7 @@ var _ = Describe("The guard", func() {
 		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"type":"NodePort"}}`)).To(ContainSubstring("belongs in spec.expose of Application web"))
 		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"selector":{"app":"other"}}}`)).To(ContainSubstring("the selector of Service web leads to"))
 
-		By("doing what is nobody's business, or agrees with the Application")
+		By("making edits that the spec does not cover, or that agree with it")
 		for _, command := range [][]string{
 			{"scale", "deployment/web", "--replicas=3"},
 			{"rollout", "restart", "deployment/web"},
@@ -163,7 +163,7 @@ var _ = Describe("The guard", func() {
 		Expect(ptr.Deref(typeChecked().Status.TypeChecking, admissionregistrationv1.TypeChecking{}).ExpressionWarnings).To(BeEmpty())
 	})
 
-	It("denies it in its other variant, but not to the operator, to controllers, to scale and to status", func(ctx SpecContext) {
+	It("denies such an edit in Deny mode, but admits the operator, controllers, and scale and status writes", func(ctx SpecContext) {
 		installGuard(ctx, "guard-deny", namespace)
 		edit := func() error {
 			_, err := env.Kubectl(ctx, "set", "image", "deployment/web", "app=registry.example/web:2", "--namespace", namespace, "--dry-run=server")
