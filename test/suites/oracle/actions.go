@@ -34,13 +34,13 @@ func (r *run) act(ctx context.Context, s step) error {
 	case verbOutage:
 		return r.world.outage(ctx)
 	}
-	r.world.order.RLock()
-	defer r.world.order.RUnlock()
+	r.world.restartLock.RLock()
+	defer r.world.restartLock.RUnlock()
 	if err := r.world.ok(); err != nil {
 		return err
 	}
 	err := r.write(ctx, s)
-	if answer := apierrors.APIStatus(nil); err == nil || errors.As(err, &answer) {
+	if status := apierrors.APIStatus(nil); err == nil || errors.As(err, &status) {
 		r.note(s, err)
 		return nil
 	}
@@ -68,7 +68,7 @@ func (r *run) write(ctx context.Context, s step) error {
 	case verbWipe:
 		return r.patch(ctx, s, types.MergePatchType, map[string]any{"metadata": map[string]any{"managedFields": []any{map[string]any{}}}})
 	case verbDrop:
-		return r.world.Client.Delete(ctx, r.identity(s.kind), client.PropagationPolicy("Background"))
+		return r.world.Client.Delete(ctx, r.objectRef(s.kind), client.PropagationPolicy("Background"))
 	case verbJSON:
 		return r.jsonPatch(ctx, s)
 	}
@@ -79,7 +79,7 @@ func (r *run) write(ctx context.Context, s step) error {
 	}
 	object := &unstructured.Unstructured{Object: content}
 	object.SetNamespace(r.namespace)
-	before := r.newestOf(s.kind)
+	before := r.latestVersion(s.kind)
 	switch s.verb {
 	case verbApply:
 		err = r.world.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(object), client.FieldOwner(s.actor))
@@ -95,7 +95,7 @@ func (r *run) write(ctx context.Context, s step) error {
 	default:
 		return fmt.Errorf("%s: nobody does this", s.verb)
 	}
-	return r.made(before, object, err)
+	return r.recordWrite(before, object, err)
 }
 
 // content returns a child with the settings of a step. The setting controlled=NAME makes the Application its controller.
@@ -105,7 +105,7 @@ func (r *run) content(ctx context.Context, s step) (map[string]any, error) {
 	if err != nil || len(rest) == len(s.settings) {
 		return content, err
 	}
-	app := r.identity(appKind)
+	app := r.objectRef(appKind)
 	if err := client.IgnoreNotFound(r.world.Client.Get(ctx, client.ObjectKeyFromObject(app), app)); err != nil {
 		return nil, err
 	}
@@ -113,8 +113,8 @@ func (r *run) content(ctx context.Context, s step) (map[string]any, error) {
 	return content, nil
 }
 
-// newestOf returns the number of the newest known version of an object.
-func (r *run) newestOf(kind string) uint64 {
+// latestVersion returns the number of the newest known version of an object.
+func (r *run) latestVersion(kind string) uint64 {
 	versions := r.world.history.of(r.namespace, kind)
 	if len(versions) == 0 {
 		return 0
@@ -122,11 +122,11 @@ func (r *run) newestOf(kind string) uint64 {
 	return versions[len(versions)-1].number
 }
 
-// made remembers the version that an actor's write made, if it made one: the answer to a write that changes nothing has
+// recordWrite remembers the version that an actor's write made, if it made one: the answer to a write that changes nothing has
 // the number of the version before.
-func (r *run) made(before uint64, answer client.Object, err error) error {
-	if err == nil && answer.GetResourceVersion() != "" {
-		if n := number(answer.GetResourceVersion()); n > before {
+func (r *run) recordWrite(before uint64, response client.Object, err error) error {
+	if err == nil && response.GetResourceVersion() != "" {
+		if n := number(response.GetResourceVersion()); n > before {
 			r.wrote[n] = true
 		}
 	}
@@ -146,7 +146,7 @@ func (r *run) applySpec(ctx context.Context) error {
 }
 
 func (r *run) deleteApplication(ctx context.Context) error {
-	app := r.identity(appKind)
+	app := r.objectRef(appKind)
 	if err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(app), app); err != nil {
 		return err
 	}
@@ -166,7 +166,7 @@ func (r *run) deleteApplication(ctx context.Context) error {
 
 // applicationExists asks the API server whether the Application of that uid is there.
 func (r *run) applicationExists(ctx context.Context, uid types.UID) (bool, error) {
-	app := r.identity(appKind)
+	app := r.objectRef(appKind)
 	err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(app), app)
 	if apierrors.IsNotFound(err) {
 		return false, nil
@@ -179,15 +179,15 @@ func (r *run) scale(ctx context.Context, apiVersion, kind string, s step) error 
 	if err != nil {
 		return err
 	}
-	object := r.identity(kind)
+	object := r.objectRef(kind)
 	object.SetAPIVersion(apiVersion)
 	patch, err := json.Marshal(map[string]any{"spec": map[string]any{"replicas": replicas}})
 	if err != nil {
 		return err
 	}
-	before := r.newestOf(kind)
+	before := r.latestVersion(kind)
 	err = r.world.Client.SubResource("scale").Patch(ctx, object, client.RawPatch(types.MergePatchType, patch), client.FieldOwner(s.actor))
-	return r.made(before, object, err)
+	return r.recordWrite(before, object, err)
 }
 
 // tamperedText is no value that the operator would ever write.
@@ -203,7 +203,7 @@ func (r *run) tamper(ctx context.Context, s step) error {
 	if err != nil {
 		return err
 	}
-	return r.world.Client.Status().Patch(ctx, r.identity(appKind), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(s.actor))
+	return r.world.Client.Status().Patch(ctx, r.objectRef(appKind), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(s.actor))
 }
 
 func (r *run) patch(ctx context.Context, s step, patchType types.PatchType, content any) error {
@@ -219,14 +219,14 @@ func (r *run) patch(ctx context.Context, s step, patchType types.PatchType, cont
 	if actor == "" {
 		actor = person
 	}
-	object, before := r.identity(s.kind), r.newestOf(s.kind)
+	object, before := r.objectRef(s.kind), r.latestVersion(s.kind)
 	err = r.world.Client.Patch(ctx, object, client.RawPatch(patchType, raw), client.FieldOwner(actor))
-	return r.made(before, object, err)
+	return r.recordWrite(before, object, err)
 }
 
 // put reads a child, changes it, and writes all of it.
 func (r *run) put(ctx context.Context, s step) error {
-	live := r.identity(s.kind)
+	live := r.objectRef(s.kind)
 	if err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(live), live); err != nil {
 		return err
 	}
@@ -237,13 +237,13 @@ func (r *run) put(ctx context.Context, s step) error {
 		}
 		change.applyTo(live.Object)
 	}
-	before := r.newestOf(s.kind)
-	return r.made(before, live, r.world.Client.Update(ctx, live, client.FieldOwner(s.actor)))
+	before := r.latestVersion(s.kind)
+	return r.recordWrite(before, live, r.world.Client.Update(ctx, live, client.FieldOwner(s.actor)))
 }
 
 // jsonPatch sends an operation for each setting, with paths made for the object as it is now.
 func (r *run) jsonPatch(ctx context.Context, s step) error {
-	live := r.identity(s.kind)
+	live := r.objectRef(s.kind)
 	if err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(live), live); err != nil {
 		return err
 	}
@@ -264,7 +264,7 @@ func (r *run) jsonPatch(ctx context.Context, s step) error {
 	return r.patch(ctx, s, types.JSONPatchType, operations)
 }
 
-func (r *run) identity(kind string) *unstructured.Unstructured {
+func (r *run) objectRef(kind string) *unstructured.Unstructured {
 	object := &unstructured.Unstructured{}
 	object.SetAPIVersion(map[string]string{appKind: appVersion, deployment: deploymentVersion, service: serviceVersion}[kind])
 	object.SetKind(kind)

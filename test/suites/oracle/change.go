@@ -24,7 +24,7 @@ type item struct {
 
 // newChange makes the change of a setting for an object.
 func newChange(kind string, s setting, live map[string]any) (change, error) {
-	place, err := placeOf(kind, s.key)
+	place, err := pathOf(kind, s.key)
 	if err != nil {
 		return change{}, err
 	}
@@ -35,14 +35,14 @@ func newChange(kind string, s setting, live map[string]any) (change, error) {
 	var here any = live
 	var path []any
 	for n, element := range place {
-		next, where, found := descend(here, element)
+		next, position, found := descend(here, element)
 		if !found {
 			if s.absent {
 				return change{}, nil
 			}
-			return change{op: "add", path: append(path, where), value: nest(where, element, place[n+1:], value)}, nil
+			return change{op: "add", path: append(path, position), value: nest(position, element, place[n+1:], value)}, nil
 		}
-		here, path = next, append(path, where)
+		here, path = next, append(path, position)
 	}
 	if s.absent {
 		return change{op: "remove", path: path}, nil
@@ -54,8 +54,8 @@ func isNumber(key string) bool {
 	return slices.Contains([]string{"replicas", "minready", "grace", "surge"}, key) || strings.HasSuffix(key, ".period") || strings.HasSuffix(key, ".failures")
 }
 
-// placeOf tells where a setting is in a child.
-func placeOf(kind, key string) ([]any, error) {
+// pathOf tells where a setting is in a child.
+func pathOf(kind, key string) ([]any, error) {
 	group, name, _ := strings.Cut(key, ".")
 	container := []any{"spec", "template", "spec", "containers", item{"name", "app"}}
 	port, _ := strconv.ParseInt(name, 10, 64)
@@ -114,8 +114,8 @@ func placeOf(kind, key string) ([]any, error) {
 }
 
 // descend goes one element down and says by what name or index.
-func descend(here, element any) (next, where any, found bool) {
-	wanted, isItem := element.(item)
+func descend(here, element any) (next, position any, found bool) {
+	selector, isItem := element.(item)
 	if !isItem {
 		content, _ := here.(map[string]any)
 		next, found = content[fmt.Sprint(element)]
@@ -123,7 +123,7 @@ func descend(here, element any) (next, where any, found bool) {
 	}
 	list, _ := here.([]any)
 	for index, one := range list {
-		if content, ok := one.(map[string]any); ok && asJSON(content[wanted.key]) == asJSON(wanted.value) {
+		if content, ok := one.(map[string]any); ok && asJSON(content[selector.key]) == asJSON(selector.value) {
 			return one, index, true
 		}
 	}
@@ -131,8 +131,8 @@ func descend(here, element any) (next, where any, found bool) {
 }
 
 // nest returns the value to be added where the object ends: with all that is between there and the value of the setting.
-func nest(where, element any, below []any, value any) any {
-	if _, isItem := element.(item); isItem && where == "-" {
+func nest(position, element any, below []any, value any) any {
+	if _, isItem := element.(item); isItem && position == "-" {
 		return itemWith(element, below, value)
 	}
 	if len(below) == 0 {

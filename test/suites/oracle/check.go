@@ -10,52 +10,52 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// checkScene tells what is not as it must be at rest.
-func (r *run) checkScene(s scene) []*failure {
+// checkSnapshot tells what is not as it must be at rest.
+func (r *run) checkSnapshot(s snapshot) []*failure {
 	if s.app == nil {
-		return checkLeft(s)
+		return checkNoOwnedChildren(s)
 	}
 	if s.app.GetDeletionTimestamp() != nil {
 		return []*failure{{invariant: "I4", text: "the Application is being deleted and does not go"}}
 	}
 	var problems []*failure
-	pods, ports := judge(s.app, deployment, s.children[deployment]), judge(s.app, service, s.children[service])
+	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
 	if ports.reason == reasonResourceExists && s.children[deployment] == nil && s.children[service].GetLabels()["app.kubernetes.io/managed-by"] == operatorName &&
 		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
 		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so its Deployment may follow
 	}
-	waits := len(ports.conflicts) > 0 && wouldLeave(s, pods.held, ports.held)
+	waits := len(ports.conflicts) > 0 && deploymentUpdateBreaksPort(s, pods.applied, ports.applied)
 	if waits {
-		pods.held, pods.reason = nil, reasonFieldConflict // for the end of the conflict about the Service
+		pods.applied, pods.reason = nil, reasonFieldConflict // for the end of the conflict about the Service
 	}
-	yields := pods.held != nil && len(pods.conflicts) > 0
-	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && wouldCutOff(s, ports.conflicts) || yields && wouldReachNone(s)) {
-		ports.held, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // it waits for the Deployment
+	yields := pods.applied != nil && len(pods.conflicts) > 0
+	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && serviceUpdateBreaksPort(s, ports.conflicts) || yields && newServiceReachesNoPod(s)) {
+		ports.applied, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // it waits for the Deployment
 	}
 	// While the API server rejects one child, the other is neither updated nor deleted. A missing Service is created last, so it holds nothing.
 	if s.children[service] != nil && pods.reason == reasonInvalid {
-		ports.held, ports.exists = nil, nil
+		ports.applied, ports.exists = nil, nil
 	}
 	if s.children[service] != nil && ports.reason == reasonInvalid {
-		pods.held = nil
+		pods.applied = nil
 	}
 	verdicts := map[string]verdict{deployment: pods, service: ports}
 	for _, kind := range []string{deployment, service} {
 		problems = append(problems, checkChild(kind, s.children[kind], verdicts[kind])...)
 	}
 	problems = append(problems, checkStatus(s.app, verdicts)...)
-	return append(problems, checkTraces(s.app)...)
+	return append(problems, checkApplicationFields(s.app)...)
 }
 
-// wouldCutOff reports whether a port of the Service leads to one that the pods have, and is wanted to lead to one that they have not. A
+// serviceUpdateBreaksPort reports whether a port of the Service leads to one that the pods have, and is wanted to lead to one that they have not. A
 // target that is in conflict does not change.
-func wouldCutOff(s scene, conflicts []conflict) bool {
+func serviceUpdateBreaksPort(s snapshot, conflicts []conflict) bool {
 	if s.children[service] == nil || s.children[deployment] == nil {
 		return false
 	}
 	names := flatten(s.children[deployment].Object).ofPorts("name")
 	live := flatten(s.children[service].Object)
-	for path, target := range wantedFields(s.app, service) {
+	for path, target := range desiredFields(s.app, service) {
 		port, isTarget := strings.CutSuffix(path, ".targetPort")
 		stays := slices.ContainsFunc(conflicts, func(c conflict) bool { return c.field == path })
 		// A number, which is the default, reaches the pods whatever their port is called.
@@ -72,34 +72,34 @@ func isPortName(target any) bool {
 	return isName
 }
 
-// wouldReachNone reports whether all ports of a Service that is yet to be created are to lead to names that the pods have not, although
+// newServiceReachesNoPod reports whether all ports of a Service that is yet to be created are to lead to names that the pods have not, although
 // they are wanted to.
-func wouldReachNone(s scene) bool {
+func newServiceReachesNoPod(s snapshot) bool {
 	if s.children[service] != nil || s.children[deployment] == nil {
 		return false
 	}
-	wanted := wantedFields(s.app, service)
-	targets, names := wanted.ofPorts("targetPort"), flatten(s.children[deployment].Object).ofPorts("name")
+	desired := desiredFields(s.app, service)
+	targets, names := desired.ofPorts("targetPort"), flatten(s.children[deployment].Object).ofPorts("name")
 	among := func(names []any) bool {
 		return slices.ContainsFunc(targets, func(target any) bool { return slices.Contains(names, target) })
 	}
 	isNumber := func(target any) bool { return !isPortName(target) }
-	return len(targets) == len(wanted.ofPorts("port")) && !slices.ContainsFunc(targets, isNumber) &&
-		!among(names) && among(wantedFields(s.app, deployment).ofPorts("name"))
+	return len(targets) == len(desired.ofPorts("port")) && !slices.ContainsFunc(targets, isNumber) &&
+		!among(names) && among(desiredFields(s.app, deployment).ofPorts("name"))
 }
 
-// wouldLeave reports whether fewer ports of the Service would lead to pods if the Deployment, but not what is contested of the Service, was
+// deploymentUpdateBreaksPort reports whether fewer ports of the Service would lead to pods if the Deployment, but not what is contested of the Service, was
 // as wanted: fewer than now, and than the spec wants.
-func wouldLeave(s scene, pods, ports fields) bool {
+func deploymentUpdateBreaksPort(s snapshot, pods, ports fields) bool {
 	if s.children[service] == nil || s.children[deployment] == nil || pods == nil {
 		return false
 	}
-	after := func(kind string, held fields) fields {
+	after := func(kind string, applied fields) fields {
 		live := flatten(s.children[kind].Object)
-		if held == nil {
+		if applied == nil {
 			return live
 		}
-		return outcome(held, live, readOwnership(s.children[kind], live))
+		return predictApply(applied, live, readOwnership(s.children[kind], live))
 	}
 	reach := func(ports, pods fields) (n int) {
 		names := pods.ofPorts("name")
@@ -111,7 +111,7 @@ func wouldLeave(s scene, pods, ports fields) bool {
 		return n
 	}
 	next := after(deployment, pods)
-	return reach(after(service, ports), next) < min(reach(after(service, nil), after(deployment, nil)), reach(wantedFields(s.app, service), next))
+	return reach(after(service, ports), next) < min(reach(after(service, nil), after(deployment, nil)), reach(desiredFields(s.app, service), next))
 }
 
 // ofPorts returns the values that a field has in ports.
@@ -125,8 +125,8 @@ func (f fields) ofPorts(field string) []any {
 	return values
 }
 
-// checkLeft: without an Application no child has one.
-func checkLeft(s scene) []*failure {
+// checkNoOwnedChildren: without an Application no child has one.
+func checkNoOwnedChildren(s snapshot) []*failure {
 	var problems []*failure
 	for kind, child := range s.children {
 		if child == nil {
@@ -146,7 +146,7 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 	if v.unmigrated {
 		return []*failure{{"I5", kind + " still has the entry of an older operator", ""}}
 	}
-	if v.held == nil || live == nil {
+	if v.applied == nil || live == nil {
 		return nil
 	}
 	var problems []*failure
@@ -156,25 +156,25 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 	flat := flatten(live.Object)
 	owners := readOwnership(live, flat)
 	own := owners.own()
-	for _, path := range v.held.paths() {
-		if !flat.holds(path, v.held[path]) {
-			report("%s is %s, wanted %s", path, asJSON(flat[path]), asJSON(v.held[path]))
+	for _, path := range v.applied.paths() {
+		if !flat.holds(path, v.applied[path]) {
+			report("%s is %s, wanted %s", path, asJSON(flat[path]), asJSON(v.applied[path]))
 		}
 		if !own[path] {
 			report("%s is wanted and not contested, and the operator does not own it", path)
 		}
-		if _, isMap := v.held[path].(map[string]any); !isMap && !isItemOrKey(path) && slices.ContainsFunc(owners.others(path), owner.isOneTime) {
+		if _, isMap := v.applied[path].(map[string]any); !isMap && !isItemOrKey(path) && slices.ContainsFunc(owners.others(path), owner.isOneTime) {
 			report("%s has the value of the spec, and a one-time manager still owns it", path)
 		}
 	}
 	for _, path := range slices.Sorted(maps.Keys(own)) {
-		if _, wanted := v.held[path]; !wanted {
+		if _, isDesired := v.applied[path]; !isDesired {
 			report("%s is owned by the operator, which has no business there", path)
 		}
 	}
 	for by, paths := range owners {
 		if by.isHandover() {
-			if _, wanted := v.held[".spec.replicas"]; wanted || len(paths) != 1 || !paths[".spec.replicas"] {
+			if _, isDesired := v.applied[".spec.replicas"]; isDesired || len(paths) != 1 || !paths[".spec.replicas"] {
 				report("has an entry of the hand-over manager: %v", slices.Sorted(maps.Keys(paths)))
 			}
 		}
@@ -204,7 +204,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 		for _, c := range verdicts[kind].conflicts {
 			conflicts = append(conflicts, c.String())
 		}
-		if worse := verdicts[kind].reason; slices.Index(fromGoodToBad, worse) > slices.Index(fromGoodToBad, reason) {
+		if worse := verdicts[kind].reason; slices.Index(reasonsBySeverity, worse) > slices.Index(reasonsBySeverity, reason) {
 			reason = worse
 		}
 	}
@@ -228,11 +228,11 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	}
 	message := fmt.Sprint(synced["message"])
 	for _, kind := range []string{deployment, service} {
-		if bad := verdicts[kind].reason != reasonSynced && !verdicts[kind].faulty; bad && !strings.Contains(message, kind+" "+appName) {
+		if bad := verdicts[kind].reason != reasonSynced && !verdicts[kind].contradictory; bad && !strings.Contains(message, kind+" "+appName) {
 			report("status", "condition Synced does not speak of %s: %s", kind, message)
 		}
 	}
-	for _, paths := range faults(app) {
+	for _, paths := range specFaults(app) {
 		if !slices.ContainsFunc(paths, func(path string) bool { return strings.Contains(message, path) }) {
 			report("status", "condition Synced names none of %v: %s", paths, message)
 		}
@@ -240,7 +240,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	// Stalled looks at all children, not only at the worst. An invalid child needs a new spec.
 	stalled := false
 	for _, verdict := range verdicts {
-		stalled = stalled || verdict.faulty || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
+		stalled = stalled || verdict.contradictory || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
 	}
 	if found := condition(status, "Stalled"); stalled != (found["status"] == string(metav1.ConditionTrue)) {
 		report("status", "condition Stalled is %v, expected %t", found["status"], stalled)
@@ -273,7 +273,7 @@ func listedConflicts(status map[string]any) []string {
 
 // tamperedFields are the fields of the status that a person wrote.
 func tamperedFields(app *unstructured.Unstructured, status map[string]any) []conflict {
-	var contested []conflict
+	var conflicting []conflict
 	owners := readOwnership(app, fields{})
 	for name, value := range status {
 		if value != tamperedText {
@@ -281,12 +281,12 @@ func tamperedFields(app *unstructured.Unstructured, status map[string]any) []con
 		}
 		for by, paths := range owners {
 			if path := ".status." + name; paths[path] && by.name != statusName {
-				contested = append(contested, conflict{kind: appKind, field: path, owner: by})
+				conflicting = append(conflicting, conflict{kind: appKind, field: path, owner: by})
 			}
 		}
 	}
-	sortConflicts(contested)
-	return contested
+	sortConflicts(conflicting)
+	return conflicting
 }
 
 func condition(status map[string]any, conditionType string) map[string]any {
@@ -299,8 +299,8 @@ func condition(status map[string]any, conditionType string) map[string]any {
 	return nil
 }
 
-// checkTraces: of an Application the operator owns status and, if it orphans, its finalizer; nothing else.
-func checkTraces(app *unstructured.Unstructured) []*failure {
+// checkApplicationFields: of an Application the operator owns status and, if it orphans, its finalizer; nothing else.
+func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 	var problems []*failure
 	finalizer := false
 	for by, paths := range readOwnership(app, fields{}) {
@@ -314,8 +314,8 @@ func checkTraces(app *unstructured.Unstructured) []*failure {
 			}
 		}
 	}
-	if wanted := orphans(specOf(app)); wanted != finalizer || wanted != slices.Contains(app.GetFinalizers(), orphanFinalizer) {
-		problems = append(problems, &failure{"I5", fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, wanted), ""})
+	if desired := orphans(specOf(app)); desired != finalizer || desired != slices.Contains(app.GetFinalizers(), orphanFinalizer) {
+		problems = append(problems, &failure{"I5", fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
 	}
 	return problems
 }

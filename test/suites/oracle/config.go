@@ -15,9 +15,9 @@ type config struct {
 	seed            uint64
 	// parallel is how many programs share a world at a time, worldEvery how many it sees before a new one is made: the
 	// audit log and the namespaces pile up.
-	parallel, worldEvery int
-	// enough failures end the run, each of which is reduced within that time.
-	enough       int
+	parallel, programsPerWorld int
+	// maxFailures failures end the run, each of which is reduced within that time.
+	maxFailures  int
 	reduceWithin time.Duration
 	// attempts is how often a program is played that fails. One that does not fail each time is reported as flaky.
 	attempts int
@@ -31,7 +31,7 @@ type config struct {
 // the time to spend on reducing each failure; ORACLE_REPLAY, a file with the only program to play; and ORACLE_LOG,
 // a file for the operator's log.
 func readConfig() (config, error) {
-	c := config{programs: 12, steps: 30, seed: 1, parallel: 16, worldEvery: 120, enough: 3, reduceWithin: 2 * time.Minute, attempts: 1}
+	c := config{programs: 12, steps: 30, seed: 1, parallel: 16, programsPerWorld: 120, maxFailures: 3, reduceWithin: 2 * time.Minute, attempts: 1}
 	for _, one := range []struct {
 		name string
 		to   *int

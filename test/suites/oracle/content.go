@@ -211,13 +211,13 @@ func labels(s setting) any {
 
 // volumeSource returns where a volume comes from: empty, or cm:NAME.
 func volumeSource(s setting) (map[string]any, error) {
-	how, name, _ := strings.Cut(s.value, ":")
+	source, name, _ := strings.Cut(s.value, ":")
 	switch {
 	case s.absent:
 		return nil, nil
-	case how == "empty":
+	case source == "empty":
 		return map[string]any{"emptyDir": map[string]any{}}, nil
-	case how == "cm":
+	case source == "cm":
 		return map[string]any{"configMap": map[string]any{"name": name}}, nil
 	default:
 		return nil, fmt.Errorf("no such source of a volume")
@@ -288,17 +288,17 @@ func setProbe(container map[string]any, field, part string, s setting) error {
 	case "failures":
 		probe["failureThreshold"], err = integer(s)
 	case "":
-		how, what, _ := strings.Cut(s.value, ":")
-		path, port, _ := strings.Cut(what, ":")
-		switch how {
+		source, argument, _ := strings.Cut(s.value, ":")
+		path, port, _ := strings.Cut(argument, ":")
+		switch source {
 		case "http":
 			number, portErr := strconv.ParseInt(port, 10, 64)
 			probe["httpGet"], err = map[string]any{"path": path, "port": number}, portErr
 		case "tcp":
-			number, portErr := strconv.ParseInt(what, 10, 64)
+			number, portErr := strconv.ParseInt(argument, 10, 64)
 			probe["tcpSocket"], err = map[string]any{"port": number}, portErr
 		case "exec":
-			probe["exec"] = map[string]any{"command": []any{what}}
+			probe["exec"] = map[string]any{"command": []any{argument}}
 		default:
 			err = fmt.Errorf("no such handler")
 		}
@@ -315,15 +315,15 @@ func envEntry(name string, s setting) map[string]any {
 		entry["$patch"] = "delete"
 		return entry
 	}
-	how, what, _ := strings.Cut(s.value, ":")
-	switch how {
+	source, argument, _ := strings.Cut(s.value, ":")
+	switch source {
 	case "cm":
-		config, key, _ := strings.Cut(what, "/")
+		config, key, _ := strings.Cut(argument, "/")
 		entry["valueFrom"] = map[string]any{"configMapKeyRef": map[string]any{"name": config, "key": key}}
 	case "field":
-		entry["valueFrom"] = map[string]any{"fieldRef": map[string]any{"fieldPath": what}}
+		entry["valueFrom"] = map[string]any{"fieldRef": map[string]any{"fieldPath": argument}}
 	case "limit":
-		entry["valueFrom"] = map[string]any{"resourceFieldRef": map[string]any{"resource": what}}
+		entry["valueFrom"] = map[string]any{"resourceFieldRef": map[string]any{"resource": argument}}
 	default:
 		entry["value"] = s.value
 	}
@@ -337,8 +337,8 @@ func sources(s setting) any {
 	}
 	var list []any
 	for source := range strings.SplitSeq(s.value, ",") {
-		how, name, _ := strings.Cut(source, ":")
-		list = append(list, map[string]any{map[string]string{"cm": "configMapRef", "secret": "secretRef"}[how]: map[string]any{"name": name}})
+		source, name, _ := strings.Cut(source, ":")
+		list = append(list, map[string]any{map[string]string{"cm": "configMapRef", "secret": "secretRef"}[source]: map[string]any{"name": name}})
 	}
 	return list
 }

@@ -8,43 +8,43 @@ import (
 
 // exclusion is something in a child that the API server does not let stand beside what is wanted.
 type exclusion struct {
-	// wanted are the fields and items of the spec's that it excludes, standing is where it is itself.
-	wanted   []string
-	standing string
+	// desired are the fields and items of the spec's that it excludes, standing is where it is itself.
+	desired []string
+	blocker string
 	// named is the field to name, if somebody owns that very field.
 	named string
 }
 
 // exclusions returns what excludes a part of held in a child that would be as after.
-func exclusions(kind string, held, after fields) []exclusion {
+func exclusions(kind string, applied, after fields) []exclusion {
 	if kind == service {
-		return portExclusions(".spec.ports[", held, after, true)
+		return portExclusions(".spec.ports[", applied, after, true)
 	}
-	found := portExclusions(mainContainer+".ports[", held, after, false)
-	if held[strategyType] == "Recreate" && after.has(rollingUpdate) && !held.has(rollingUpdate) {
-		found = append(found, exclusion{wanted: []string{strategyType}, standing: rollingUpdate})
+	found := portExclusions(mainContainer+".ports[", applied, after, false)
+	if applied[strategyType] == "Recreate" && after.has(rollingUpdate) && !applied.has(rollingUpdate) {
+		found = append(found, exclusion{desired: []string{strategyType}, blocker: rollingUpdate})
 	}
-	if _, typed := held[strategyType]; !typed && after[strategyType] == "Recreate" && held.has(rollingUpdate) {
-		found = append(found, exclusion{wanted: []string{rollingUpdate}, standing: strategyType})
+	if _, typed := applied[strategyType]; !typed && after[strategyType] == "Recreate" && applied.has(rollingUpdate) {
+		found = append(found, exclusion{desired: []string{rollingUpdate}, blocker: strategyType})
 	}
 	for _, volume := range after.items(volumeList) {
-		found = append(found, oneOf(volume, held, after, volumeSources...)...)
+		found = append(found, oneOf(volume, applied, after, volumeSources...)...)
 	}
 	for _, variable := range after.items(mainContainer + ".env[") {
-		found = append(found, oneOf(variable, held, after, "value", "valueFrom")...)
-		found = append(found, oneOf(variable+".valueFrom", held, after, "fieldRef", "configMapKeyRef", "resourceFieldRef")...)
+		found = append(found, oneOf(variable, applied, after, "value", "valueFrom")...)
+		found = append(found, oneOf(variable+".valueFrom", applied, after, "fieldRef", "configMapKeyRef", "resourceFieldRef")...)
 	}
 	for _, probe := range []string{".livenessProbe", ".readinessProbe", ".startupProbe"} {
 		probe = mainContainer + probe
-		handlers := oneOf(probe, held, after, "exec", "httpGet", "tcpSocket")
+		handlers := oneOf(probe, applied, after, "exec", "httpGet", "tcpSocket")
 		found = append(found, handlers...)
-		if after.has(probe) && !held.has(probe) && !after.has(probe+".exec") && !after.has(probe+".httpGet") && !after.has(probe+".tcpSocket") {
-			found = append(found, exclusion{standing: probe})
+		if after.has(probe) && !applied.has(probe) && !after.has(probe+".exec") && !after.has(probe+".httpGet") && !after.has(probe+".tcpSocket") {
+			found = append(found, exclusion{blocker: probe})
 		}
 		for _, handler := range []string{probe + ".httpGet", probe + ".tcpSocket"} {
-			another := slices.ContainsFunc(handlers, func(e exclusion) bool { return e.standing == handler })
-			if after.has(handler) && !after.has(handler+".port") && !held.has(handler) && !another {
-				found = append(found, exclusion{standing: handler})
+			another := slices.ContainsFunc(handlers, func(e exclusion) bool { return e.blocker == handler })
+			if after.has(handler) && !after.has(handler+".port") && !applied.has(handler) && !another {
+				found = append(found, exclusion{blocker: handler})
 			}
 		}
 	}
@@ -53,46 +53,46 @@ func exclusions(kind string, held, after fields) []exclusion {
 
 // contradictions returns what a partial child adds that cannot stand beside the rest of the spec: a second field of which there can
 // be one, and a name that is taken.
-func contradictions(kind string, generated, wanted fields) (found []string) {
-	for _, e := range exclusions(kind, generated, wanted) {
-		if isMissing := e.named == e.standing; len(e.wanted) > 0 && !isMissing && !strings.HasPrefix(e.standing, ".spec.strategy") {
-			found = append(found, e.standing)
+func contradictions(kind string, generated, desired fields) (found []string) {
+	for _, e := range exclusions(kind, generated, desired) {
+		if isMissing := e.named == e.blocker; len(e.desired) > 0 && !isMissing && !strings.HasPrefix(e.blocker, ".spec.strategy") {
+			found = append(found, e.blocker)
 		}
 	}
 	return found
 }
 
 // oneOf: of these fields of one struct, one at most may be there.
-func oneOf(parent string, held, after fields, members ...string) []exclusion {
-	var wanted []string
+func oneOf(parent string, applied, after fields, members ...string) []exclusion {
+	var desired []string
 	for _, member := range members {
-		if held.has(parent + "." + member) {
-			wanted = append(wanted, parent+"."+member)
+		if applied.has(parent + "." + member) {
+			desired = append(desired, parent+"."+member)
 		}
 	}
 	var found []exclusion
 	for _, member := range members {
-		if path := parent + "." + member; len(wanted) > 0 && after.has(path) && !slices.Contains(wanted, path) {
-			found = append(found, exclusion{wanted: wanted, standing: path})
+		if path := parent + "." + member; len(desired) > 0 && after.has(path) && !slices.Contains(desired, path) {
+			found = append(found, exclusion{desired: desired, blocker: path})
 		}
 	}
 	return found
 }
 
 // portExclusions: no name is there twice and, if all need one, none is missing.
-func portExclusions(list string, held, after fields, all bool) []exclusion {
+func portExclusions(list string, applied, after fields, all bool) []exclusion {
 	var found []exclusion
-	wanted := held.items(list)
+	desired := applied.items(list)
 	for _, item := range after.items(list) {
 		name, named := after[item+".name"]
 		switch {
-		case slices.Contains(wanted, item):
-		case !named && all && len(wanted) > 0:
-			found = append(found, exclusion{wanted: wanted, standing: item, named: item})
+		case slices.Contains(desired, item):
+		case !named && all && len(desired) > 0:
+			found = append(found, exclusion{desired: desired, blocker: item, named: item})
 		case named:
-			for _, own := range wanted {
+			for _, own := range desired {
 				if after[own+".name"] == name {
-					found = append(found, exclusion{wanted: []string{own}, standing: item, named: item + ".name"})
+					found = append(found, exclusion{desired: []string{own}, blocker: item, named: item + ".name"})
 				}
 			}
 		}
@@ -120,28 +120,28 @@ func isInside(path, field string) bool {
 // excluded returns what others own of what excludes a part of held, and what is left of held under Yield: the operator
 // leaves all that to them, and keeps what it has there itself, since that might be incomplete without. After is what an
 // apply of left makes of the child: what nobody owns is taken, and removed.
-func excluded(kind string, held, live fields, owners ownership) (conflicts []conflict, left, after fields) {
-	left = maps.Clone(held)
+func excluded(kind string, applied, live fields, owners ownership) (conflicts []conflict, left, after fields) {
+	left = maps.Clone(applied)
 	var removed []string
-	for _, e := range exclusions(kind, held, outcome(held, live, owners)) {
+	for _, e := range exclusions(kind, applied, predictApply(applied, live, owners)) {
 		holders := owners.within(kind, e)
 		if len(holders) == 0 {
-			removed = append(removed, e.standing)
+			removed = append(removed, e.blocker)
 			continue
 		}
 		conflicts = append(conflicts, holders...)
-		for path := range held {
-			if slices.ContainsFunc(e.wanted, func(wanted string) bool { return isInside(path, wanted) }) {
+		for path := range applied {
+			if slices.ContainsFunc(e.desired, func(desired string) bool { return isInside(path, desired) }) {
 				delete(left, path)
 			}
 		}
 		for path := range owners.own() {
-			if value, found := live[path]; found && slices.ContainsFunc(append(e.wanted, e.standing), func(place string) bool { return isInside(path, place) }) {
+			if value, found := live[path]; found && slices.ContainsFunc(append(e.desired, e.blocker), func(place string) bool { return isInside(path, place) }) {
 				left[path] = value
 			}
 		}
 	}
-	after = outcome(left, live, owners)
+	after = predictApply(left, live, owners)
 	for path := range after {
 		if slices.ContainsFunc(removed, func(place string) bool { return isInside(path, place) }) {
 			delete(after, path)
@@ -163,7 +163,7 @@ func (o ownership) within(kind string, e exclusion) []conflict {
 			switch {
 			case path == e.named:
 				exact = append(exact, one)
-			case isInside(path, e.standing) && !inner:
+			case isInside(path, e.blocker) && !inner:
 				all = append(all, one)
 			}
 		}

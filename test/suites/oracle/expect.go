@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// scene is what is there: an Application and its children, each nil if it does not exist.
-type scene struct {
+// snapshot is what is there: an Application and its children, each nil if it does not exist.
+type snapshot struct {
 	app      *unstructured.Unstructured
 	children map[string]*unstructured.Unstructured
 }
@@ -29,12 +29,12 @@ type verdict struct {
 	exists *bool
 	// unmigrated: an older operator's entry has to be taken over first, so the child cannot stay as it is.
 	unmigrated bool
-	// held are the fields that the operator must own, all of them with the wanted value. Nil: nothing is said of it.
-	held fields
+	// applied are the fields that the operator must own, all of them with the wanted value. Nil: nothing is said of it.
+	applied fields
 	// abandoned: no manager will release one of the fields that were yielded, so the Application waits for a person.
 	abandoned bool
-	// faulty: nothing is applied, whatever the child is like, since the spec contradicts itself.
-	faulty bool
+	// contradictory: nothing is applied, whatever the child is like, since the spec contradicts itself.
+	contradictory bool
 }
 
 // The reasons of the condition Synced. Of several children the worst one counts.
@@ -49,23 +49,23 @@ const (
 	reasonStatusContested = "StatusContested"
 )
 
-var fromGoodToBad = []string{reasonSynced, reasonFieldsYielded, reasonPaused, reasonResourceExists, reasonFieldConflict, reasonOwnershipLost, reasonInvalid}
+var reasonsBySeverity = []string{reasonSynced, reasonFieldsYielded, reasonPaused, reasonResourceExists, reasonFieldConflict, reasonOwnershipLost, reasonInvalid}
 
-// judge tells what has to be true of a child of an Application that is not being deleted.
-func judge(app *unstructured.Unstructured, kind string, live *unstructured.Unstructured) verdict {
+// expectedVerdict tells what has to be true of a child of an Application that is not being deleted.
+func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstructured.Unstructured) verdict {
 	spec := specOf(app)
-	if isFaulty(app) {
-		return verdict{reason: reasonInvalid, faulty: true}
+	if isContradictory(app) {
+		return verdict{reason: reasonInvalid, contradictory: true}
 	}
-	wanted := wantedFields(app, kind)
+	desired := desiredFields(app, kind)
 	switch {
-	case wanted == nil && live != nil && controls(app, live) && isPaused(spec):
+	case desired == nil && live != nil && controls(app, live) && isPaused(spec):
 		return verdict{reason: reasonPaused}
-	case wanted == nil:
+	case desired == nil:
 		return verdict{reason: reasonSynced, exists: new(live != nil && !controls(app, live))}
 	case live == nil && isPaused(spec):
 		return verdict{reason: reasonPaused}
-	case live == nil && !valid(kind, wanted):
+	case live == nil && !valid(kind, desired):
 		return verdict{reason: reasonInvalid, exists: new(false)}
 	case live == nil:
 		return verdict{reason: reasonSynced, exists: new(true)}
@@ -75,44 +75,44 @@ func judge(app *unstructured.Unstructured, kind string, live *unstructured.Unstr
 
 	flat := flatten(live.Object)
 	owners := readOwnership(live, flat)
-	for _, path := range decoration(app, kind) {
-		if !flat.holds(path, wanted[path]) && givesWay(path, flat, owners) {
-			delete(wanted, path)
+	for _, path := range defaultFields(app, kind) {
+		if !flat.holds(path, desired[path]) && givesWay(path, flat, owners) {
+			delete(desired, path)
 		}
 	}
-	contested := contestedFields(kind, wanted, flat, owners)
-	held := fields{}
-	for path, value := range wanted {
+	conflicting := conflictingFields(kind, desired, flat, owners)
+	applied := fields{}
+	for path, value := range desired {
 		if _, stored := flat[path]; !stored && value == "" && len(owners.others(path)) > 0 {
 			continue // equal, but to the API server another apply of what it does not store is a change
 		}
-		if !slices.ContainsFunc(contested, func(c conflict) bool {
-			_, itself := wanted[c.field] // a label may look as if it were inside another
+		if !slices.ContainsFunc(conflicting, func(c conflict) bool {
+			_, itself := desired[c.field] // a label may look as if it were inside another
 			return c.field == path || !itself && isInside(path, c.field)
 		}) {
-			held[path] = value
+			applied[path] = value
 		}
 	}
-	shutOut, held, after := excluded(kind, held, flat, owners)
-	contested = append(contested, shutOut...)
-	sortConflicts(contested)
-	contested = slices.Compact(contested)
-	result := verdict{reason: reasonSynced, conflicts: contested, exists: new(true), unmigrated: !isPaused(spec) && owners.own() == nil && owners.older()}
-	asWanted := asWanted(held, flat, owners)
-	lost := len(contested) > 0 && !slices.ContainsFunc(contested, func(c conflict) bool { return c.owner.name != unknownName })
+	blocked, applied, after := excluded(kind, applied, flat, owners)
+	conflicting = append(conflicting, blocked...)
+	sortConflicts(conflicting)
+	conflicting = slices.Compact(conflicting)
+	result := verdict{reason: reasonSynced, conflicts: conflicting, exists: new(true), unmigrated: !isPaused(spec) && owners.own() == nil && owners.hasLegacy()}
+	upToDate := isUpToDate(applied, flat, owners)
+	lost := len(conflicting) > 0 && !slices.ContainsFunc(conflicting, func(c conflict) bool { return c.owner.name != unknownName })
 	switch {
-	case isPaused(spec) && len(contested) > 0 && !yields(spec), isPaused(spec) && !asWanted:
+	case isPaused(spec) && len(conflicting) > 0 && !yields(spec), isPaused(spec) && !upToDate:
 		result.reason = reasonPaused
 		return result
-	case len(contested) > 0 && !yields(spec):
+	case len(conflicting) > 0 && !yields(spec):
 		result.reason = reasonFieldConflict
 	case !valid(kind, after):
 		result.reason = reasonInvalid
 	default:
-		result.held = held
-		if len(contested) > 0 {
+		result.applied = applied
+		if len(conflicting) > 0 {
 			result.reason = reasonFieldsYielded
-			result.abandoned = isAbandoned(contested)
+			result.abandoned = isAbandoned(conflicting)
 		}
 	}
 	if lost && result.reason != reasonInvalid {
@@ -130,36 +130,36 @@ func givesWay(path string, live fields, owners ownership) bool {
 	return exists && len(owners.others(path)) > 0
 }
 
-// contestedFields are those that somebody else owns with another value than the wanted one. An equal value is shared.
-func contestedFields(kind string, wanted, live fields, owners ownership) []conflict {
-	var contested []conflict
-	for path, value := range wanted {
+// conflictingFields are those that somebody else owns with another value than the wanted one. An equal value is shared.
+func conflictingFields(kind string, desired, live fields, owners ownership) []conflict {
+	var conflicting []conflict
+	for path, value := range desired {
 		if live.holds(path, value) {
 			continue
 		}
 		for _, other := range owners.others(path) {
-			contested = append(contested, conflict{kind: kind, field: path, owner: other})
+			conflicting = append(conflicting, conflict{kind: kind, field: path, owner: other})
 		}
 		for _, parent := range parents(path) {
 			// Of a map that has gone with its last entry somebody may still own the map.
 			for _, other := range owners.others(parent) {
-				if one := (conflict{kind: kind, field: parent, owner: other}); !live.has(parent) && !slices.Contains(contested, one) {
-					contested = append(contested, one)
+				if one := (conflict{kind: kind, field: parent, owner: other}); !live.has(parent) && !slices.Contains(conflicting, one) {
+					conflicting = append(conflicting, one)
 				}
 			}
 		}
 		if scaledToZero(kind, path, live[path], owners) {
-			contested = append(contested, conflict{kind: kind, field: path, owner: scaler})
+			conflicting = append(conflicting, conflict{kind: kind, field: path, owner: scaler})
 		}
 	}
-	sortConflicts(contested)
-	return contested
+	sortConflicts(conflicting)
+	return conflicting
 }
 
 // isAbandoned reports whether a contested field has only owners that are none.
-func isAbandoned(contested []conflict) bool {
-	return slices.ContainsFunc(contested, func(one conflict) bool {
-		return !slices.ContainsFunc(contested, func(c conflict) bool {
+func isAbandoned(conflicting []conflict) bool {
+	return slices.ContainsFunc(conflicting, func(one conflict) bool {
+		return !slices.ContainsFunc(conflicting, func(c conflict) bool {
 			return c.field == one.field && c.owner != scaler && c.owner.name != unknownName
 		})
 	})
@@ -170,7 +170,7 @@ var scaler = owner{operation: "Update", subresource: "scale", apiVersion: "apps/
 
 // scaledToZero: a scale takes a count of 0 from its owners and gives it to nobody. Nothing else leaves it like that.
 func scaledToZero(kind, path string, current any, owners ownership) bool {
-	return kind == deployment && path == ".spec.replicas" && current == int64(0) && !owners.anybody(path)
+	return kind == deployment && path == ".spec.replicas" && current == int64(0) && !owners.isOwned(path)
 }
 
 func sortConflicts(conflicts []conflict) {
@@ -179,13 +179,13 @@ func sortConflicts(conflicts []conflict) {
 	})
 }
 
-// asWanted reports whether nothing is left to do for the operator.
-func asWanted(held, live fields, owners ownership) bool {
+// isUpToDate reports whether nothing is left to do for the operator.
+func isUpToDate(applied, live fields, owners ownership) bool {
 	own := owners.own()
-	if len(own) != len(held) {
+	if len(own) != len(applied) {
 		return false
 	}
-	for path, value := range held {
+	for path, value := range applied {
 		if !own[path] || !live.holds(path, value) {
 			return false
 		}
@@ -193,26 +193,26 @@ func asWanted(held, live fields, owners ownership) bool {
 	return true
 }
 
-// outcome is what a child would be after an apply of held: these fields are set, and those that only the operator had,
+// predictApply is what a child would be after an apply of held: these fields are set, and those that only the operator had,
 // and wants no more, are gone. With the last of them that a struct had goes what the API server had added to it.
-func outcome(held, live fields, owners ownership) fields {
+func predictApply(applied, live fields, owners ownership) fields {
 	after := fields{}
 	own := owners.own()
-	goes := func(path string) bool {
-		_, wanted := held[path]
-		return own[path] && !wanted && len(owners.others(path)) == 0
+	isRemoved := func(path string) bool {
+		_, desired := applied[path]
+		return own[path] && !desired && len(owners.others(path)) == 0
 	}
-	empties := func(parent string) bool {
-		return slices.ContainsFunc(live.paths(), func(path string) bool { return isInside(path, parent) && goes(path) }) &&
-			!held.has(parent) && !owners.hasOthers(parent)
+	becomesEmpty := func(parent string) bool {
+		return slices.ContainsFunc(live.paths(), func(path string) bool { return isInside(path, parent) && isRemoved(path) }) &&
+			!applied.has(parent) && !owners.hasOthers(parent)
 	}
 	for path, value := range live {
-		if goes(path) || !owners.anybody(path) && slices.ContainsFunc(parents(path), empties) {
+		if isRemoved(path) || !owners.isOwned(path) && slices.ContainsFunc(parents(path), becomesEmpty) {
 			continue
 		}
 		after[path] = value
 	}
-	maps.Copy(after, held)
+	maps.Copy(after, applied)
 	return after
 }
 

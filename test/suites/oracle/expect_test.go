@@ -76,8 +76,8 @@ func liveChild(t *testing.T, app *unstructured.Unstructured, image string, image
 	return &unstructured.Unstructured{Object: content}
 }
 
-func TestJudge(t *testing.T) {
-	const refused, adopted = "refused", "adopted"
+func TestExpectedVerdict(t *testing.T) {
+	const notAdoptable, adopted = "refused", "adopted"
 	for _, c := range []struct {
 		name   string
 		spec   string
@@ -85,26 +85,26 @@ func TestJudge(t *testing.T) {
 		owners []string
 		change func(live *unstructured.Unstructured)
 		// what is expected
-		reason    string
-		contested []string
-		held      bool
+		reason      string
+		conflicting []string
+		applied     bool
 	}{
-		{name: "as wanted", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, held: true},
-		{name: "an equal value is shared", spec: "{image: a}", image: "a", owners: []string{operatorName, "x"}, reason: reasonSynced, held: true},
-		{name: "nobody's value is to be taken", spec: "{image: a}", image: "b", reason: reasonSynced, held: true},
-		{name: "contested", spec: "{image: a}", image: "b", owners: []string{"x"}, reason: reasonFieldConflict, contested: []string{"x"}},
-		{name: "by two", spec: "{image: a}", image: "b", owners: []string{"y", "x"}, reason: reasonFieldConflict, contested: []string{"x", "y"}},
-		{name: "yielded", spec: "{image: a, conflictPolicy: Yield}", image: "b", owners: []string{"x"}, reason: reasonFieldsYielded, contested: []string{"x"}, held: true},
-		{name: "lost", spec: "{image: a}", image: "b", owners: []string{unknownName}, reason: reasonOwnershipLost, contested: []string{unknownName}},
-		{name: "lost, and applied by another since", spec: "{image: a}", image: "b", owners: []string{unknownName, "x"}, reason: reasonFieldConflict, contested: []string{unknownName, "x"}},
-		{name: "paused, contested", spec: "{image: a, paused: true}", image: "b", owners: []string{"x"}, reason: reasonPaused, contested: []string{"x"}},
+		{name: "as wanted", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
+		{name: "an equal value is shared", spec: "{image: a}", image: "a", owners: []string{operatorName, "x"}, reason: reasonSynced, applied: true},
+		{name: "nobody's value is to be taken", spec: "{image: a}", image: "b", reason: reasonSynced, applied: true},
+		{name: "contested", spec: "{image: a}", image: "b", owners: []string{"x"}, reason: reasonFieldConflict, conflicting: []string{"x"}},
+		{name: "by two", spec: "{image: a}", image: "b", owners: []string{"y", "x"}, reason: reasonFieldConflict, conflicting: []string{"x", "y"}},
+		{name: "yielded", spec: "{image: a, conflictPolicy: Yield}", image: "b", owners: []string{"x"}, reason: reasonFieldsYielded, conflicting: []string{"x"}, applied: true},
+		{name: "lost", spec: "{image: a}", image: "b", owners: []string{unknownName}, reason: reasonOwnershipLost, conflicting: []string{unknownName}},
+		{name: "lost, and applied by another since", spec: "{image: a}", image: "b", owners: []string{unknownName, "x"}, reason: reasonFieldConflict, conflicting: []string{unknownName, "x"}},
+		{name: "paused, contested", spec: "{image: a, paused: true}", image: "b", owners: []string{"x"}, reason: reasonPaused, conflicting: []string{"x"}},
 		{name: "paused, to be changed", spec: "{image: a, paused: true}", image: "b", reason: reasonPaused},
-		{name: "paused, as wanted", spec: "{image: a, paused: true}", image: "a", owners: []string{operatorName}, reason: reasonSynced, held: true},
+		{name: "paused, as wanted", spec: "{image: a, paused: true}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
 		{name: "a partial object is wanted, too", spec: "{image: a, paused: true, deployment: {spec: {minReadySeconds: 1}}}", image: "a", owners: []string{operatorName}, reason: reasonPaused},
 		{name: "a contradiction", spec: "{image: a, deployment: {metadata: {labels: {owner: x}}}}", image: "b", owners: []string{"x"}, reason: reasonInvalid},
-		{name: refused, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonResourceExists,
+		{name: notAdoptable, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonResourceExists,
 			change: func(live *unstructured.Unstructured) { live.SetOwnerReferences(nil) }},
-		{name: adopted, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, held: true,
+		{name: adopted, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				live.SetOwnerReferences(nil)
 				live.SetAnnotations(map[string]string{adoptAnnotation: appName})
@@ -115,15 +115,15 @@ func TestJudge(t *testing.T) {
 				live.SetAnnotations(map[string]string{adoptAnnotation: appName})
 				_ = unstructured.SetNestedField(live.Object, "other", "spec", "selector", "matchLabels", "app")
 			}},
-		{name: "wiped", spec: "{image: a}", image: "b", reason: reasonOwnershipLost, contested: []string{unknownName},
+		{name: "wiped", spec: "{image: a}", image: "b", reason: reasonOwnershipLost, conflicting: []string{unknownName},
 			change: func(live *unstructured.Unstructured) { live.SetManagedFields(nil) }},
-		{name: "a source of nobody's beside the value of a variable", spec: "{image: a, env: [{name: A, value: x}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, held: true,
+		{name: "a source of nobody's beside the value of a variable", spec: "{image: a, env: [{name: A, value: x}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				containers, _, _ := unstructured.NestedSlice(live.Object, "spec", "template", "spec", "containers")
 				containers[0].(map[string]any)["env"] = []any{map[string]any{"name": "A", "valueFrom": map[string]any{"fieldRef": map[string]any{"fieldPath": "p"}}}}
 				_ = unstructured.SetNestedSlice(live.Object, containers, "spec", "template", "spec", "containers")
 			}},
-		{name: "an empty value that somebody else applied", spec: "{image: a, env: [{name: A, value: ''}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, held: true,
+		{name: "an empty value that somebody else applied", spec: "{image: a, env: [{name: A, value: ''}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				const value = `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{"k:{\"name\":\"A\"}":{"f:value":{}}}}}}}}}`
 				live.SetManagedFields(append(live.GetManagedFields(), metav1.ManagedFieldsEntry{
@@ -137,16 +137,16 @@ func TestJudge(t *testing.T) {
 			if c.change != nil {
 				c.change(live)
 			}
-			got := judge(app, deployment, live)
-			var contested []string
+			got := expectedVerdict(app, deployment, live)
+			var conflicting []string
 			for _, one := range got.conflicts {
 				if one.field != plainImage {
 					t.Errorf("contested: %s", one)
 				}
-				contested = append(contested, one.owner.name)
+				conflicting = append(conflicting, one.owner.name)
 			}
-			if got.reason != c.reason || !slices.Equal(contested, c.contested) || (got.held != nil) != c.held {
-				t.Errorf("%s, contested by %v, held: %t; expected %s, %v, %t", got.reason, contested, got.held != nil, c.reason, c.contested, c.held)
+			if got.reason != c.reason || !slices.Equal(conflicting, c.conflicting) || (got.applied != nil) != c.applied {
+				t.Errorf("%s, contested by %v, held: %t; expected %s, %v, %t", got.reason, conflicting, got.applied != nil, c.reason, c.conflicting, c.applied)
 			}
 		})
 	}
@@ -161,59 +161,59 @@ func TestExcluded(t *testing.T) {
 		other    = `.spec.ports[port=81,protocol="TCP"]`
 	)
 	for _, c := range []struct {
-		name string
-		kind string
-		held fields
-		live fields
+		name    string
+		kind    string
+		applied fields
+		live    fields
 		// owned by x, and by the operator
 		theirs, ours []string
-		contested    []string
+		conflicting  []string
 		left         []string
 	}{
 		{
-			name: "a value", kind: deployment, held: fields{variable: isItem, variable + ".value": "a"},
+			name: "a value", kind: deployment, applied: fields{variable: isItem, variable + ".value": "a"},
 			live: fields{variable: isItem, variable + ".valueFrom.fieldRef": "p"}, theirs: []string{variable + ".valueFrom.fieldRef"}, ours: []string{variable},
-			contested: []string{variable + ".valueFrom.fieldRef"}, left: []string{variable},
+			conflicting: []string{variable + ".valueFrom.fieldRef"}, left: []string{variable},
 		},
 		{
-			name: "a handler of which the operator has a part", kind: deployment, held: fields{probe + ".tcpSocket.port": 1},
+			name: "a handler of which the operator has a part", kind: deployment, applied: fields{probe + ".tcpSocket.port": 1},
 			live:   fields{probe + ".httpGet.port": 1, probe + ".httpGet.path": "/"},
 			theirs: []string{probe + ".httpGet.path"}, ours: []string{probe + ".httpGet.port"},
-			contested: []string{probe + ".httpGet.path"}, left: []string{probe + ".httpGet.port"},
+			conflicting: []string{probe + ".httpGet.path"}, left: []string{probe + ".httpGet.port"},
 		},
 		{
-			name: "the rest of a probe", kind: deployment, held: fields{},
+			name: "the rest of a probe", kind: deployment, applied: fields{},
 			live:   fields{probe + ".exec.command": "a", probe + ".periodSeconds": 3},
 			theirs: []string{probe + ".periodSeconds"}, ours: []string{probe + ".exec.command"},
-			contested: []string{probe + ".periodSeconds"}, left: []string{probe + ".exec.command"},
+			conflicting: []string{probe + ".periodSeconds"}, left: []string{probe + ".exec.command"},
 		},
 		{
-			name: "parameters of another strategy", kind: deployment, held: fields{strategyType: "Recreate"},
+			name: "parameters of another strategy", kind: deployment, applied: fields{strategyType: "Recreate"},
 			live: fields{strategyType: "RollingUpdate", rollingUpdate + ".maxSurge": 1}, theirs: []string{rollingUpdate + ".maxSurge"},
-			contested: []string{rollingUpdate + ".maxSurge"},
+			conflicting: []string{rollingUpdate + ".maxSurge"},
 		},
 		{
-			name: "another strategy, for its parameters", kind: deployment, held: fields{rollingUpdate + ".maxSurge": 1},
-			live: fields{strategyType: "Recreate"}, theirs: []string{strategyType}, contested: []string{strategyType},
+			name: "another strategy, for its parameters", kind: deployment, applied: fields{rollingUpdate + ".maxSurge": 1},
+			live: fields{strategyType: "Recreate"}, theirs: []string{strategyType}, conflicting: []string{strategyType},
 		},
 		{
-			name: "a source of a volume", kind: deployment, held: fields{volumeList + "v]": isItem, volumeList + "v].emptyDir": map[string]any{}},
-			live:      fields{volumeList + "v]": isItem, volumeList + "v].configMap.name": "c"},
-			theirs:    []string{volumeList + "v]", volumeList + "v].configMap.name"},
-			contested: []string{volumeList + "v].configMap.name"}, left: []string{volumeList + "v]"},
+			name: "a source of a volume", kind: deployment, applied: fields{volumeList + "v]": isItem, volumeList + "v].emptyDir": map[string]any{}},
+			live:        fields{volumeList + "v]": isItem, volumeList + "v].configMap.name": "c"},
+			theirs:      []string{volumeList + "v]", volumeList + "v].configMap.name"},
+			conflicting: []string{volumeList + "v].configMap.name"}, left: []string{volumeList + "v]"},
 		},
 		{
-			name: "a name", kind: service, held: fields{port: isItem, port + ".name": "app", port + ".port": 80},
+			name: "a name", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
 			live: fields{other: isItem, other + ".name": "app", other + ".port": 81}, theirs: []string{other, other + ".name", other + ".port"},
-			contested: []string{other + ".name"},
+			conflicting: []string{other + ".name"},
 		},
 		{
-			name: "no name", kind: service, held: fields{port: isItem, port + ".name": "app", port + ".port": 80},
+			name: "no name", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
 			live: fields{other: isItem, other + ".port": 81}, theirs: []string{other, other + ".port"},
-			contested: []string{other},
+			conflicting: []string{other},
 		},
 		{
-			name: "another name", kind: service, held: fields{port: isItem, port + ".name": "app"},
+			name: "another name", kind: service, applied: fields{port: isItem, port + ".name": "app"},
 			live: fields{other: isItem, other + ".name": "b"}, theirs: []string{other, other + ".name"}, left: []string{port, port + ".name"},
 		},
 	} {
@@ -225,12 +225,12 @@ func TestExcluded(t *testing.T) {
 					owners[by][path] = true
 				}
 			}
-			conflicts, left, _ := excluded(c.kind, c.held, c.live, owners)
-			var contested []string
+			conflicts, left, _ := excluded(c.kind, c.applied, c.live, owners)
+			var conflicting []string
 			for _, one := range conflicts {
-				contested = append(contested, one.field)
+				conflicting = append(conflicting, one.field)
 			}
-			if diff := cmp.Diff(c.contested, contested); diff != "" {
+			if diff := cmp.Diff(c.conflicting, conflicting); diff != "" {
 				t.Errorf("contested (-want +got):\n%s", diff)
 			}
 			if diff := cmp.Diff(c.left, left.paths()); diff != "" {
@@ -240,39 +240,39 @@ func TestExcluded(t *testing.T) {
 	}
 }
 
-// TestJudgePodLabels: the labels for tools are wanted of pods that have them, and of no others.
-func TestJudgePodLabels(t *testing.T) {
+// TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem: the labels for tools are wanted of pods that have them, and of no others.
+func TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem(t *testing.T) {
 	label := podLabels + toolLabels[0]
 	app := application(t, "{image: a}")
 	live := liveChild(t, app, "a")
-	if held := judge(app, deployment, live).held; !held.has(label) {
-		t.Errorf("pods with labels: held are %v", held.paths())
+	if applied := expectedVerdict(app, deployment, live).applied; !applied.has(label) {
+		t.Errorf("pods with labels: held are %v", applied.paths())
 	}
 	within(within(within(live.Object, "spec"), "template"), "metadata")["labels"] = selectorLabels(appName)
 	live.SetManagedFields(nil)
-	if held := judge(app, deployment, live).held; held == nil || held.has(label) {
-		t.Errorf("pods without: held are %v", held.paths())
+	if applied := expectedVerdict(app, deployment, live).applied; applied == nil || applied.has(label) {
+		t.Errorf("pods without: held are %v", applied.paths())
 	}
 }
 
-func TestJudgeInvalid(t *testing.T) {
+func TestVerdictForInvalidChild(t *testing.T) {
 	app := application(t, "{image: a, deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}}")
-	if got := judge(app, deployment, nil); got.exists == nil || *got.exists || got.reason != reasonInvalid {
+	if got := expectedVerdict(app, deployment, nil); got.exists == nil || *got.exists || got.reason != reasonInvalid {
 		t.Error("what is invalid in itself is not created")
 	}
 }
 
-func TestJudgeService(t *testing.T) {
+func TestVerdictForService(t *testing.T) {
 	app := application(t, "{image: a, port: 80, expose: ClusterIP}")
-	if got := judge(app, service, nil); got.exists == nil || !*got.exists {
+	if got := expectedVerdict(app, service, nil); got.exists == nil || !*got.exists {
 		t.Error("a Service is wanted")
 	}
 	app = application(t, "{image: a, port: 80}")
-	if got := judge(app, service, nil); got.exists == nil || *got.exists || got.reason != reasonSynced {
+	if got := expectedVerdict(app, service, nil); got.exists == nil || *got.exists || got.reason != reasonSynced {
 		t.Error("no Service is wanted")
 	}
 	theirs := parseObject(t, "{apiVersion: v1, kind: Service, metadata: {name: web}}")
-	if got := judge(app, service, theirs); got.exists == nil || !*got.exists || got.reason != reasonSynced {
+	if got := expectedVerdict(app, service, theirs); got.exists == nil || !*got.exists || got.reason != reasonSynced {
 		t.Error("somebody else's Service does not matter")
 	}
 }
@@ -347,9 +347,9 @@ func TestTransitionRules(t *testing.T) {
 	}
 }
 
-// TestOutcome: what the API server had added to a struct goes with what the operator had of it, unless somebody else has a
+// TestPredictApply: what the API server had added to a struct goes with what the operator had of it, unless somebody else has a
 // part in it.
-func TestOutcome(t *testing.T) {
+func TestPredictApply(t *testing.T) {
 	const probe = mainContainer + ".livenessProbe"
 	live := fields{
 		probe + ".httpGet.path": "/", probe + ".httpGet.port": int64(1), probe + ".httpGet.scheme": "HTTP",
@@ -360,29 +360,29 @@ func TestOutcome(t *testing.T) {
 		{name: "x", operation: "Update"}:         {probe + ".failureThreshold": true, ".spec.paused": true},
 	}
 	for name, c := range map[string]struct {
-		held fields
-		want []string
+		applied fields
+		want    []string
 	}{
 		"nothing is wanted there":    {fields{}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds"}},
 		"a part of it still is":      {fields{probe + ".httpGet.port": int64(1)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".httpGet.port", probe + ".httpGet.scheme", probe + ".periodSeconds"}},
 		"another handler is instead": {fields{probe + ".tcpSocket.port": int64(2)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds", probe + ".tcpSocket.port"}},
 	} {
-		if got := outcome(c.held, live, owners).paths(); !slices.Equal(got, c.want) {
+		if got := predictApply(c.applied, live, owners).paths(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: left are %v, want %v", name, got, c.want)
 		}
 	}
 }
 
-// TestContestedMap: a map that has gone with its last entry still has the owner that somebody had become of the map.
-func TestContestedMap(t *testing.T) {
+// TestConflictWithOwnerOfRemovedMap: a map that has gone with its last entry still has the owner that somebody had become of the map.
+func TestConflictWithOwnerOfRemovedMap(t *testing.T) {
 	const limits = mainContainer + ".resources.limits"
 	owners := ownership{{name: "x", operation: "Update"}: {limits: true}}
-	wanted := fields{limits + ".cpu": "500m"}
-	got := contestedFields(deployment, wanted, fields{mainContainer + ".resources": map[string]any{}}, owners)
+	desired := fields{limits + ".cpu": "500m"}
+	got := conflictingFields(deployment, desired, fields{mainContainer + ".resources": map[string]any{}}, owners)
 	if len(got) != 1 || got[0].field != limits || got[0].owner.name != "x" {
 		t.Errorf("contested: %v", got)
 	}
-	if got := contestedFields(deployment, wanted, fields{limits + ".memory": "1Gi"}, owners); len(got) > 0 {
+	if got := conflictingFields(deployment, desired, fields{limits + ".memory": "1Gi"}, owners); len(got) > 0 {
 		t.Errorf("contested although the map is there: %v", got)
 	}
 }

@@ -150,7 +150,7 @@ func TestChanges(t *testing.T) {
 	}
 }
 
-func TestFaults(t *testing.T) {
+func TestSpecFaults(t *testing.T) {
 	for name, c := range map[string]struct {
 		spec string
 		want map[string][]string
@@ -191,7 +191,7 @@ func TestFaults(t *testing.T) {
 			map[string][]string{deployment: {"spec.deployment.spec.template.metadata.labels.owner"}},
 		},
 	} {
-		if diff := cmp.Diff(c.want, faults(application(t, c.spec))); diff != "" {
+		if diff := cmp.Diff(c.want, specFaults(application(t, c.spec))); diff != "" {
 			t.Errorf("%s: -want +got:\n%s", name, diff)
 		}
 	}

@@ -12,13 +12,13 @@ import (
 
 // collectGarbage plays the garbage collector: children of an Application that is gone are deleted. It leaves them be
 // while the Application of their uid exists.
-func (r *run) collectGarbage(ctx context.Context, scene scene) error {
-	for _, child := range scene.children {
+func (r *run) collectGarbage(ctx context.Context, state snapshot) error {
+	for _, child := range state.children {
 		if child == nil {
 			continue
 		}
 		controller := metav1.GetControllerOf(child)
-		if controller == nil || controller.Kind != appKind || (scene.app != nil && scene.app.GetUID() == controller.UID) {
+		if controller == nil || controller.Kind != appKind || (state.app != nil && state.app.GetUID() == controller.UID) {
 			continue
 		}
 		// The watch of Applications may be behind that of the children.
@@ -39,9 +39,9 @@ func (r *run) collectGarbage(ctx context.Context, scene scene) error {
 
 // collectNow plays the garbage collector with what the API server has just now.
 func (r *run) collectNow(ctx context.Context) error {
-	now := scene{children: map[string]*unstructured.Unstructured{}}
+	now := snapshot{children: map[string]*unstructured.Unstructured{}}
 	for kind := range watched {
-		object := r.identity(kind)
+		object := r.objectRef(kind)
 		err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(object), object)
 		switch {
 		case apierrors.IsNotFound(err):

@@ -44,7 +44,7 @@ type choice struct {
 
 // before are the acts while there is no Application, during those while there is one.
 var (
-	before = []choice{
+	choicesWithoutApp = []choice{
 		{70, (*generator).create},
 		{8, (*generator).post},
 		{8, (*generator).apply},
@@ -53,7 +53,7 @@ var (
 		{4, (*generator).drop},
 		{4, (*generator).disown},
 	}
-	during = []choice{
+	choicesWithApp = []choice{
 		{300, (*generator).edit},
 		{60, (*generator).delete},
 		{20, (*generator).scaleApplication},
@@ -77,9 +77,9 @@ var (
 )
 
 func (g *generator) act() step {
-	choices := during
+	choices := choicesWithApp
 	if !g.exists {
-		choices = before
+		choices = choicesWithoutApp
 	}
 	total := 0
 	for _, c := range choices {
@@ -96,8 +96,8 @@ func (g *generator) act() step {
 
 func (g *generator) create() step {
 	g.exists = true
-	g.spec = settings{{key: "image", value: g.value("image")}}.with(g.some(specKeys, 2+g.IntN(6), 0)...)
-	g.makePossible()
+	g.spec = settings{{key: "image", value: g.value("image")}}.with(g.randomSettings(specKeys, 2+g.IntN(6), 0)...)
+	g.ensurePort()
 	g.spec = g.spec.with(g.contradictions()...)
 	return step{verb: verbCreate, settings: g.spec}
 }
@@ -109,7 +109,7 @@ func (g *generator) delete() step {
 }
 
 func (g *generator) edit() step {
-	changes := g.some(specKeys, 1+g.IntN(3), 35)
+	changes := g.randomSettings(specKeys, 1+g.IntN(3), 35)
 	g.spec = g.spec.with(changes...)
 	if _, found := g.spec.get("port"); !found {
 		if _, found := g.spec.get("expose"); found {
@@ -124,8 +124,8 @@ func (g *generator) edit() step {
 	return step{verb: verbEdit, settings: changes}
 }
 
-// makePossible gives an exposed Application a port.
-func (g *generator) makePossible() {
+// ensurePort gives an exposed Application a port.
+func (g *generator) ensurePort() {
 	if _, exposed := g.spec.get("expose"); exposed {
 		g.spec = g.spec.with(setting{key: "port", value: g.value("port")})
 	}
@@ -169,30 +169,30 @@ func (g *generator) tamper() step {
 func (g *generator) apply() step {
 	manager, kind := g.pick(gitops, helm), g.kind()
 	key := manager + kind
-	wanted := settings{}.with(g.some(childKeys[kind], 1+g.IntN(3), 0)...)
+	desired := settings{}.with(g.randomSettings(childKeys[kind], 1+g.IntN(3), 0)...)
 	if g.IntN(3) == 0 {
-		wanted = g.applied[key].with(wanted...)
+		desired = g.applied[key].with(desired...)
 	}
 	if g.IntN(4) == 0 {
-		wanted = g.echo(kind, wanted)
+		desired = g.matchSpec(kind, desired)
 	}
-	g.applied[key] = wanted
+	g.applied[key] = desired
 	verb := verbApply
 	if g.IntN(2) == 0 {
 		verb = verbForce
 	}
-	return step{verb: verb, actor: manager, kind: kind, settings: wanted}
+	return step{verb: verb, actor: manager, kind: kind, settings: desired}
 }
 
-// echo gives the fields the values that the spec wants, as far as it wants them: ownership is then shared.
-func (g *generator) echo(kind string, s settings) settings {
+// matchSpec gives the fields the values that the spec wants, as far as it wants them: ownership is then shared.
+func (g *generator) matchSpec(kind string, s settings) settings {
 	for _, one := range s {
-		wanted, found := g.spec.get(partialFields[kind] + "." + one.key)
+		desired, found := g.spec.get(partialFields[kind] + "." + one.key)
 		if !found && kind == deployment {
-			wanted, found = g.spec.get(one.key)
+			desired, found = g.spec.get(one.key)
 		}
 		if found {
-			s = s.with(setting{key: one.key, value: wanted})
+			s = s.with(setting{key: one.key, value: desired})
 		}
 	}
 	return s
@@ -214,17 +214,17 @@ func (g *generator) release() step {
 
 func (g *generator) update() step {
 	kind := g.kind()
-	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName), kind: kind, settings: g.some(childKeys[kind], 1+g.IntN(2), 20)}
+	return step{verb: verbUpdate, actor: g.pick(person, oneTimeName), kind: kind, settings: g.randomSettings(childKeys[kind], 1+g.IntN(2), 20)}
 }
 
 func (g *generator) patchJSON() step {
 	kind := g.kind()
-	return step{verb: verbJSON, actor: person, kind: kind, settings: g.some(patchKeys[kind], 1+g.IntN(2), 40)}
+	return step{verb: verbJSON, actor: person, kind: kind, settings: g.randomSettings(patchKeys[kind], 1+g.IntN(2), 40)}
 }
 
 func (g *generator) put() step {
 	kind := g.kind()
-	return step{verb: verbPut, actor: person, kind: kind, settings: g.some(patchKeys[kind], 1+g.IntN(2), 0)}
+	return step{verb: verbPut, actor: person, kind: kind, settings: g.randomSettings(patchKeys[kind], 1+g.IntN(2), 0)}
 }
 
 func (g *generator) scale() step {
@@ -244,7 +244,7 @@ func (g *generator) label() step {
 // legacy writes under the operator's own name.
 func (g *generator) legacy() step {
 	kind := g.kind()
-	return step{verb: verbUpdate, actor: operatorName, kind: kind, settings: g.some(childKeys[kind], 1, 0)}
+	return step{verb: verbUpdate, actor: operatorName, kind: kind, settings: g.randomSettings(childKeys[kind], 1, 0)}
 }
 
 func (g *generator) wipe() step {
@@ -281,7 +281,7 @@ func (g *generator) post() step {
 	if g.IntN(2) == 0 {
 		s = s.with(setting{key: "note." + adoptAnnotation, value: appName})
 	}
-	return step{verb: verbPost, actor: g.pick(person, operatorName), kind: kind, settings: s.with(g.some(childKeys[kind], g.IntN(3), 0)...)}
+	return step{verb: verbPost, actor: g.pick(person, operatorName), kind: kind, settings: s.with(g.randomSettings(childKeys[kind], g.IntN(3), 0)...)}
 }
 
 func (g *generator) kind() string {
@@ -293,8 +293,8 @@ func (g *generator) kind() string {
 
 func (g *generator) pick(from ...string) string { return from[g.IntN(len(from))] }
 
-// some returns so many settings of those keys, each once, some of them taken away.
-func (g *generator) some(keys []string, count, absentPercent int) settings {
+// randomSettings returns so many settings of those keys, each once, some of them taken away.
+func (g *generator) randomSettings(keys []string, count, absentPercent int) settings {
 	var s settings
 	for range count {
 		key := keys[g.IntN(len(keys))]

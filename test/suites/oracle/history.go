@@ -181,9 +181,9 @@ func (h *history) latest(namespace, kind string) *unstructured.Unstructured {
 	return nil
 }
 
-// scene returns what there is in a namespace.
-func (h *history) scene(namespace string) scene {
-	return scene{
+// snapshot returns what there is in a namespace.
+func (h *history) snapshot(namespace string) snapshot {
+	return snapshot{
 		app:      h.latest(namespace, appKind),
 		children: map[string]*unstructured.Unstructured{deployment: h.latest(namespace, deployment), service: h.latest(namespace, service)},
 	}

@@ -27,7 +27,7 @@ func TestPrograms(t *testing.T) {
 	}
 	t.Logf("%d programs in testdata, %d of %d steps from seed %d on", len(all)-c.programs, c.programs, c.steps, c.seed)
 	for len(all) > 0 && !t.Failed() {
-		n := min(len(all), c.worldEvery)
+		n := min(len(all), c.programsPerWorld)
 		playInWorld(t, c, all[:n])
 		all = all[n:]
 	}
@@ -65,19 +65,19 @@ func playInWorld(t *testing.T, c config, all []named) {
 		}
 	}()
 	started := time.Now()
-	s := &session{world: w, parallel: c.parallel, enough: c.enough}
+	s := &session{world: w, parallel: c.parallel, maxFailures: c.maxFailures}
 	s.playAll(ctx, all)
-	t.Logf("%d programs, %d failures, %s", len(all), len(s.defeats), time.Since(started).Round(100*time.Millisecond))
+	t.Logf("%d programs, %d failures, %s", len(all), len(s.failed), time.Since(started).Round(100*time.Millisecond))
 	for _, err := range s.errs {
 		t.Error(err)
 	}
-	for _, one := range s.defeats {
+	for _, one := range s.failed {
 		report(t, c, w, one)
 	}
 }
 
 // report reduces a failing program and prints it as testdata has it.
-func report(t *testing.T, c config, w *world, one defeat) {
+func report(t *testing.T, c config, w *world, one failedProgram) {
 	for range c.attempts - 1 {
 		if w.failureOf(t.Context(), one.program) == nil && w.broken == nil {
 			t.Logf("[FLAKEY] %s failed, and did not when it was played again: %v\n%s", one.origin, one.failure, indent(one.failure.journal))

@@ -97,8 +97,8 @@ func (o ownership) hasOthers(field string) bool {
 	return false
 }
 
-// anybody reports whether a field has an owner.
-func (o ownership) anybody(path string) bool {
+// isOwned reports whether a field has an owner.
+func (o ownership) isOwned(path string) bool {
 	for _, paths := range o {
 		if paths[path] {
 			return true
@@ -107,24 +107,24 @@ func (o ownership) anybody(path string) bool {
 	return false
 }
 
-// isOlder: an entry that an operator of an older kind, which did not apply, would leave behind under the same name.
-func (o owner) isOlder() bool {
+// isLegacy: an entry that an operator of an older kind, which did not apply, would leave behind under the same name.
+func (o owner) isLegacy() bool {
 	return o.name == operatorName && o.operation == "Update" && o.subresource == ""
 }
 
-// older reports whether there is such an entry.
-func (o ownership) older() bool {
+// hasLegacy reports whether there is such an entry.
+func (o ownership) hasLegacy() bool {
 	for by := range o {
-		if by.isOlder() {
+		if by.isLegacy() {
 			return true
 		}
 	}
 	return false
 }
 
-// folds reports whether a write took over what an older operator had left behind, before this one came to apply for the
+// migrated reports whether a write took over what an older operator had left behind, before this one came to apply for the
 // first time. Afterwards, who writes under that name is a manager like any other.
-func (o ownership) folds(by owner, after ownership) bool {
+func (o ownership) migrated(by owner, after ownership) bool {
 	_, stays := after[by]
-	return by.isOlder() && o.own() == nil && !stays
+	return by.isLegacy() && o.own() == nil && !stays
 }

@@ -53,16 +53,16 @@ func partialContent(kind string, s settings) (map[string]any, error) {
 	return content, nil
 }
 
-// partialWish returns what the partial child in a spec asks for. An empty text of a variable says nothing beside a source.
-func partialWish(spec map[string]any, kind string) fields {
+// partialDesired returns what the partial child in a spec asks for. An empty text of a variable says nothing beside a source.
+func partialDesired(spec map[string]any, kind string) fields {
 	content, _ := spec[partialFields[kind]].(map[string]any)
-	wish := flatten(content)
-	for path, value := range wish {
-		if variable, isValue := strings.CutSuffix(path, ".value"); isValue && value == "" && strings.Contains(path, ".env[") && wish.has(variable+".valueFrom") {
-			delete(wish, path)
+	partial := flatten(content)
+	for path, value := range partial {
+		if variable, isValue := strings.CutSuffix(path, ".value"); isValue && value == "" && strings.Contains(path, ".env[") && partial.has(variable+".valueFrom") {
+			delete(partial, path)
 		}
 	}
-	return wish
+	return partial
 }
 
 // reservedFields are what the operator must keep as it is. To say the same does no harm.
@@ -71,15 +71,15 @@ var reservedFields = map[string][]string{
 	service:    {".metadata.labels.owner"},
 }
 
-// isByItself reports whether the operator sets a field without being asked to.
-func isByItself(kind, path string, spec map[string]any) bool {
+// isOverridableDefault reports whether the operator sets a field without being asked to.
+func isOverridableDefault(kind, path string, spec map[string]any) bool {
 	return strings.Contains(path, ".metadata.labels.") || path == portName(kind, spec) ||
 		kind == service && (isInside(path, ".spec.selector") || path == servicePort(spec)+".targetPort")
 }
 
-// faults returns what is wrong with the partial children of a spec, by kind: paths in the spec. Of a spec with any fault
+// specFaults returns what is wrong with the partial children of a spec, by kind: paths in the spec. Of a spec with any fault
 // nothing is applied, neither to the one child nor to the other.
-func faults(app *unstructured.Unstructured) map[string][]string {
+func specFaults(app *unstructured.Unstructured) map[string][]string {
 	spec := specOf(app)
 	found := map[string][]string{}
 	for kind, field := range partialFields {
@@ -91,28 +91,28 @@ func faults(app *unstructured.Unstructured) map[string][]string {
 			found[kind] = []string{"spec." + field}
 			continue
 		}
-		for path, value := range partialWish(spec, kind) {
+		for path, value := range partialDesired(spec, kind) {
 			reserved := slices.ContainsFunc(reservedFields[kind], func(own string) bool { return isInside(path, own) })
 			own, twice := generated[path]
 			switch {
 			case reserved && twice && equal(path, own, value):
-			case reserved, twice && !isKey(path) && own != isItem && !isByItself(kind, path, spec):
+			case reserved, twice && !isKey(path) && own != isItem && !isOverridableDefault(kind, path, spec):
 				found[kind] = append(found[kind], "spec."+field+path)
 			}
 		}
-		for _, standing := range contradictions(kind, generated, wantedFields(app, kind)) {
-			found[kind] = append(found[kind], "spec."+field+standing)
+		for _, blocker := range contradictions(kind, generated, desiredFields(app, kind)) {
+			found[kind] = append(found[kind], "spec."+field+blocker)
 		}
 		slices.Sort(found[kind])
 	}
-	if wantsService(spec) && !wantedFields(app, service).has(".spec.ports") {
+	if wantsService(spec) && !desiredFields(app, service).has(".spec.ports") {
 		found[service] = append(found[service], "spec.expose")
 	}
 	maps.DeleteFunc(found, func(_ string, paths []string) bool { return len(paths) == 0 })
 	return found
 }
 
-func isFaulty(app *unstructured.Unstructured) bool { return len(faults(app)) > 0 }
+func isContradictory(app *unstructured.Unstructured) bool { return len(specFaults(app)) > 0 }
 
 // isKey reports whether a field is what its list item is found by.
 func isKey(path string) bool {

@@ -143,11 +143,11 @@ func parseStep(words []string) (step, error) {
 	}
 	words = words[1:]
 	for _, part := range []struct {
-		name   string
-		wanted bool
-		to     *string
+		name     string
+		required bool
+		to       *string
 	}{{"an actor", shape.actor, &s.actor}, {"a kind", shape.kind, &s.kind}} {
-		if !part.wanted {
+		if !part.required {
 			continue
 		}
 		if len(words) == 0 {

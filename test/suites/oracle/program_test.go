@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestProgramsSurviveTheirText(t *testing.T) {
+func TestProgramsRoundTripThroughText(t *testing.T) {
 	for seed := range uint64(200) {
 		text := generate(seed, 30).String()
 		parsed, err := parseProgram(text)

@@ -19,7 +19,7 @@ type request struct {
 	number uint64
 	uid    string
 	// received and answered frame the time at which the API server acted.
-	received, answered time.Time
+	received, completed time.Time
 }
 
 func (r *request) String() string { return r.event.String() }
@@ -87,17 +87,17 @@ func (r *requests) forget(namespace string) {
 
 func newRequest(event cluster.Event) *request {
 	r := &request{
-		event:    event,
-		resource: event.ObjectRef.Resource,
-		code:     event.Code(),
-		received: event.RequestReceivedTimestamp.Time,
-		answered: event.StageTimestamp.Time,
+		event:     event,
+		resource:  event.ObjectRef.Resource,
+		code:      event.Code(),
+		received:  event.RequestReceivedTimestamp.Time,
+		completed: event.StageTimestamp.Time,
 	}
-	var answer struct {
+	var response struct {
 		Metadata struct{ ResourceVersion, UID string }
 	}
-	if event.ResponseObject != nil && json.Unmarshal(event.ResponseObject.Raw, &answer) == nil && answer.Metadata.ResourceVersion != "" {
-		r.number, r.uid = number(answer.Metadata.ResourceVersion), answer.Metadata.UID
+	if event.ResponseObject != nil && json.Unmarshal(event.ResponseObject.Raw, &response) == nil && response.Metadata.ResourceVersion != "" {
+		r.number, r.uid = number(response.Metadata.ResourceVersion), response.Metadata.UID
 	}
 	return r
 }

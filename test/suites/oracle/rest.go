@@ -19,8 +19,8 @@ const (
 	maxRetries = 24
 	// interruptions is how often the long silence may be broken by what a busy machine held up.
 	interruptions = 3
-	// stuck is the silence after which a state that is not as expected will never be.
-	stuck = 6 * time.Second
+	// giveUpAfter is the silence after which a state that is not as expected will never be.
+	giveUpAfter = 6 * time.Second
 	// afterOutage takes the place of stuck for as long after an API server's outage: clients back off from it.
 	afterOutage = 15 * time.Second
 	// restWithin bounds the wait for rest.
@@ -79,13 +79,13 @@ func (r *run) settleAndJudge(ctx context.Context) error {
 // settle waits for the expected state and for silence.
 func (r *run) settle(ctx context.Context) error {
 	started, restarts := time.Now(), r.world.restarts.Load()
-	quietSince, heard, caughtUp := started, -1, -1
+	quietSince, activity, caughtUp := started, -1, -1
 	for {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
 		judged := r.world.history.newest(r.namespace)
-		problems, sent, quiet, err := r.look(ctx, &heard, &quietSince)
+		problems, sent, quiet, err := r.poll(ctx, &activity, &quietSince)
 		if now := r.world.restarts.Load(); now != restarts {
 			started, restarts = time.Now(), now // the world stood still for another program
 		}
@@ -93,12 +93,12 @@ func (r *run) settle(ctx context.Context) error {
 		switch {
 		case err != nil:
 			return err
-		case silent && caughtUp != heard:
+		case silent && caughtUp != activity:
 			// The verdict falls at the next look, if there is nothing new by then.
 			if err := r.world.catchUp(ctx); err != nil {
 				return err
 			}
-			caughtUp = heard
+			caughtUp = activity
 			continue
 		case silent:
 			switch upToDate, err := r.upToDate(ctx, judged); {
@@ -124,8 +124,8 @@ func (r *run) settle(ctx context.Context) error {
 // upToDate reports whether what was judged, up to that version, is what the API server has: after an outage the watches may be behind,
 // and catch up at any moment.
 func (r *run) upToDate(ctx context.Context, judged uint64) (bool, error) {
-	r.world.order.RLock()
-	defer r.world.order.RUnlock()
+	r.world.restartLock.RLock()
+	defer r.world.restartLock.RUnlock()
 	if err := r.world.ok(); err != nil {
 		return false, err
 	}
@@ -133,7 +133,7 @@ func (r *run) upToDate(ctx context.Context, judged uint64) (bool, error) {
 		if !r.world.history.isWatching(kind) {
 			return false, nil
 		}
-		seen, live := "", r.identity(kind)
+		seen, live := "", r.objectRef(kind)
 		if latest := r.world.history.latest(r.namespace, kind); latest != nil {
 			seen = latest.GetResourceVersion()
 		}
@@ -149,26 +149,26 @@ func (r *run) upToDate(ctx context.Context, judged uint64) (bool, error) {
 
 // patience is how long nothing must happen before a state that is not as expected counts as final.
 func (w *world) patience() time.Duration {
-	w.order.RLock()
-	defer w.order.RUnlock()
-	if time.Since(w.back) < afterOutage {
+	w.restartLock.RLock()
+	defer w.restartLock.RUnlock()
+	if time.Since(w.lastOutageEnd) < afterOutage {
 		return afterOutage
 	}
-	return stuck
+	return giveUpAfter
 }
 
-// look judges what is there now. Quiet is how long nothing has happened in the namespace, on anybody's part.
-func (r *run) look(ctx context.Context, heard *int, quietSince *time.Time) (problems []*failure, sent int, quiet time.Duration, err error) {
+// poll judges what is there now. Quiet is how long nothing has happened in the namespace, on anybody's part.
+func (r *run) poll(ctx context.Context, activity *int, quietSince *time.Time) (problems []*failure, sent int, quiet time.Duration, err error) {
 	// While the operator or the API server is being restarted, silence means nothing.
-	if !r.world.order.TryRLock() {
-		r.world.order.RLock()
+	if !r.world.restartLock.TryRLock() {
+		r.world.restartLock.RLock()
 		*quietSince = time.Now()
 	}
-	defer r.world.order.RUnlock()
+	defer r.world.restartLock.RUnlock()
 	if err := r.world.ok(); err != nil {
 		return nil, 0, 0, err
 	}
-	if err := r.collectGarbage(ctx, r.world.history.scene(r.namespace)); err != nil {
+	if err := r.collectGarbage(ctx, r.world.history.snapshot(r.namespace)); err != nil {
 		return nil, 0, 0, err
 	}
 	if err := r.world.OperatorFailure(); err != nil {
@@ -178,12 +178,12 @@ func (r *run) look(ctx context.Context, heard *int, quietSince *time.Time) (prob
 	if err != nil {
 		return nil, 0, 0, err
 	}
-	loud, _ := withoutRetries(all)
-	now := len(loud) + int(r.world.history.newest(r.namespace)) // either grows with whatever happens
-	if now != *heard {
-		*heard, *quietSince = now, time.Now()
+	active, _ := withoutRetries(all)
+	now := len(active) + int(r.world.history.newest(r.namespace)) // either grows with whatever happens
+	if now != *activity {
+		*activity, *quietSince = now, time.Now()
 	}
-	return r.checkScene(r.world.history.scene(r.namespace)), len(all), time.Since(*quietSince), nil
+	return r.checkSnapshot(r.world.history.snapshot(r.namespace)), len(all), time.Since(*quietSince), nil
 }
 
 // staysSilent reports whether the operator sends nothing more: not even what comes after its longest back-off.
@@ -193,7 +193,7 @@ func (r *run) staysSilent(ctx context.Context) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		if loud, retries := withoutRetries(all[r.judged:]); len(loud) > 0 || retries > maxRetries {
+		if active, retries := withoutRetries(all[r.judged:]); len(active) > 0 || retries > maxRetries {
 			return false, nil
 		}
 		select {

@@ -78,8 +78,8 @@ func (r *run) step(ctx context.Context, n int, s step) error {
 }
 
 func (w *world) createNamespace(ctx context.Context) (string, error) {
-	w.order.RLock()
-	defer w.order.RUnlock()
+	w.restartLock.RLock()
+	defer w.restartLock.RUnlock()
 	if err := w.ok(); err != nil {
 		return "", err
 	}
@@ -127,12 +127,12 @@ func (r *run) journal() string {
 	for _, request := range all[min(r.judged, len(all)):] {
 		fmt.Fprintf(&text, "  %s\n", firstLine(request.String()))
 	}
-	text.WriteString(describe(r.world.history.scene(r.namespace)))
+	text.WriteString(describe(r.world.history.snapshot(r.namespace)))
 	return text.String()
 }
 
 // describe lists what is there: the Application's status, and each field of the children with its owners.
-func describe(s scene) string {
+func describe(s snapshot) string {
 	var text strings.Builder
 	if s.app == nil {
 		text.WriteString("no Application\n")

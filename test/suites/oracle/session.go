@@ -14,8 +14,8 @@ type named struct {
 	program program
 }
 
-// defeat is a program that failed.
-type defeat struct {
+// failedProgram is a program that failed.
+type failedProgram struct {
 	named
 	failure *failure
 }
@@ -24,17 +24,17 @@ type defeat struct {
 type session struct {
 	world    *world
 	parallel int
-	// enough ends the session: more failures rarely tell more.
-	enough int
+	// maxFailures ends the session: more failures rarely tell more.
+	maxFailures int
 
-	mu      sync.Mutex
-	resting []resting
-	defeats []defeat
-	errs    []error
+	mu     sync.Mutex
+	atRest []restingProgram
+	failed []failedProgram
+	errs   []error
 }
 
-// resting is a program that came to its end and now waits for a restart of the operator, which must not make it write.
-type resting struct {
+// restingProgram is a program that came to its end and now waits for a restart of the operator, which must not make it write.
+type restingProgram struct {
 	named
 	run *run
 }
@@ -64,7 +64,7 @@ func (s *session) playAll(ctx context.Context, all []named) {
 func (s *session) over() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return len(s.defeats) >= s.enough || len(s.errs) > 0
+	return len(s.failed) >= s.maxFailures || len(s.errs) > 0
 }
 
 func (s *session) playOne(ctx context.Context, one named) {
@@ -80,7 +80,7 @@ func (s *session) playOne(ctx context.Context, one named) {
 		return
 	}
 	s.mu.Lock()
-	s.resting = append(s.resting, resting{one, r})
+	s.atRest = append(s.atRest, restingProgram{one, r})
 	s.mu.Unlock()
 	s.restart(ctx, s.takeResting(s.parallel))
 }
@@ -90,26 +90,26 @@ func (s *session) record(one named, err error) {
 	defer s.mu.Unlock()
 	switch found, ok := errors.AsType[*failure](err); {
 	case ok:
-		s.defeats = append(s.defeats, defeat{one, found})
+		s.failed = append(s.failed, failedProgram{one, found})
 	case !errors.Is(err, errBroken):
 		s.errs = append(s.errs, err)
 	}
 }
 
 // takeResting returns the programs at rest, once there are so many.
-func (s *session) takeResting(atLeast int) []resting {
+func (s *session) takeResting(atLeast int) []restingProgram {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if len(s.resting) < atLeast {
+	if len(s.atRest) < atLeast {
 		return nil
 	}
-	taken := s.resting
-	s.resting = nil
+	taken := s.atRest
+	s.atRest = nil
 	return taken
 }
 
 // restart restarts the operator once for many programs at rest, and ends them.
-func (s *session) restart(ctx context.Context, all []resting) {
+func (s *session) restart(ctx context.Context, all []restingProgram) {
 	if len(all) == 0 {
 		return
 	}

@@ -57,13 +57,13 @@ func (r *run) anyApp(holds func(app *unstructured.Unstructured) bool) bool {
 
 // anySpec is anyApp for specs of which something is applied.
 func (r *run) anySpec(holds func(app *unstructured.Unstructured) bool) bool {
-	return r.anyApp(func(app *unstructured.Unstructured) bool { return !isFaulty(app) && holds(app) })
+	return r.anyApp(func(app *unstructured.Unstructured) bool { return !isContradictory(app) && holds(app) })
 }
 
 // judgeDeletion: only a Service is ever deleted, and only if the spec wants none.
 func (r *run) judgeDeletion(kind string) *failure {
 	unwanted := func(app *unstructured.Unstructured) bool {
-		return wantedFields(app, kind) == nil && !isPaused(specOf(app))
+		return desiredFields(app, kind) == nil && !isPaused(specOf(app))
 	}
 	if !r.anySpec(unwanted) {
 		return &failure{invariant: "I5", text: fmt.Sprintf("%s was deleted, and every spec of late wants it", kind)}
@@ -72,7 +72,7 @@ func (r *run) judgeDeletion(kind string) *failure {
 }
 
 func (r *run) judgeWrite(kind string, request *request, earlier []*request) *failure {
-	before, after, complete := r.around(kind, request)
+	before, after, complete := r.versionsAround(kind, request)
 	switch {
 	case !complete || after == nil:
 		return nil // written while the API server went away, or nothing was changed
@@ -85,9 +85,9 @@ func (r *run) judgeWrite(kind string, request *request, earlier []*request) *fai
 	}
 }
 
-// around returns the object before and after a write. Before is nil if the write created it, after is nil if the write
+// versionsAround returns the object before and after a write. Before is nil if the write created it, after is nil if the write
 // changed nothing.
-func (r *run) around(kind string, request *request) (before, after *unstructured.Unstructured, complete bool) {
+func (r *run) versionsAround(kind string, request *request) (before, after *unstructured.Unstructured, complete bool) {
 	versions := r.world.history.of(r.namespace, kind)
 	n := slices.IndexFunc(versions, func(v version) bool { return v.number == request.number && !v.deleted })
 	switch {
@@ -137,11 +137,11 @@ func (r *run) judgeCreation(kind string, request *request, child *unstructured.U
 		return &failure{invariant: "I4", text: kind + " was created for an Application that never was"}
 	}
 	gone := app.number < request.number && (app.deleted || app.object.GetDeletionTimestamp() != nil)
-	if gone && (askedSince(earlier, app) || request.received.Sub(app.seen) > 10*time.Second) {
+	if gone && (readAfterDeletion(earlier, app) || request.received.Sub(app.seen) > 10*time.Second) {
 		return &failure{invariant: "I4", text: kind + " was created after its Application was gone"}
 	}
 	wants := func(app *unstructured.Unstructured) bool {
-		return app.GetUID() == controller.UID && wantedFields(app, kind) != nil && !isPaused(specOf(app))
+		return app.GetUID() == controller.UID && desiredFields(app, kind) != nil && !isPaused(specOf(app))
 	}
 	if !r.anySpec(wants) {
 		return &failure{invariant: "I5", text: kind + " was created, and no spec of late asks for it"}
@@ -170,8 +170,8 @@ func (r *run) judgeReplicas(request *request, child *unstructured.Unstructured, 
 	if r.world.started.Load() > seen.UnixNano() {
 		had = append(had, byDefault) // no Deployment has a status here, by which another process could tell
 	}
-	wanted := func(app *unstructured.Unstructured) bool { return wantedFields(app, deployment)[path] == created }
-	if slices.Contains(had, created) || r.anySpec(wanted) || r.world.history.gap(deployment) > r.rested {
+	desired := func(app *unstructured.Unstructured) bool { return desiredFields(app, deployment)[path] == created }
+	if slices.Contains(had, created) || r.anySpec(desired) || r.world.history.gap(deployment) > r.rested {
 		return nil
 	}
 	return &failure{invariant: "I5", text: fmt.Sprintf("Deployment was created with %v replicas, and had %v", created, had)}
@@ -183,7 +183,7 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 	// Who lets a child go while it is being written to may see that write: the operator knew it as its own.
 	children := r.recent(kind)
 	permitted := func(app *unstructured.Unstructured) bool {
-		return !isPaused(specOf(app)) && wantedFields(app, kind) != nil && slices.ContainsFunc(children, func(child version) bool {
+		return !isPaused(specOf(app)) && desiredFields(app, kind) != nil && slices.ContainsFunc(children, func(child version) bool {
 			return child.object.GetUID() == before.GetUID() && (controls(app, child.object) || adoptable(app, child.object))
 		})
 	}
@@ -192,7 +192,7 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 	}
 	was, is := flatten(before.Object), flatten(after.Object)
 	ownedBefore, ownedAfter := readOwnership(before, was), readOwnership(after, is)
-	if ownedBefore.own() == nil && ownedAfter.own() != nil && ownedBefore.older() && ownedAfter.older() {
+	if ownedBefore.own() == nil && ownedAfter.own() != nil && ownedBefore.hasLegacy() && ownedAfter.hasLegacy() {
 		return &failure{invariant: "I5", text: kind + " was applied to without taking over what an older operator had left"}
 	}
 	for _, path := range changedPaths(was, is) {
@@ -215,8 +215,8 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 		maps.DeleteFunc(rest[by], func(path string, _ bool) bool {
 			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)), func(other string) bool { return other != path && isInside(other, path) })
 			return !after[by][path] && (isParent || isDefault(path, was) || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {
-				value, wanted := wantedFields(app, kind)[path]
-				return wanted && was.holds(path, value)
+				value, desired := desiredFields(app, kind)[path]
+				return desired && was.holds(path, value)
 			}))
 		})
 	}
@@ -239,24 +239,24 @@ func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAf
 	if others := ownedBefore.others(path); existed && len(others) > 0 && !goesWithItem(path, is, ownedBefore) {
 		return &failure{invariant: "I2", text: fmt.Sprintf("%s, owned by %v", change, others)}
 	}
-	wanted := func(app *unstructured.Unstructured) bool {
-		value, wanted := wantedFields(app, kind)[path]
-		return wanted && is.holds(path, value)
+	desired := func(app *unstructured.Unstructured) bool {
+		value, desired := desiredFields(app, kind)[path]
+		return desired && is.holds(path, value)
 	}
 	unwanted := func(app *unstructured.Unstructured) bool {
-		_, wanted := wantedFields(app, kind)[path]
-		return !wanted
+		_, desired := desiredFields(app, kind)[path]
+		return !desired
 	}
 	switch {
 	case !existed && slices.Contains(toolLabels, strings.TrimPrefix(path, podLabels)):
 		return &failure{invariant: "I5", text: change + ": pods are replaced for a label that nobody asked for"}
-	case r.anySpec(wanted):
+	case r.anySpec(desired):
 		return nil
 	case path == ".spec.replicas":
 		return &failure{invariant: "I5", text: change + ": nobody asked for this number"}
-	case exists && ownedAfter.anybody(path):
+	case exists && ownedAfter.isOwned(path):
 		return &failure{invariant: "I5", text: change + ": no spec of late wants this"}
-	case !existed, !ownedBefore.anybody(path):
+	case !existed, !ownedBefore.isOwned(path):
 		return nil // the API server's own: defaults, and what hangs on a type
 	case r.anySpec(unwanted):
 		return nil
@@ -285,7 +285,7 @@ func itemAround(path string) string {
 // judgeOthers: what others own is theirs after a write of the operator as before, as far as it is there.
 func judgeOthers(before, after ownership, is fields) *failure {
 	for by, paths := range before {
-		if by.isOperator() || by.isHandover() || by.name == unknownName || before.folds(by, after) {
+		if by.isOperator() || by.isHandover() || by.name == unknownName || before.migrated(by, after) {
 			continue
 		}
 		for path := range paths {
@@ -310,8 +310,8 @@ func judgeOthers(before, after ownership, is fields) *failure {
 // isOrphaning reports whether a child was let go. If the garbage collector, or a person, took the owner reference before,
 // the operator still has its claims to give up when the Application goes.
 func (r *run) isOrphaning(before, after *unstructured.Unstructured) bool {
-	going := func(app *unstructured.Unstructured) bool { return app.GetDeletionTimestamp() != nil }
-	return metav1.GetControllerOf(after) == nil && (metav1.GetControllerOf(before) != nil || r.anyApp(going))
+	isDeleting := func(app *unstructured.Unstructured) bool { return app.GetDeletionTimestamp() != nil }
+	return metav1.GetControllerOf(after) == nil && (metav1.GetControllerOf(before) != nil || r.anyApp(isDeleting))
 }
 
 // judgeOrphaning: a child that is let go keeps every value but labels for tools, and its other managers what they own.
@@ -350,8 +350,8 @@ func valueText(value any, exists bool) string {
 	return asJSON(value)
 }
 
-// askedSince reports whether the operator asked for an Application after it was gone.
-func askedSince(requests []*request, gone *version) bool {
+// readAfterDeletion reports whether the operator asked for an Application after it was gone.
+func readAfterDeletion(requests []*request, gone *version) bool {
 	return slices.ContainsFunc(requests, func(r *request) bool {
 		return r.event.Verb == "get" && r.resource == watched[appKind].Resource && r.received.After(gone.seen)
 	})

@@ -9,20 +9,20 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// wantedFields returns the fields that an Application wants of a child, or nil if it wants no such child. It is written
+// desiredFields returns the fields that an Application wants of a child, or nil if it wants no such child. It is written
 // down from the README's words, not from the operator's code. Of a faulty spec, they mean nothing.
 //
 // What the partial child says is more of them, and counts where the operator would set something by itself.
-func wantedFields(app *unstructured.Unstructured, kind string) fields {
+func desiredFields(app *unstructured.Unstructured, kind string) fields {
 	spec := specOf(app)
-	wanted := generatedFields(app, kind)
-	if wanted != nil {
-		if name, named := partialWish(spec, deployment)[portName(deployment, spec)]; kind == service && named {
-			wanted[servicePort(spec)+".targetPort"] = name
+	desired := generatedFields(app, kind)
+	if desired != nil {
+		if name, named := partialDesired(spec, deployment)[portName(deployment, spec)]; kind == service && named {
+			desired[servicePort(spec)+".targetPort"] = name
 		}
-		maps.Copy(wanted, partialWish(spec, kind))
+		maps.Copy(desired, partialDesired(spec, kind))
 	}
-	return wanted
+	return desired
 }
 
 func servicePort(spec map[string]any) string {
@@ -37,8 +37,8 @@ func portName(kind string, spec map[string]any) string {
 	return fmt.Sprintf(`%s.ports[containerPort=%v,protocol="TCP"].name`, mainContainer, spec["port"])
 }
 
-// decoration are the fields that the operator leaves to whoever wants them otherwise, without a word.
-func decoration(app *unstructured.Unstructured, kind string) []string {
+// defaultFields are the fields that the operator leaves to whoever wants them otherwise, without a word.
+func defaultFields(app *unstructured.Unstructured, kind string) []string {
 	spec := specOf(app)
 	paths := []string{".metadata.labels.app", ".metadata.labels." + ownerLabel}
 	for _, name := range toolLabels {
@@ -50,8 +50,8 @@ func decoration(app *unstructured.Unstructured, kind string) []string {
 	if kind == service || !wantsService(spec) {
 		paths = append(paths, portName(kind, spec))
 	}
-	wish := partialWish(spec, kind)
-	return slices.DeleteFunc(paths, func(path string) bool { _, asked := wish[path]; return asked })
+	partial := partialDesired(spec, kind)
+	return slices.DeleteFunc(paths, func(path string) bool { _, asked := partial[path]; return asked })
 }
 
 // generatedFields are those that the spec wants without its partial children.
@@ -76,7 +76,7 @@ func generatedFields(app *unstructured.Unstructured, kind string) fields {
 		"selector": map[string]any{"matchLabels": selectorLabels(name)},
 		"template": map[string]any{
 			"metadata": map[string]any{"labels": childLabels(name)},
-			"spec":     map[string]any{"containers": []any{wantedContainer(spec)}},
+			"spec":     map[string]any{"containers": []any{desiredContainer(spec)}},
 		},
 	}
 	if replicas, found := spec["replicas"]; found {
@@ -92,8 +92,8 @@ func controllerReference(app *unstructured.Unstructured) map[string]any {
 	}
 }
 
-// wantedContainer returns the main container: what the spec says of it, word for word, but for what says nothing.
-func wantedContainer(spec map[string]any) map[string]any {
+// desiredContainer returns the main container: what the spec says of it, word for word, but for what says nothing.
+func desiredContainer(spec map[string]any) map[string]any {
 	container := map[string]any{"name": "app"}
 	for _, field := range []string{"image", "imagePullPolicy", "command", "args", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe"} {
 		if value, found := spec[field]; found {
@@ -155,8 +155,8 @@ func adoptable(app, child *unstructured.Unstructured) bool {
 	if child.GetAnnotations()[adoptAnnotation] != app.GetName() || metav1.GetControllerOf(child) != nil {
 		return false
 	}
-	wanted, live := wantedFields(app, child.GetKind()), flatten(child.Object)
-	return child.GetKind() == service || equal(".spec.selector", wanted[".spec.selector"], live[".spec.selector"])
+	desired, live := desiredFields(app, child.GetKind()), flatten(child.Object)
+	return child.GetKind() == service || equal(".spec.selector", desired[".spec.selector"], live[".spec.selector"])
 }
 
 func apiVersionOf(object metav1.Object) string {

@@ -21,17 +21,17 @@ type world struct {
 	history  *history
 	requests *requests
 
-	// order is held for reading by whoever acts or listens for silence, and for writing by whoever restarts the operator
+	// restartLock is held for reading by whoever acts or listens for silence, and for writing by whoever restarts the operator
 	// or the API server: that concerns all programs, so none of them is in the middle of something then.
-	order sync.RWMutex
+	restartLock sync.RWMutex
 	// restarts counts the turns of order's writers, each at its beginning and at its end.
 	restarts atomic.Int64
 	// started is when the operator was started last, in nanoseconds.
 	started atomic.Int64
 	// probe is an Application that no program touches.
 	probe *harness.Probe
-	// back is when the API server came back from its last outage.
-	back time.Time
+	// lastOutageEnd is when the API server came back from its last outage.
+	lastOutageEnd time.Time
 	// broken is what made the world unfit for more: without an operator every program fails.
 	broken error
 	end    context.CancelFunc
@@ -86,7 +86,7 @@ func (w *world) stop() error {
 
 // restart restarts the operator, gracefully or not, while nobody acts.
 func (w *world) restart(ctx context.Context, gracefully bool) error {
-	return w.alone(func() error {
+	return w.exclusively(func() error {
 		if !gracefully {
 			w.KillOperator()
 		} else if err := w.StopOperator(); err != nil {
@@ -103,20 +103,20 @@ func (w *world) restart(ctx context.Context, gracefully bool) error {
 
 // outage takes the API server away for a moment, while nobody acts.
 func (w *world) outage(ctx context.Context) error {
-	return w.alone(func() error {
+	return w.exclusively(func() error {
 		if err := w.StopAPIServer(); err != nil {
 			return fmt.Errorf("stopping the API server: %w", err)
 		}
 		err := w.StartAPIServer(ctx)
-		w.back = time.Now()
+		w.lastOutageEnd = time.Now()
 		return err
 	})
 }
 
-// alone does what concerns all programs, while none of them is in the middle of something.
-func (w *world) alone(do func() error) error {
-	w.order.Lock()
-	defer w.order.Unlock()
+// exclusively does what concerns all programs, while none of them is in the middle of something.
+func (w *world) exclusively(do func() error) error {
+	w.restartLock.Lock()
+	defer w.restartLock.Unlock()
 	w.restarts.Add(1)
 	defer w.restarts.Add(1)
 	if w.broken != nil {
@@ -138,8 +138,8 @@ func (w *world) ok() error {
 
 // catchUp waits until the operator has dealt with what happened before. The caller must not hold order.
 func (w *world) catchUp(ctx context.Context) error {
-	w.order.RLock()
-	defer w.order.RUnlock()
+	w.restartLock.RLock()
+	defer w.restartLock.RUnlock()
 	if err := w.ok(); err != nil {
 		return err
 	}
