@@ -16,7 +16,7 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// The actors that the generator knows. Any other name will do in a program written by hand.
+// The field managers that generated programs use. A handwritten program may use any name.
 const (
 	author     = "author"
 	gitops     = "gitops"
@@ -25,8 +25,8 @@ const (
 	autoscaler = "autoscaler"
 )
 
-// act does a step. What the API server refuses is no failure: programs are written without regard to whether each step
-// is possible just then.
+// act performs a step. A request that the API server rejects is not a failure, because programs are generated without
+// checking that each step is possible at that point.
 func (r *run) act(ctx context.Context, s step) error {
 	switch s.verb {
 	case verbRestart, verbKill:
@@ -98,7 +98,8 @@ func (r *run) write(ctx context.Context, s step) error {
 	return r.recordWrite(before, object, err)
 }
 
-// content returns a child with the settings of a step. The setting controlled=NAME makes the Application its controller.
+// content returns a child with the settings of a step. The setting controlled=NAME adds the Application's controller
+// reference.
 func (r *run) content(ctx context.Context, s step) (map[string]any, error) {
 	rest := slices.DeleteFunc(slices.Clone(s.settings), func(one setting) bool { return one.key == "controlled" })
 	content, err := childContent(s.kind, rest)
@@ -113,7 +114,7 @@ func (r *run) content(ctx context.Context, s step) (map[string]any, error) {
 	return content, nil
 }
 
-// latestVersion returns the number of the newest known version of an object.
+// latestVersion returns the highest resourceVersion seen for the run's object of this kind, or 0.
 func (r *run) latestVersion(kind string) uint64 {
 	versions := r.world.history.of(r.namespace, kind)
 	if len(versions) == 0 {
@@ -122,8 +123,8 @@ func (r *run) latestVersion(kind string) uint64 {
 	return versions[len(versions)-1].number
 }
 
-// recordWrite remembers the version that an actor's write made, if it made one: the answer to a write that changes nothing has
-// the number of the version before.
+// recordWrite remembers the version that an actor's write created, and returns err. A write that changes nothing
+// returns the previous resourceVersion, which is not recorded.
 func (r *run) recordWrite(before uint64, response client.Object, err error) error {
 	if err == nil && response.GetResourceVersion() != "" {
 		if n := number(response.GetResourceVersion()); n > before {
@@ -133,8 +134,7 @@ func (r *run) recordWrite(before uint64, response client.Object, err error) erro
 	return err
 }
 
-// applySpec makes the Application as the author has it in mind. The author is the one who forces, since nobody else is
-// to decide what the spec says.
+// applySpec applies the Application with r.spec as the author. It forces, so that the author alone decides the spec.
 func (r *run) applySpec(ctx context.Context) error {
 	content, err := applicationContent(r.spec)
 	if err != nil {
@@ -164,7 +164,7 @@ func (r *run) deleteApplication(ctx context.Context) error {
 	return &failure{invariant: "I4", text: fmt.Sprintf("the Application is still there %s after it was deleted", harness.Patience)}
 }
 
-// applicationExists asks the API server whether the Application of that uid is there.
+// applicationExists reports whether the API server still has the Application with this UID.
 func (r *run) applicationExists(ctx context.Context, uid types.UID) (bool, error) {
 	app := r.objectRef(appKind)
 	err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(app), app)
@@ -190,7 +190,7 @@ func (r *run) scale(ctx context.Context, apiVersion, kind string, s step) error 
 	return r.recordWrite(before, object, err)
 }
 
-// tamperedText is no value that the operator would ever write.
+// tamperedText is a status value that the operator never writes, so it identifies a field that a person has written.
 const tamperedText = "tampered"
 
 // tamper writes top-level fields of the status, or removes them.
@@ -224,7 +224,7 @@ func (r *run) patch(ctx context.Context, s step, patchType types.PatchType, cont
 	return r.recordWrite(before, object, err)
 }
 
-// put reads a child, changes it, and writes all of it.
+// put reads a child, changes it, and writes the whole object back with an update.
 func (r *run) put(ctx context.Context, s step) error {
 	live := r.objectRef(s.kind)
 	if err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(live), live); err != nil {
@@ -241,7 +241,7 @@ func (r *run) put(ctx context.Context, s step) error {
 	return r.recordWrite(before, live, r.world.Client.Update(ctx, live, client.FieldOwner(s.actor)))
 }
 
-// jsonPatch sends an operation for each setting, with paths made for the object as it is now.
+// jsonPatch sends a JSON patch with one operation for each setting. The paths are computed from the live object.
 func (r *run) jsonPatch(ctx context.Context, s step) error {
 	live := r.objectRef(s.kind)
 	if err := r.world.Client.Get(ctx, client.ObjectKeyFromObject(live), live); err != nil {

@@ -8,21 +8,21 @@ import (
 	"strings"
 )
 
-// change is one operation of a JSON patch: where it goes in the object for which it was made, and what it does there.
-// There is nothing to do if op is empty.
+// change is one operation of a JSON patch. Its path is valid only for the object that it was computed from. An empty op
+// means that no change is needed.
 type change struct {
 	op    string
 	path  []any
 	value any
 }
 
-// item selects the item of a list that has this key.
+// item is a path element that selects the list item whose field key has the given value.
 type item struct {
 	key   string
 	value any
 }
 
-// newChange makes the change of a setting for an object.
+// newChange returns the JSON patch operation that applies a setting to the live object.
 func newChange(kind string, s setting, live map[string]any) (change, error) {
 	place, err := pathOf(kind, s.key)
 	if err != nil {
@@ -54,7 +54,7 @@ func isNumber(key string) bool {
 	return slices.Contains([]string{"replicas", "minready", "grace", "surge"}, key) || strings.HasSuffix(key, ".period") || strings.HasSuffix(key, ".failures")
 }
 
-// pathOf tells where a setting is in a child.
+// pathOf returns the path of a setting in a child, as field names and list items.
 func pathOf(kind, key string) ([]any, error) {
 	group, name, _ := strings.Cut(key, ".")
 	container := []any{"spec", "template", "spec", "containers", item{"name", "app"}}
@@ -113,7 +113,7 @@ func pathOf(kind, key string) ([]any, error) {
 	}
 }
 
-// descend goes one element down and says by what name or index.
+// descend follows one path element from here. position is the field name or list index, or "-" for a missing list item.
 func descend(here, element any) (next, position any, found bool) {
 	selector, isItem := element.(item)
 	if !isItem {
@@ -130,7 +130,8 @@ func descend(here, element any) (next, position any, found bool) {
 	return nil, "-", false
 }
 
-// nest returns the value to be added where the object ends: with all that is between there and the value of the setting.
+// nest returns the value to add at the first missing path element: the setting's value, wrapped in the maps and list
+// items of the remaining path, below.
 func nest(position, element any, below []any, value any) any {
 	if _, isItem := element.(item); isItem && position == "-" {
 		return itemWith(element, below, value)
@@ -155,7 +156,7 @@ func itemWith(element any, below []any, value any) any {
 	return content
 }
 
-// operation returns the change as the API server reads it.
+// operation returns the change as a JSON patch operation.
 func (c change) operation() any {
 	var pointer strings.Builder
 	for _, element := range c.path {
@@ -168,7 +169,7 @@ func (c change) operation() any {
 	return operation
 }
 
-// applyTo does the change to the object for which it was made.
+// applyTo performs the change on the object that it was computed from.
 func (c change) applyTo(object map[string]any) {
 	if c.op == "" {
 		return
@@ -194,6 +195,6 @@ func (c change) applyTo(object map[string]any) {
 			h[fmt.Sprint(last)] = c.value
 		}
 	case []any:
-		attach(append(h, c.value)) // all settings end in a field, so an item is only ever added
+		attach(append(h, c.value)) // every setting's path ends in a field, so a list operation is always an append
 	}
 }

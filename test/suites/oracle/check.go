@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// checkSnapshot tells what is not as it must be at rest.
+// checkSnapshot returns the violations in a snapshot that was taken at rest.
 func (r *run) checkSnapshot(s snapshot) []*failure {
 	if s.app == nil {
 		return checkNoOwnedChildren(s)
@@ -22,17 +22,18 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
 	if ports.reason == reasonResourceExists && s.children[deployment] == nil && s.children[service].GetLabels()["app.kubernetes.io/managed-by"] == operatorName &&
 		metav1.GetControllerOf(s.children[service]) == nil && strings.Contains(fmt.Sprint(s.app.Object["status"]), "during a restore") {
-		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so its Deployment may follow
+		pods = verdict{reason: reasonResourceExists, exists: new(false)} // the Service looks restored, so the operator waits for the Deployment's restore
 	}
 	waits := len(ports.conflicts) > 0 && deploymentUpdateBreaksPort(s, pods.applied, ports.applied)
 	if waits {
-		pods.applied, pods.reason = nil, reasonFieldConflict // for the end of the conflict about the Service
+		pods.applied, pods.reason = nil, reasonFieldConflict // the Deployment waits until the Service's conflict ends
 	}
 	yields := pods.applied != nil && len(pods.conflicts) > 0
 	if ports.reason != reasonResourceExists && ((waits || len(pods.conflicts) > 0) && serviceUpdateBreaksPort(s, ports.conflicts) || yields && newServiceReachesNoPod(s)) {
-		ports.applied, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // it waits for the Deployment
+		ports.applied, ports.reason, ports.exists = nil, reasonFieldConflict, new(s.children[service] != nil) // the Service waits for the Deployment
 	}
-	// While the API server rejects one child, the other is neither updated nor deleted. A missing Service is created last, so it holds nothing.
+	// While the API server rejects one child, the other is neither updated nor deleted. A missing Service is created
+	// last, so it blocks nothing.
 	if s.children[service] != nil && pods.reason == reasonInvalid {
 		ports.applied, ports.exists = nil, nil
 	}
@@ -47,8 +48,8 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 	return append(problems, checkApplicationFields(s.app)...)
 }
 
-// serviceUpdateBreaksPort reports whether a port of the Service leads to one that the pods have, and is wanted to lead to one that they have not. A
-// target that is in conflict does not change.
+// serviceUpdateBreaksPort reports whether updating the Service would change a targetPort that reaches the live pods to
+// a name that they lack. A conflicting targetPort does not count, because it is not updated.
 func serviceUpdateBreaksPort(s snapshot, conflicts []conflict) bool {
 	if s.children[service] == nil || s.children[deployment] == nil {
 		return false
@@ -58,7 +59,7 @@ func serviceUpdateBreaksPort(s snapshot, conflicts []conflict) bool {
 	for path, target := range desiredFields(s.app, service) {
 		port, isTarget := strings.CutSuffix(path, ".targetPort")
 		stays := slices.ContainsFunc(conflicts, func(c conflict) bool { return c.field == path })
-		// A number, which is the default, reaches the pods whatever their port is called.
+		// A numeric target, which is the default, reaches the pods regardless of their port names.
 		reaches := slices.Contains(names, live[path]) || live.has(port) && !isPortName(live[path]) && isPortName(target)
 		if isTarget && !stays && reaches && !slices.Contains(names, target) {
 			return true
@@ -72,8 +73,8 @@ func isPortName(target any) bool {
 	return isName
 }
 
-// newServiceReachesNoPod reports whether all ports of a Service that is yet to be created are to lead to names that the pods have not, although
-// they are wanted to.
+// newServiceReachesNoPod reports whether a Service that does not exist yet would target only port names that the
+// desired pods have, but the live pods lack.
 func newServiceReachesNoPod(s snapshot) bool {
 	if s.children[service] != nil || s.children[deployment] == nil {
 		return false
@@ -88,8 +89,9 @@ func newServiceReachesNoPod(s snapshot) bool {
 		!among(names) && among(desiredFields(s.app, deployment).ofPorts("name"))
 }
 
-// deploymentUpdateBreaksPort reports whether fewer ports of the Service would lead to pods if the Deployment, but not what is contested of the Service, was
-// as wanted: fewer than now, and than the spec wants.
+// deploymentUpdateBreaksPort reports whether applying the fields pods to the Deployment, and ports to the Service,
+// would leave fewer Service ports that reach the pods than both the live and the desired Service have. nil fields mean
+// that the child is not updated.
 func deploymentUpdateBreaksPort(s snapshot, pods, ports fields) bool {
 	if s.children[service] == nil || s.children[deployment] == nil || pods == nil {
 		return false
@@ -114,7 +116,7 @@ func deploymentUpdateBreaksPort(s snapshot, pods, ports fields) bool {
 	return reach(after(service, ports), next) < min(reach(after(service, nil), after(deployment, nil)), reach(desiredFields(s.app, service), next))
 }
 
-// ofPorts returns the values that a field has in ports.
+// ofPorts returns the values of the named field in all ports.
 func (f fields) ofPorts(field string) []any {
 	var values []any
 	for path, value := range f {
@@ -125,7 +127,7 @@ func (f fields) ofPorts(field string) []any {
 	return values
 }
 
-// checkNoOwnedChildren: without an Application no child has one.
+// checkNoOwnedChildren reports the children that still have an Application as their controller after it was deleted.
 func checkNoOwnedChildren(s snapshot) []*failure {
 	var problems []*failure
 	for kind, child := range s.children {
@@ -188,7 +190,7 @@ func isItemOrKey(path string) bool {
 	return strings.HasSuffix(path, "]") || item != "" && strings.Contains(item[strings.LastIndex(item, "["):], path[len(item)+1:]+"=")
 }
 
-// checkStatus: the status tells all of it, and of this very generation.
+// checkStatus checks that the status is for the current generation, and that its conflicts and conditions match the verdicts.
 func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []*failure {
 	var problems []*failure
 	report := func(invariant, format string, args ...any) {
@@ -210,7 +212,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	}
 	good := reason == reasonSynced || reason == reasonFieldsYielded
 	if reason == reasonSynced && isPaused(specOf(app)) {
-		reason = reasonPaused // all is as wanted now, and would not be kept so
+		reason = reasonPaused // the children match the spec now, but the operator would not repair drift
 	}
 	for _, c := range tamperedFields(app, status) {
 		conflicts = append(conflicts, c.String())
@@ -237,7 +239,8 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 			report("status", "condition Synced names none of %v: %s", paths, message)
 		}
 	}
-	// Stalled looks at all children, not only at the worst. An invalid child needs a new spec.
+	// Stalled depends on all children, not only on the one with the worst reason. An invalid child stalls until the
+	// spec changes.
 	stalled := false
 	for _, verdict := range verdicts {
 		stalled = stalled || verdict.contradictory || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
@@ -251,7 +254,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	return problems
 }
 
-// String writes a conflict for comparison: every part of it counts.
+// String formats a conflict like listedConflicts, with every field, so that the two can be compared.
 func (c conflict) String() string {
 	return strings.Join([]string{c.kind, appName, c.field, c.owner.name, c.owner.operation, c.owner.subresource, c.owner.apiVersion}, " ")
 }
@@ -271,7 +274,7 @@ func listedConflicts(status map[string]any) []string {
 	return listed
 }
 
-// tamperedFields are the fields of the status that a person wrote.
+// tamperedFields returns a conflict for each status field to which another manager has written tamperedText.
 func tamperedFields(app *unstructured.Unstructured, status map[string]any) []conflict {
 	var conflicting []conflict
 	owners := readOwnership(app, fields{})
@@ -299,7 +302,8 @@ func condition(status map[string]any, conditionType string) map[string]any {
 	return nil
 }
 
-// checkApplicationFields: of an Application the operator owns status and, if it orphans, its finalizer; nothing else.
+// checkApplicationFields checks that the operator owns only the Application's status and, under deletionPolicy Orphan,
+// its finalizer.
 func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 	var problems []*failure
 	finalizer := false
@@ -320,7 +324,7 @@ func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 	return problems
 }
 
-// checkTransitionTimes: a condition has a new transition time only with a new status.
+// checkTransitionTimes checks that a condition's lastTransitionTime changes only when its status does.
 func checkTransitionTimes(versions []version) []*failure {
 	for i := 1; i < len(versions); i++ {
 		before, after := versions[i-1].object, versions[i].object

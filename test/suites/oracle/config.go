@@ -8,28 +8,28 @@ import (
 	"time"
 )
 
-// config says what to play.
+// config selects the programs to run, and limits the run.
 type config struct {
-	// programs is how many, each with so many steps. The first has this seed, each further one the next.
+	// programs is the number of random programs, and steps is the length of each. Their seeds count up from seed.
 	programs, steps int
 	seed            uint64
-	// parallel is how many programs share a world at a time, worldEvery how many it sees before a new one is made: the
-	// audit log and the namespaces pile up.
+	// parallel is the number of programs that run at once in a world. After programsPerWorld programs a new world is
+	// started, because the audit log and the namespaces keep growing.
 	parallel, programsPerWorld int
-	// maxFailures failures end the run, each of which is reduced within that time.
+	// maxFailures failed programs end the run. reduceWithin limits the time spent on reducing each.
 	maxFailures  int
 	reduceWithin time.Duration
-	// attempts is how often a program is played that fails. One that does not fail each time is reported as flaky.
+	// attempts is how often a failing program is run in total. If it passes once, it is reported as flaky.
 	attempts int
-	// replay is a program to be played instead of all others.
+	// replay is the file of a program to run instead of all others.
 	replay string
 	// output receives the operator's log.
 	output io.Writer
 }
 
-// readConfig reads ORACLE_PROGRAMS, ORACLE_STEPS, ORACLE_SEED, ORACLE_PARALLEL and ORACLE_ATTEMPTS, which are numbers; ORACLE_REDUCE,
-// the time to spend on reducing each failure; ORACLE_REPLAY, a file with the only program to play; and ORACLE_LOG,
-// a file for the operator's log.
+// readConfig reads the environment variables ORACLE_PROGRAMS, ORACLE_STEPS, ORACLE_SEED, ORACLE_PARALLEL and
+// ORACLE_ATTEMPTS, which are numbers; ORACLE_REDUCE, the time to spend on reducing each failure; ORACLE_REPLAY, a file
+// with the only program to run; and ORACLE_LOG, a file for the operator's log.
 func readConfig() (config, error) {
 	c := config{programs: 12, steps: 30, seed: 1, parallel: 16, programsPerWorld: 120, maxFailures: 3, reduceWithin: 2 * time.Minute, attempts: 1}
 	for _, one := range []struct {

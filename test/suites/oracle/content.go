@@ -57,7 +57,8 @@ func applicationContent(s settings) (map[string]any, error) {
 	return object(appVersion, appKind, nil, spec), nil
 }
 
-// childContent returns a child with just these settings. What a setting takes away is null.
+// childContent returns a child with only these settings. A removed setting becomes null, or a delete directive in a
+// keyed list.
 func childContent(kind string, s settings) (map[string]any, error) {
 	if kind == service {
 		return serviceContent(s)
@@ -149,7 +150,7 @@ func object(apiVersion, kind string, metadata, spec map[string]any) map[string]a
 	return content
 }
 
-// setPodField sets a field of a pod's spec.
+// setPodField sets the field of a pod's spec that the setting's key names.
 func setPodField(pod map[string]any, s setting) error {
 	group, name, _ := strings.Cut(s.key, ".")
 	var err error
@@ -172,7 +173,7 @@ func setPodField(pod map[string]any, s setting) error {
 	return err
 }
 
-// addItem adds an item to a list with keys, or what removes it.
+// addItem appends an item to a keyed list. If absent is true, it appends the strategic merge directive that deletes the item.
 func addItem(parent map[string]any, list, key, value string, content map[string]any, absent bool) {
 	item := map[string]any{key: value}
 	if absent {
@@ -184,7 +185,7 @@ func addItem(parent map[string]any, list, key, value string, content map[string]
 	parent[list] = append(items, item)
 }
 
-// tolerations returns a toleration of each of the taints, which are separated by commas.
+// tolerations returns one toleration for each taint key in the setting's comma-separated value.
 func tolerations(s setting) any {
 	if s.absent {
 		return nil
@@ -196,7 +197,7 @@ func tolerations(s setting) any {
 	return list
 }
 
-// labels returns NAME:VALUE, separated by commas.
+// labels parses the setting's comma-separated NAME:VALUE pairs into a map.
 func labels(s setting) any {
 	if s.absent {
 		return nil
@@ -209,7 +210,7 @@ func labels(s setting) any {
 	return set
 }
 
-// volumeSource returns where a volume comes from: empty, or cm:NAME.
+// volumeSource returns the volume source for a setting's value: an emptyDir for "empty", or a ConfigMap for "cm:NAME".
 func volumeSource(s setting) (map[string]any, error) {
 	source, name, _ := strings.Cut(s.value, ":")
 	switch {
@@ -224,7 +225,8 @@ func volumeSource(s setting) (map[string]any, error) {
 	}
 }
 
-// retainKeys adds to a strategic merge patch what kubectl adds: of a union, the members that it does not name go.
+// retainKeys adds $retainKeys directives to a strategic merge patch, as kubectl does. They remove the members of a
+// union that the patch does not name.
 func retainKeys(content map[string]any) {
 	spec, _ := content["spec"].(map[string]any)
 	if strategy, found := spec["strategy"].(map[string]any); found {
@@ -247,7 +249,7 @@ func retain(union map[string]any) {
 	union["$retainKeys"] = names
 }
 
-// setContainerField sets what an Application's spec and a container have in common.
+// setContainerField sets a field that has the same name and form in an Application's spec and in a container.
 func setContainerField(container map[string]any, s setting) error {
 	group, name, _ := strings.Cut(s.key, ".")
 	switch group {
@@ -274,7 +276,8 @@ func setContainerField(container map[string]any, s setting) error {
 	return nil
 }
 
-// setProbe sets the handler of a probe (http:PATH:PORT, tcp:PORT, exec:COMMAND), or a number beside it.
+// setProbe sets a probe's handler (http:PATH:PORT, tcp:PORT or exec:COMMAND) if part is empty, and otherwise its period
+// or failure threshold.
 func setProbe(container map[string]any, field, part string, s setting) error {
 	if part == "" && s.absent {
 		container[field] = nil
@@ -308,7 +311,8 @@ func setProbe(container map[string]any, field, part string, s setting) error {
 	return err
 }
 
-// envEntry returns an environment variable: plain text, or cm:NAME/KEY, field:PATH, limit:RESOURCE.
+// envEntry returns an environment variable. The setting's value is plain text, or a source: cm:NAME/KEY, field:PATH or
+// limit:RESOURCE.
 func envEntry(name string, s setting) map[string]any {
 	entry := map[string]any{"name": name}
 	if s.absent {
@@ -330,7 +334,7 @@ func envEntry(name string, s setting) map[string]any {
 	return entry
 }
 
-// sources returns envFrom: cm:NAME and secret:NAME, separated by commas.
+// sources parses the setting's comma-separated cm:NAME and secret:NAME entries into an envFrom list.
 func sources(s setting) any {
 	if s.absent {
 		return nil
@@ -355,7 +359,7 @@ func addPort(parent map[string]any, key, field, number string, s setting) error 
 	} else {
 		entry[field] = s.value
 		if field == "targetPort" {
-			// A Service with several ports needs their names. The operator's own is called as its target.
+			// A Service with several ports must name them. The operator's port is named "app", like its target.
 			entry["name"] = map[bool]string{true: "app", false: "p" + number}[s.value == "app"]
 		}
 	}
@@ -363,7 +367,7 @@ func addPort(parent map[string]any, key, field, number string, s setting) error 
 	return nil
 }
 
-// setMetadata sets label.KEY or note.KEY, which is an annotation.
+// setMetadata sets a label for the key label.KEY, or an annotation for note.KEY.
 func setMetadata(metadata map[string]any, s setting) {
 	group, name, _ := strings.Cut(s.key, ".")
 	within(metadata, map[string]string{"label": "labels", "note": "annotations"}[group])[name] = nullable(s)

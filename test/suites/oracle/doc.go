@@ -1,17 +1,16 @@
-// Package oracle plays long random programs against the operator and judges every state in which the world comes to
-// rest.
+// Package oracle runs long random programs against the operator, and checks the cluster against a model each time that
+// it comes to rest, that is, when the operator has stopped sending requests.
 //
-// A program is a list of steps by several actors: the author of an Application, two other managers that apply, a person
-// who updates and patches, an autoscaler, somebody who deletes children or wipes managedFields, and whoever restarts the
-// operator or the API server. Programs run many at a time, each in a namespace of its own, against one API server and
-// one operator.
+// A program is a list of steps by several actors: the author of an Application, two other appliers, a person who
+// updates and patches, and an autoscaler. Further steps delete children, clear managedFields, and restart the operator
+// or the API server. Many programs run at once, each in its own namespace, against one API server and one operator.
 //
-// The judge knows nothing of the operator's code. It reads what the API server holds (values, managedFields, status),
-// every version that objects went through, and the audit log, and applies the rules of the design, written out plainly:
+// The model shares no code with the operator. It reads the live objects (values, managedFields and status), all their
+// earlier versions, and the audit log, and checks the invariants that are listed in run.go:
 //
-//   - expect.go: what must hold at rest (I5, I6, and that the state is reached at all)
-//   - transitions.go: what a single write of the operator may change (I1, I2, I4, no value lost in a hand-over)
-//   - rest.go: that the operator then falls silent (I3), also across a restart (I7)
+//   - expect.go and check.go: the state that the children and the status must reach
+//   - transitions.go: the changes that a single write of the operator may make
+//   - rest.go: that the operator then stays idle, even after a restart
 //
-// A failing program is reduced to the steps that it needs and printed in a form that can be pasted into testdata.
+// A failing program is reduced to the steps that are needed to fail, and printed in the format of the files in testdata.
 package oracle

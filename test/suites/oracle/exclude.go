@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// exclusion is something in a child that the API server does not let stand beside what is wanted.
+// exclusion is a field or list item of a child that the API server rejects in combination with the desired fields.
 type exclusion struct {
-	// desired are the fields and items of the spec's that it excludes, standing is where it is itself.
+	// desired are the paths of the desired fields and items that are blocked. blocker is the path that blocks them.
 	desired []string
 	blocker string
-	// named is the field to name, if somebody owns that very field.
+	// named, if set, is the path to report as the conflict if a manager owns exactly that path.
 	named string
 }
 
-// exclusions returns what excludes a part of held in a child that would be as after.
+// exclusions returns the fields in after, the predicted child, that are incompatible with the operator's applied fields.
 func exclusions(kind string, applied, after fields) []exclusion {
 	if kind == service {
 		return portExclusions(".spec.ports[", applied, after, true)
@@ -51,8 +51,8 @@ func exclusions(kind string, applied, after fields) []exclusion {
 	return found
 }
 
-// contradictions returns what a partial child adds that cannot stand beside the rest of the spec: a second field of which there can
-// be one, and a name that is taken.
+// contradictions returns the paths that a partial object adds and that are incompatible with the generated fields: a
+// second member of a union, or a duplicate port name.
 func contradictions(kind string, generated, desired fields) (found []string) {
 	for _, e := range exclusions(kind, generated, desired) {
 		if isMissing := e.named == e.blocker; len(e.desired) > 0 && !isMissing && !strings.HasPrefix(e.blocker, ".spec.strategy") {
@@ -62,7 +62,7 @@ func contradictions(kind string, generated, desired fields) (found []string) {
 	return found
 }
 
-// oneOf: of these fields of one struct, one at most may be there.
+// oneOf returns an exclusion for each member of the union at parent that is set in addition to the applied member.
 func oneOf(parent string, applied, after fields, members ...string) []exclusion {
 	var desired []string
 	for _, member := range members {
@@ -79,7 +79,8 @@ func oneOf(parent string, applied, after fields, members ...string) []exclusion 
 	return found
 }
 
-// portExclusions: no name is there twice and, if all need one, none is missing.
+// portExclusions returns an exclusion for each other port that has the name of an applied port. If all is true, every
+// port needs a name, so an unnamed port is an exclusion too.
 func portExclusions(list string, applied, after fields, all bool) []exclusion {
 	var found []exclusion
 	desired := applied.items(list)
@@ -100,12 +101,12 @@ func portExclusions(list string, applied, after fields, all bool) []exclusion {
 	return found
 }
 
-// has reports whether a field is there, or anything inside it.
+// has reports whether f contains the field or any path below it.
 func (f fields) has(field string) bool {
 	return slices.ContainsFunc(f.paths(), func(path string) bool { return isInside(path, field) })
 }
 
-// items returns the items of a list, whose path ends with the bracket.
+// items returns the paths of a keyed list's items. list is the list's path including the opening bracket.
 func (f fields) items(list string) []string {
 	return slices.DeleteFunc(f.paths(), func(path string) bool {
 		return !strings.HasPrefix(path, list) || f[path] != isItem || strings.Contains(path[len(list):], "].")
@@ -117,9 +118,10 @@ func isInside(path, field string) bool {
 	return found && (rest == "" || rest[0] == '.' || rest[0] == '[')
 }
 
-// excluded returns what others own of what excludes a part of held, and what is left of held under Yield: the operator
-// leaves all that to them, and keeps what it has there itself, since that might be incomplete without. After is what an
-// apply of left makes of the child: what nobody owns is taken, and removed.
+// excluded returns a conflict for each claim of another manager on a field that is incompatible with the applied
+// fields. left is the operator's intent under Yield: it omits the blocked fields, but keeps the live values that the
+// operator owns there, because the object might be invalid without them. after is the predicted child once left is
+// applied and the incompatible fields without an owner are removed.
 func excluded(kind string, applied, live fields, owners ownership) (conflicts []conflict, left, after fields) {
 	left = maps.Clone(applied)
 	var removed []string
@@ -150,7 +152,8 @@ func excluded(kind string, applied, live fields, owners ownership) (conflicts []
 	return conflicts, left, after
 }
 
-// within returns what others own of an exclusion.
+// within returns other managers' claims on an exclusion: those on e.named if there are any, and otherwise those on the
+// leaves of e.blocker.
 func (o ownership) within(kind string, e exclusion) []conflict {
 	var exact, all []conflict
 	for by, paths := range o {

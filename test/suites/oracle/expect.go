@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// snapshot is what is there: an Application and its children, each nil if it does not exist.
+// snapshot holds an Application and its children, keyed by kind. An object that does not exist is nil.
 type snapshot struct {
 	app      *unstructured.Unstructured
 	children map[string]*unstructured.Unstructured
@@ -21,23 +21,23 @@ type conflict struct {
 	owner       owner
 }
 
-// verdict is what has to be true of one child at rest.
+// verdict is the expected state of one child at rest.
 type verdict struct {
 	reason    string
 	conflicts []conflict
-	// exists: the child must, or must not, exist. Nil: both are right.
+	// exists says whether the child must exist. If it is nil, either is correct.
 	exists *bool
-	// unmigrated: an older operator's entry has to be taken over first, so the child cannot stay as it is.
+	// unmigrated means that the child still has an older operator's entry, which the operator should have migrated.
 	unmigrated bool
-	// applied are the fields that the operator must own, all of them with the wanted value. Nil: nothing is said of it.
+	// applied are exactly the fields that the operator must own, with their values. If it is nil, they are not checked.
 	applied fields
-	// abandoned: no manager will release one of the fields that were yielded, so the Application waits for a person.
+	// abandoned means that no manager will ever release one of the yielded fields, so a person must act.
 	abandoned bool
-	// contradictory: nothing is applied, whatever the child is like, since the spec contradicts itself.
+	// contradictory means that the spec contradicts itself, so the operator applies nothing.
 	contradictory bool
 }
 
-// The reasons of the condition Synced. Of several children the worst one counts.
+// The reasons of the Synced condition. If the children have different reasons, the condition has the most severe.
 const (
 	reasonSynced          = "Synced"
 	reasonFieldsYielded   = "FieldsYielded"
@@ -51,7 +51,7 @@ const (
 
 var reasonsBySeverity = []string{reasonSynced, reasonFieldsYielded, reasonPaused, reasonResourceExists, reasonFieldConflict, reasonOwnershipLost, reasonInvalid}
 
-// expectedVerdict tells what has to be true of a child of an Application that is not being deleted.
+// expectedVerdict returns the expected state of one child of an Application that is not being deleted. live may be nil.
 func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstructured.Unstructured) verdict {
 	spec := specOf(app)
 	if isContradictory(app) {
@@ -84,10 +84,10 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 	applied := fields{}
 	for path, value := range desired {
 		if _, stored := flat[path]; !stored && value == "" && len(owners.others(path)) > 0 {
-			continue // equal, but to the API server another apply of what it does not store is a change
+			continue // the values are equal, but the API server treats an apply of an unstored empty value as a change
 		}
 		if !slices.ContainsFunc(conflicting, func(c conflict) bool {
-			_, itself := desired[c.field] // a label may look as if it were inside another
+			_, itself := desired[c.field] // a label's key can contain dots, so its path can look like a child of another label
 			return c.field == path || !itself && isInside(path, c.field)
 		}) {
 			applied[path] = value
@@ -121,7 +121,8 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 	return result
 }
 
-// givesWay reports whether decoration that is not as wanted stays so: others own it, or it is a label for which pods would be replaced.
+// givesWay reports whether the operator leaves a default field that differs from its desired value unchanged. It does
+// so if another manager owns the field, or if it is a new pod label, which would restart the pods.
 func givesWay(path string, live fields, owners ownership) bool {
 	if strings.HasPrefix(path, podLabels) {
 		return !owners.own()[path]
@@ -130,7 +131,7 @@ func givesWay(path string, live fields, owners ownership) bool {
 	return exists && len(owners.others(path)) > 0
 }
 
-// conflictingFields are those that somebody else owns with another value than the wanted one. An equal value is shared.
+// conflictingFields returns a conflict for each desired field that another manager owns with a different value.
 func conflictingFields(kind string, desired, live fields, owners ownership) []conflict {
 	var conflicting []conflict
 	for path, value := range desired {
@@ -141,7 +142,7 @@ func conflictingFields(kind string, desired, live fields, owners ownership) []co
 			conflicting = append(conflicting, conflict{kind: kind, field: path, owner: other})
 		}
 		for _, parent := range parents(path) {
-			// Of a map that has gone with its last entry somebody may still own the map.
+			// A manager can still own a map that disappeared with its last entry.
 			for _, other := range owners.others(parent) {
 				if one := (conflict{kind: kind, field: parent, owner: other}); !live.has(parent) && !slices.Contains(conflicting, one) {
 					conflicting = append(conflicting, one)
@@ -156,7 +157,8 @@ func conflictingFields(kind string, desired, live fields, owners ownership) []co
 	return conflicting
 }
 
-// isAbandoned reports whether a contested field has only owners that are none.
+// isAbandoned reports whether a conflicting field has only placeholder owners (scaler or before-first-apply), which
+// never release it.
 func isAbandoned(conflicting []conflict) bool {
 	return slices.ContainsFunc(conflicting, func(one conflict) bool {
 		return !slices.ContainsFunc(conflicting, func(c conflict) bool {
@@ -165,10 +167,11 @@ func isAbandoned(conflicting []conflict) bool {
 	})
 }
 
-// scaler stands for whoever scaled to zero.
+// scaler is the nameless owner that a conflict reports for a replica count that was scaled to zero.
 var scaler = owner{operation: "Update", subresource: "scale", apiVersion: "apps/v1"}
 
-// scaledToZero: a scale takes a count of 0 from its owners and gives it to nobody. Nothing else leaves it like that.
+// scaledToZero reports whether the field is a replica count of 0 without an owner. Only a write to the scale
+// subresource leaves that state: it removes the other claims, and adds none.
 func scaledToZero(kind, path string, current any, owners ownership) bool {
 	return kind == deployment && path == ".spec.replicas" && current == int64(0) && !owners.isOwned(path)
 }
@@ -179,7 +182,7 @@ func sortConflicts(conflicts []conflict) {
 	})
 }
 
-// isUpToDate reports whether nothing is left to do for the operator.
+// isUpToDate reports whether the operator owns exactly the applied fields, and they have the desired values.
 func isUpToDate(applied, live fields, owners ownership) bool {
 	own := owners.own()
 	if len(own) != len(applied) {
@@ -193,8 +196,9 @@ func isUpToDate(applied, live fields, owners ownership) bool {
 	return true
 }
 
-// predictApply is what a child would be after an apply of held: these fields are set, and those that only the operator had,
-// and wants no more, are gone. With the last of them that a struct had goes what the API server had added to it.
+// predictApply returns a child's fields after the operator applies the given ones. Fields that only the operator owned
+// and no longer applies are removed. When a struct loses its last owned field, the API server's defaults in it are
+// removed too.
 func predictApply(applied, live fields, owners ownership) fields {
 	after := fields{}
 	own := owners.own()
@@ -216,7 +220,7 @@ func predictApply(applied, live fields, owners ownership) fields {
 	return after
 }
 
-// parents returns the structs, lists and items around a field.
+// parents returns the paths of the structs, lists and list items that contain a field, outermost first.
 func parents(path string) []string {
 	var all []string
 	inKey, quoted := false, false

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// plainImage is the field that the cases below are about.
+// plainImage is the path of the main container's image, on which the test cases conflict.
 const plainImage = mainContainer + ".image"
 
 func parseObject(t *testing.T, text string) *unstructured.Unstructured {
@@ -31,8 +31,8 @@ func application(t *testing.T, spec string) *unstructured.Unstructured {
 	return parseObject(t, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: web, uid: u}, spec: "+spec+"}")
 }
 
-// liveChild returns the Deployment that app wants, with an image and the managedFields of that image's owners; the operator
-// owns all else.
+// liveChild returns the desired Deployment of app, but with the given image, which imageOwners own. The operator owns
+// all other fields.
 func liveChild(t *testing.T, app *unstructured.Unstructured, image string, imageOwners ...string) *unstructured.Unstructured {
 	t.Helper()
 	content, err := childContent(deployment, settings{{key: "image", value: image}})
@@ -84,7 +84,7 @@ func TestExpectedVerdict(t *testing.T) {
 		image  string
 		owners []string
 		change func(live *unstructured.Unstructured)
-		// what is expected
+		// The expected verdict.
 		reason      string
 		conflicting []string
 		applied     bool
@@ -152,7 +152,8 @@ func TestExpectedVerdict(t *testing.T) {
 	}
 }
 
-// TestExcluded: what stands beside something that excludes it, by whom, and what the operator is left with.
+// TestExcluded checks the conflicts that incompatible fields cause, and the fields that the operator still applies
+// under Yield.
 func TestExcluded(t *testing.T) {
 	const (
 		variable = mainContainer + `.env[name="A"]`
@@ -165,7 +166,7 @@ func TestExcluded(t *testing.T) {
 		kind    string
 		applied fields
 		live    fields
-		// owned by x, and by the operator
+		// The paths that the manager "x" and the operator own.
 		theirs, ours []string
 		conflicting  []string
 		left         []string
@@ -240,7 +241,6 @@ func TestExcluded(t *testing.T) {
 	}
 }
 
-// TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem: the labels for tools are wanted of pods that have them, and of no others.
 func TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem(t *testing.T) {
 	label := podLabels + toolLabels[0]
 	app := application(t, "{image: a}")
@@ -347,8 +347,8 @@ func TestTransitionRules(t *testing.T) {
 	}
 }
 
-// TestPredictApply: what the API server had added to a struct goes with what the operator had of it, unless somebody else has a
-// part in it.
+// TestPredictApply checks that a struct's defaults are removed with the operator's last field in it, unless another
+// manager owns a part of the struct.
 func TestPredictApply(t *testing.T) {
 	const probe = mainContainer + ".livenessProbe"
 	live := fields{
@@ -373,7 +373,8 @@ func TestPredictApply(t *testing.T) {
 	}
 }
 
-// TestConflictWithOwnerOfRemovedMap: a map that has gone with its last entry still has the owner that somebody had become of the map.
+// TestConflictWithOwnerOfRemovedMap checks that a claim on a map still conflicts after the map has disappeared with its
+// last entry.
 func TestConflictWithOwnerOfRemovedMap(t *testing.T) {
 	const limits = mainContainer + ".resources.limits"
 	owners := ownership{{name: "x", operation: "Update"}: {limits: true}}

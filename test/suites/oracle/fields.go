@@ -11,16 +11,16 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 )
 
-// fields maps paths, written as the API server writes them, to values. An item of a list with keys has a path and the
-// value isItem; its fields have paths of their own. What is atomic is one field.
+// fields maps field paths, in the API server's notation, to values. An item of a keyed list has the value isItem, and
+// its fields have their own paths. An atomic map or list is a single field.
 type fields map[string]any
 
-// isItem is the value of a list item itself.
+// isItem is the placeholder value that fields holds for an item of a keyed list.
 const isItem = "(item)"
 
 func (f fields) paths() []string { return slices.Sorted(maps.Keys(f)) }
 
-// listKeys are the lists whose items have keys. All other lists are atomic in what the programs use.
+// listKeys maps the name of each keyed list to its key fields. All other lists that programs use are atomic.
 var listKeys = map[string][]string{
 	"containers":      {"name"},
 	"env":             {"name"},
@@ -30,12 +30,12 @@ var listKeys = map[string][]string{
 	"volumes":         {"name"},
 }
 
-// isAtomic tells which maps are one field.
+// isAtomic reports whether Server-Side Apply treats the map at path as a single field.
 func isAtomic(path string) bool {
 	return path == ".spec.selector" || path == ".spec.template.spec.nodeSelector" || strings.Contains(path, ".valueFrom.") || strings.HasPrefix(path, ".metadata.ownerReferences[")
 }
 
-// flatten lists the fields of an object.
+// flatten returns the fields of an object, without its status and without metadata that no manager owns.
 func flatten(object map[string]any) fields {
 	flat := fields{}
 	for name, value := range object {
@@ -92,8 +92,7 @@ func (f fields) addItem(list string, keys []string, item any) {
 	}
 }
 
-// itemKey writes the keys that an item has, in the order of their names. The protocol of a port is TCP unless it says
-// otherwise.
+// itemKey formats a list item's keys as in a field path, such as port=80,protocol="TCP". A missing protocol defaults to TCP.
 func itemKey(keys []string, item map[string]any) string {
 	var parts []string
 	for _, key := range keys {
@@ -124,7 +123,8 @@ func equal(path string, a, b any) bool {
 	return reflect.DeepEqual(stored(path, a), stored(path, b))
 }
 
-// holds reports whether a live object has a value. An empty text may be one that the API server does not store.
+// holds reports whether the field at path has the value. A missing field counts as an empty string, which the API
+// server does not store.
 func (f fields) holds(path string, value any) bool {
 	current, found := f[path]
 	return found && equal(path, value, current) || !found && value == ""
@@ -138,7 +138,7 @@ func quantity(value any) string {
 	return parsed.String()
 }
 
-// stored adds what the API server adds to the fields that are one with their defaults.
+// stored returns an atomic value with the defaults that the API server adds to it.
 func stored(path string, value any) any {
 	content, isMap := value.(map[string]any)
 	if !isMap {
@@ -160,7 +160,7 @@ func addDefault(content map[string]any, name string, value any) {
 	}
 }
 
-// ownedPaths reads one entry of managedFields: every field and every list item that it holds.
+// ownedPaths decodes the fieldsV1 of a managedFields entry into the set of its field and list item paths.
 func ownedPaths(encoded []byte) (map[string]bool, error) {
 	var tree map[string]any
 	if err := json.Unmarshal(encoded, &tree); err != nil {

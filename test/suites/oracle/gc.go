@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// collectGarbage plays the garbage collector: children of an Application that is gone are deleted. It leaves them be
-// while the Application of their uid exists.
+// collectGarbage imitates the garbage collector: it deletes the children whose controlling Application, identified by
+// UID, no longer exists.
 func (r *run) collectGarbage(ctx context.Context, state snapshot) error {
 	for _, child := range state.children {
 		if child == nil {
@@ -21,7 +21,7 @@ func (r *run) collectGarbage(ctx context.Context, state snapshot) error {
 		if controller == nil || controller.Kind != appKind || (state.app != nil && state.app.GetUID() == controller.UID) {
 			continue
 		}
-		// The watch of Applications may be behind that of the children.
+		// Ask the API server, because the watch of Applications may lag behind the watches of the children.
 		alive, err := r.applicationExists(ctx, controller.UID)
 		if err != nil {
 			return err
@@ -37,7 +37,7 @@ func (r *run) collectGarbage(ctx context.Context, state snapshot) error {
 	return nil
 }
 
-// collectNow plays the garbage collector with what the API server has just now.
+// collectNow runs collectGarbage on objects read from the API server, instead of those from the watches.
 func (r *run) collectNow(ctx context.Context) error {
 	now := snapshot{children: map[string]*unstructured.Unstructured{}}
 	for kind := range watched {

@@ -7,17 +7,17 @@ import (
 	"strings"
 )
 
-// generator makes programs. The same seed makes the same program.
+// generator produces random programs. The same seed produces the same program.
 type generator struct {
 	*rand.Rand
-	// exists and spec are what the Application would be if every step succeeded: most steps make sense then.
+	// exists and spec are the Application's state if every step so far has succeeded. They keep most steps meaningful.
 	exists bool
 	spec   settings
-	// applied is what each manager applied last.
+	// applied holds the last intent of each manager, keyed by manager and kind.
 	applied map[string]settings
 }
 
-// generate returns a program with so many acts, and a rest every few of them.
+// generate returns a program with the given number of acts, and a rest step after every few of them.
 func generate(seed uint64, acts int) program {
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), applied: map[string]settings{}}
 	var p program
@@ -36,13 +36,13 @@ func generate(seed uint64, acts int) program {
 	return p
 }
 
-// choice is one kind of act and how often it comes.
+// choice is a kind of act, and its relative frequency.
 type choice struct {
 	weight int
 	make   func(*generator) step
 }
 
-// before are the acts while there is no Application, during those while there is one.
+// The acts that the generator chooses from, depending on whether the Application exists.
 var (
 	choicesWithoutApp = []choice{
 		{70, (*generator).create},
@@ -102,7 +102,7 @@ func (g *generator) create() step {
 	return step{verb: verbCreate, settings: g.spec}
 }
 
-// delete is most often followed by a create, at once: the next Application of the name meets the children of the last.
+// delete deletes the Application. A create usually follows at once, so the new Application finds the children of the old one.
 func (g *generator) delete() step {
 	g.exists = false
 	return step{verb: verbDelete}
@@ -124,15 +124,15 @@ func (g *generator) edit() step {
 	return step{verb: verbEdit, settings: changes}
 }
 
-// ensurePort gives an exposed Application a port.
+// ensurePort gives an exposed Application the port that it needs to be valid.
 func (g *generator) ensurePort() {
 	if _, exposed := g.spec.get("expose"); exposed {
 		g.spec = g.spec.with(setting{key: "port", value: g.value("port")})
 	}
 }
 
-// contradictions returns what takes away most of what makes the spec as a whole invalid: nothing is applied then, so nothing
-// can be learnt.
+// contradictions returns removals for most of the settings that make the spec contradict itself. The operator applies
+// nothing for such a spec, so it would test little.
 func (g *generator) contradictions() settings {
 	var out settings
 	_, exposed := g.spec.get("expose")
@@ -184,7 +184,7 @@ func (g *generator) apply() step {
 	return step{verb: verb, actor: manager, kind: kind, settings: desired}
 }
 
-// matchSpec gives the fields the values that the spec wants, as far as it wants them: ownership is then shared.
+// matchSpec replaces the values in s with the spec's values, where the spec sets them, to produce shared fields.
 func (g *generator) matchSpec(kind string, s settings) settings {
 	for _, one := range s {
 		desired, found := g.spec.get(partialFields[kind] + "." + one.key)
@@ -198,7 +198,7 @@ func (g *generator) matchSpec(kind string, s settings) settings {
 	return s
 }
 
-// release applies a part of what was applied before.
+// release applies a random subset of a manager's last intent, which releases the other fields.
 func (g *generator) release() step {
 	manager, kind := g.pick(gitops, helm), g.kind()
 	key := manager + kind
@@ -231,7 +231,7 @@ func (g *generator) scale() step {
 	return step{verb: verbScale, actor: g.pick("kubectl", autoscaler, oneTimeName), settings: settings{{key: "replicas", value: g.value("replicas")}}}
 }
 
-// label sets or removes a label, the operator's own among them: without it the operator's caches do not hold the child.
+// label sets or removes a label of a child. That can be the label by which the operator's caches select children.
 func (g *generator) label() step {
 	one := setting{key: "label." + g.pick(ownerLabel, "app", "app.kubernetes.io/managed-by", "team")}
 	one.absent = g.IntN(2) == 0
@@ -241,7 +241,7 @@ func (g *generator) label() step {
 	return step{verb: verbUpdate, actor: person, kind: g.kind(), settings: settings{one}}
 }
 
-// legacy writes under the operator's own name.
+// legacy updates a child under the operator's manager name, as an older operator did.
 func (g *generator) legacy() step {
 	kind := g.kind()
 	return step{verb: verbUpdate, actor: operatorName, kind: kind, settings: g.randomSettings(childKeys[kind], 1, 0)}
@@ -269,7 +269,7 @@ func (g *generator) consent() step {
 	return step{verb: verbUpdate, actor: person, kind: g.kind(), settings: settings{one}}
 }
 
-// post creates a child before any Application does.
+// post creates a child while there is no Application.
 func (g *generator) post() step {
 	kind := g.kind()
 	s := settings{{key: "selector", value: g.pick(appName, appName, "other")}}
@@ -293,7 +293,7 @@ func (g *generator) kind() string {
 
 func (g *generator) pick(from ...string) string { return from[g.IntN(len(from))] }
 
-// randomSettings returns so many settings of those keys, each once, some of them taken away.
+// randomSettings returns up to count settings with distinct keys. About absentPercent of them are removals.
 func (g *generator) randomSettings(keys []string, count, absentPercent int) settings {
 	var s settings
 	for range count {
@@ -307,7 +307,7 @@ func (g *generator) randomSettings(keys []string, count, absentPercent int) sett
 	return s
 }
 
-// keepLast adds a setting in place of the one of its key.
+// keepLast adds a setting to s, replacing an earlier one with the same key.
 func keepLast(s settings, one setting) settings {
 	for i := range s {
 		if s[i].key == one.key {

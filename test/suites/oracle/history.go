@@ -16,18 +16,18 @@ import (
 	"k8s.io/client-go/dynamic"
 )
 
-// version is one state of an object.
+// version is the state of an object at one resourceVersion, which is in number.
 type version struct {
 	number  uint64
 	object  *unstructured.Unstructured
 	deleted bool
-	// seen is when the version came in.
+	// seen is when the oracle received this version.
 	seen time.Time
-	// afterGap: states between the one before and this one may be missing, since the API server was away.
+	// afterGap means that versions before this one may be missing, because the watch was interrupted.
 	afterGap bool
 }
 
-// objectKey tells the objects of all programs apart: each has one of each kind.
+// objectKey identifies an object. Each program has its own namespace, with at most one object of each kind.
 type objectKey struct{ namespace, kind string }
 
 // history records every version of every Application, Deployment and Service, by watching them.
@@ -36,8 +36,8 @@ type history struct {
 
 	mu       sync.Mutex
 	versions map[objectKey][]version
-	// watching tells for each kind whether its watch is established, gaps up to which version its objects may have come
-	// and gone unseen, since the API server was away.
+	// watching says for each kind whether its watch is established. gaps holds for each kind the resourceVersion up to
+	// which changes may have been missed while the API server was down.
 	watching map[string]bool
 	gaps     map[string]uint64
 	running  sync.WaitGroup
@@ -53,7 +53,7 @@ func newHistory(client dynamic.Interface) *history {
 	return &history{client: client, versions: map[objectKey][]version{}, watching: map[string]bool{}, gaps: map[string]uint64{}}
 }
 
-// start watches until ctx ends.
+// start records all kinds in the background until ctx ends.
 func (h *history) start(ctx context.Context) {
 	for kind := range watched {
 		h.running.Go(func() {
@@ -61,7 +61,7 @@ func (h *history) start(ctx context.Context) {
 				if err := h.record(ctx, kind); err != nil {
 					select {
 					case <-ctx.Done():
-					case <-time.After(100 * time.Millisecond): // the API server is away
+					case <-time.After(100 * time.Millisecond): // the API server is down
 					}
 				}
 			}
@@ -69,7 +69,8 @@ func (h *history) start(ctx context.Context) {
 	}
 }
 
-// record lists the objects of a kind and watches them from there on, until the API server has forgotten where it was.
+// record lists the objects of a kind and then watches them. It returns when the watch's resourceVersion has expired, so
+// that the caller lists again.
 func (h *history) record(ctx context.Context, kind string) error {
 	list, err := h.client.Resource(watched[kind]).List(ctx, metav1.ListOptions{})
 	if err != nil {
@@ -111,7 +112,7 @@ func (h *history) follow(stream watch.Interface, kind, at string) (string, error
 	return at, nil
 }
 
-// resume takes the state after a gap.
+// resume records the listed objects after a gap, and marks the objects that are missing from the list as deleted.
 func (h *history) resume(kind string, list *unstructured.UnstructuredList) {
 	present := map[string]bool{}
 	for i := range list.Items {
@@ -136,14 +137,14 @@ func (h *history) setWatching(kind string, watching bool) {
 	h.watching[kind] = watching
 }
 
-// isWatching reports whether whatever happens to a kind is seen now.
+// isWatching reports whether the watch of a kind is currently established.
 func (h *history) isWatching(kind string) bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.watching[kind]
 }
 
-// gap returns the version up to which objects of a kind may have come and gone unseen.
+// gap returns the resourceVersion up to which changes to objects of a kind may have been missed.
 func (h *history) gap(kind string) uint64 {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -160,7 +161,7 @@ func (h *history) add(kind string, object *unstructured.Unstructured, deleted, a
 	versions := h.versions[key]
 	v := version{number: number(object.GetResourceVersion()), object: object, deleted: deleted, seen: time.Now(), afterGap: afterGap}
 	if n := len(versions); n > 0 && versions[n-1].number >= v.number {
-		return // listed again
+		return // a relist returned a known version
 	}
 	h.versions[key] = append(versions, v)
 }
@@ -172,7 +173,7 @@ func (h *history) of(namespace, kind string) []version {
 	return h.versions[objectKey{namespace, kind}]
 }
 
-// latest returns an object as it is now, or nil.
+// latest returns the newest version of an object, or nil if it does not exist.
 func (h *history) latest(namespace, kind string) *unstructured.Unstructured {
 	versions := h.of(namespace, kind)
 	if n := len(versions); n > 0 && !versions[n-1].deleted {
@@ -181,7 +182,7 @@ func (h *history) latest(namespace, kind string) *unstructured.Unstructured {
 	return nil
 }
 
-// snapshot returns what there is in a namespace.
+// snapshot returns the newest versions of the Application and its children in a namespace.
 func (h *history) snapshot(namespace string) snapshot {
 	return snapshot{
 		app:      h.latest(namespace, appKind),
@@ -189,7 +190,7 @@ func (h *history) snapshot(namespace string) snapshot {
 	}
 }
 
-// newest returns the number of the newest version of anything in a namespace.
+// newest returns the highest resourceVersion of any object in a namespace.
 func (h *history) newest(namespace string) uint64 {
 	var newest uint64
 	for kind := range watched {
@@ -200,7 +201,7 @@ func (h *history) newest(namespace string) uint64 {
 	return newest
 }
 
-// forget drops what is known of a namespace.
+// forget drops the recorded versions of a namespace.
 func (h *history) forget(namespace string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -209,7 +210,7 @@ func (h *history) forget(namespace string) {
 	}
 }
 
-// number reads a resourceVersion. Those of one API server are ordered.
+// number parses a resourceVersion. The resourceVersions of one API server are ordered integers.
 func number(resourceVersion string) uint64 {
 	n, err := strconv.ParseUint(resourceVersion, 10, 64)
 	if err != nil {

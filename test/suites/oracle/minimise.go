@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// minimiser reduces a failing program by leaving out steps for as long as it still fails in the same way.
+// minimiser reduces a failing program by removing steps and settings while it still violates the same invariant.
 type minimiser struct {
-	// fails plays a program. It returns nil if the program does not fail.
+	// fails runs a program, and returns its failure or nil.
 	fails func(context.Context, program) *failure
-	// parallel is how many candidates are tried at a time, budget how long all of it may take.
+	// parallel is the number of candidates that run at once. budget limits the total time.
 	parallel int
 	budget   time.Duration
 }
@@ -40,7 +40,7 @@ func (m *minimiser) reduce(ctx context.Context, p program, found *failure) (prog
 	return p, found
 }
 
-// without returns the programs that lack so many steps in a row, the late ones first.
+// without returns the variants of p that each lack size consecutive steps, starting at the end of p.
 func without(p program, size int) []program {
 	var shorter []program
 	for from := (len(p) - 1) / size * size; from >= 0; from -= size {
@@ -55,12 +55,12 @@ func without(p program, size int) []program {
 	return shorter
 }
 
-// withFewerSettings returns the programs that lack one setting.
+// withFewerSettings returns the variants of p that each lack one setting.
 func withFewerSettings(p program) []program {
 	var shorter []program
 	for n, s := range p {
 		if s.verb == verbScale || s.verb == verbScaleApp {
-			continue // they are nothing without their number
+			continue // a scale step needs its only setting
 		}
 		for i := range s.settings {
 			rest := slices.Clone(p)
@@ -71,7 +71,7 @@ func withFewerSettings(p program) []program {
 	return shorter
 }
 
-// firstFailing plays candidates, several at a time, and returns the first one in the list that fails.
+// firstFailing runs the candidates in parallel batches, and returns the first in the list that violates the invariant.
 func (m *minimiser) firstFailing(ctx context.Context, candidates []program, invariant string) (program, *failure) {
 	for batch := range slices.Chunk(candidates, m.parallel) {
 		found := make([]*failure, len(batch))
@@ -89,7 +89,7 @@ func (m *minimiser) firstFailing(ctx context.Context, candidates []program, inva
 	return nil, nil
 }
 
-// failureOf plays a program and returns its failure, if it is one.
+// failureOf runs a program, and returns its failure. It returns nil if the program passes or cannot be run.
 func (w *world) failureOf(ctx context.Context, p program) *failure {
 	r, err := w.newRun(ctx, p)
 	if err != nil {

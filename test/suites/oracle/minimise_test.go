@@ -11,7 +11,7 @@ import (
 )
 
 func TestReduce(t *testing.T) {
-	// It takes both acts, in this order, and of the first only the image.
+	// The failure needs a create step with an image, followed by a wipe step.
 	fails := func(_ context.Context, p program) *failure {
 		create := slices.IndexFunc(p, func(s step) bool { _, found := s.settings.get("image"); return s.verb == verbCreate && found })
 		wipe := slices.IndexFunc(p, func(s step) bool { return s.verb == verbWipe })
@@ -19,7 +19,7 @@ func TestReduce(t *testing.T) {
 		case create >= 0 && wipe > create:
 			return &failure{invariant: "I2"}
 		case wipe >= 0:
-			return &failure{invariant: "I6"} // another failure than the one to be reduced
+			return &failure{invariant: "I6"} // a different failure, which reduce must not follow
 		default:
 			return nil
 		}

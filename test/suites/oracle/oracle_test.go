@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// TestPrograms replays the programs in testdata, each of which failed once, and then plays random ones.
+// TestPrograms runs the regression programs in testdata, and then random programs.
 func TestPrograms(t *testing.T) {
 	c, err := readConfig()
 	if err != nil {
@@ -76,7 +76,7 @@ func playInWorld(t *testing.T, c config, all []named) {
 	}
 }
 
-// report reduces a failing program and prints it as testdata has it.
+// report reduces a failing program, and prints it in the format of the files in testdata.
 func report(t *testing.T, c config, w *world, one failedProgram) {
 	for range c.attempts - 1 {
 		if w.failureOf(t.Context(), one.program) == nil && w.broken == nil {

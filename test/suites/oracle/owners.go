@@ -7,12 +7,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// owner is a field manager as the API server tells them apart.
+// owner identifies a managedFields entry by the fields with which the API server distinguishes entries.
 type owner struct {
 	name, operation, subresource, apiVersion string
 }
 
-// The names are written out: a changed name would make the operator a stranger to what it applied before.
+// The manager names are repeated here instead of imported, so that a rename fails the tests. A renamed operator would
+// no longer own the fields that it applied before.
 const (
 	operatorName  = "application-operator"
 	handoverName  = "application-operator-handover"
@@ -34,10 +35,11 @@ func compareOwners(a, b owner) int {
 		cmp.Compare(a.subresource, b.subresource), cmp.Compare(a.apiVersion, b.apiVersion))
 }
 
-// ownership tells which fields each manager of an object owns.
+// ownership maps each manager of an object to the set of paths that it owns.
 type ownership map[owner]map[string]bool
 
-// readOwnership reads managedFields. An object without any is, from its next apply on, owned by nobody known.
+// readOwnership decodes an object's managedFields. If there are none, it assigns all fields in flat to
+// before-first-apply, as the next apply would.
 func readOwnership(object metav1.Object, flat fields) ownership {
 	owners := ownership{}
 	for _, entry := range object.GetManagedFields() {
@@ -60,7 +62,7 @@ func readOwnership(object metav1.Object, flat fields) ownership {
 	return owners
 }
 
-// own returns what the operator owns.
+// own returns the paths of the operator's Apply entry, or nil if it has none.
 func (o ownership) own() map[string]bool {
 	for by, paths := range o {
 		if by.isOperator() {
@@ -70,7 +72,7 @@ func (o ownership) own() map[string]bool {
 	return nil
 }
 
-// others returns who else owns a field, sorted. The hand-over manager is the operator's own.
+// others returns a field's owners, sorted, except for the operator and its hand-over manager.
 func (o ownership) others(path string) []owner {
 	var others []owner
 	for by, paths := range o {
@@ -82,7 +84,7 @@ func (o ownership) others(path string) []owner {
 	return others
 }
 
-// hasOthers reports whether others own anything of a field.
+// hasOthers reports whether another manager owns the field or any path below it.
 func (o ownership) hasOthers(field string) bool {
 	for by, paths := range o {
 		if by.isOperator() || by.isHandover() {
@@ -97,7 +99,7 @@ func (o ownership) hasOthers(field string) bool {
 	return false
 }
 
-// isOwned reports whether a field has an owner.
+// isOwned reports whether any manager, including the operator, owns the field.
 func (o ownership) isOwned(path string) bool {
 	for _, paths := range o {
 		if paths[path] {
@@ -107,12 +109,12 @@ func (o ownership) isOwned(path string) bool {
 	return false
 }
 
-// isLegacy: an entry that an operator of an older kind, which did not apply, would leave behind under the same name.
+// isLegacy reports whether the entry is an Update entry under the operator's name, as an older operator left it.
 func (o owner) isLegacy() bool {
 	return o.name == operatorName && o.operation == "Update" && o.subresource == ""
 }
 
-// hasLegacy reports whether there is such an entry.
+// hasLegacy reports whether the object has an older operator's entry.
 func (o ownership) hasLegacy() bool {
 	for by := range o {
 		if by.isLegacy() {
@@ -122,8 +124,8 @@ func (o ownership) hasLegacy() bool {
 	return false
 }
 
-// migrated reports whether a write took over what an older operator had left behind, before this one came to apply for the
-// first time. Afterwards, who writes under that name is a manager like any other.
+// migrated reports whether a write that led from o to after has migrated the legacy entry by. That is allowed only
+// before the operator's first apply. Afterwards, an Update entry under its name counts as another manager.
 func (o ownership) migrated(by owner, after ownership) bool {
 	_, stays := after[by]
 	return by.isLegacy() && o.own() == nil && !stays

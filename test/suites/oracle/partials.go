@@ -8,11 +8,12 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// partialFields are the fields of a spec that hold partial children, by kind. A setting of one is that of the child behind
-// the name of the field: deployment.grace=10, service.affinity=None.
+// partialFields maps each kind to the field of the spec that holds its partial object. The key of a setting in a
+// partial object is the child's key with that field as a prefix: deployment.grace=10, service.affinity=None.
 var partialFields = map[string]string{deployment: "deployment", service: "service"}
 
-// splitPartials takes from the settings of an Application those of partial children, by kind and under the child's keys.
+// splitPartials separates the settings of partial objects from an Application's other settings. It groups them by kind,
+// and removes the prefix from their keys.
 func splitPartials(s settings) (rest settings, partials map[string]settings) {
 	partials = map[string]settings{}
 	for _, one := range s {
@@ -27,7 +28,7 @@ func splitPartials(s settings) (rest settings, partials map[string]settings) {
 	return rest, partials
 }
 
-// partialOf returns the kind of the partial child that a key of an Application is about, or nothing.
+// partialOf returns the kind of the partial object that an Application's setting belongs to, or "".
 func partialOf(key string) string {
 	for kind, field := range partialFields {
 		if strings.HasPrefix(key, field+".") {
@@ -37,7 +38,7 @@ func partialOf(key string) string {
 	return ""
 }
 
-// partialContent returns a partial child: it says nothing of which object it is.
+// partialContent returns a partial object: a child with these settings, but without apiVersion, kind and name.
 func partialContent(kind string, s settings) (map[string]any, error) {
 	content, err := childContent(kind, s)
 	if err != nil {
@@ -53,7 +54,8 @@ func partialContent(kind string, s settings) (map[string]any, error) {
 	return content, nil
 }
 
-// partialDesired returns what the partial child in a spec asks for. An empty text of a variable says nothing beside a source.
+// partialDesired returns the fields that a spec's partial object sets. A variable's empty value is ignored if it also
+// has a valueFrom.
 func partialDesired(spec map[string]any, kind string) fields {
 	content, _ := spec[partialFields[kind]].(map[string]any)
 	partial := flatten(content)
@@ -65,20 +67,20 @@ func partialDesired(spec map[string]any, kind string) fields {
 	return partial
 }
 
-// reservedFields are what the operator must keep as it is. To say the same does no harm.
+// reservedFields lists, by kind, the fields that a partial object must not change. It may repeat the operator's values.
 var reservedFields = map[string][]string{
 	deployment: {".metadata.labels.owner", ".spec.selector", ".spec.template.metadata.labels.app", ".spec.template.metadata.labels.owner"},
 	service:    {".metadata.labels.owner"},
 }
 
-// isOverridableDefault reports whether the operator sets a field without being asked to.
+// isOverridableDefault reports whether the operator generates the field by default, so that a partial object may override it.
 func isOverridableDefault(kind, path string, spec map[string]any) bool {
 	return strings.Contains(path, ".metadata.labels.") || path == portName(kind, spec) ||
 		kind == service && (isInside(path, ".spec.selector") || path == servicePort(spec)+".targetPort")
 }
 
-// specFaults returns what is wrong with the partial children of a spec, by kind: paths in the spec. Of a spec with any fault
-// nothing is applied, neither to the one child nor to the other.
+// specFaults returns, by kind, the paths in the spec at which a partial object contradicts the rest of the spec. If
+// there is any, the operator applies neither child.
 func specFaults(app *unstructured.Unstructured) map[string][]string {
 	spec := specOf(app)
 	found := map[string][]string{}
@@ -114,7 +116,7 @@ func specFaults(app *unstructured.Unstructured) map[string][]string {
 
 func isContradictory(app *unstructured.Unstructured) bool { return len(specFaults(app)) > 0 }
 
-// isKey reports whether a field is what its list item is found by.
+// isKey reports whether a field is a key of the list item that contains it.
 func isKey(path string) bool {
 	item := itemAround(path)
 	if item == "" {

@@ -5,10 +5,11 @@ import (
 	"strings"
 )
 
-// program is what happens to one Application and its children, in order.
+// program is a sequence of steps on one Application and its children.
 type program []step
 
-// step is one act of one actor. Its text form is VERB ACTOR OBJECT SETTING..., as far as the verb needs these.
+// step is one action of one actor. Its text form is VERB ACTOR KIND SETTING..., without the parts that the verb does
+// not take.
 type step struct {
 	verb     verb
 	actor    string
@@ -19,50 +20,50 @@ type step struct {
 type verb string
 
 const (
-	// verbRest waits until everything has settled, and judges.
+	// verbRest waits until the operator is idle, and then checks the invariants.
 	verbRest verb = "rest"
 
-	// verbCreate makes the author create the Application with these settings, or change it to just these.
+	// verbCreate makes the author apply the Application with exactly these settings.
 	verbCreate verb = "create"
 	// verbEdit makes the author change these settings of the Application.
 	verbEdit verb = "edit"
 	// verbDelete deletes the Application and waits until it is gone.
 	verbDelete verb = "delete"
-	// verbCollect plays the garbage collector at once. A rest does so in any case.
+	// verbCollect runs the simulated garbage collector at once. A rest step always runs it.
 	verbCollect verb = "collect"
 	// verbScaleApp writes replicas through the Application's own scale subresource.
 	verbScaleApp verb = "scale-application"
 	// verbTamper makes a person write fields of the Application's status.
 	verbTamper verb = "tamper"
 
-	// verbApply makes a manager apply just these settings, unforced: what it applied before and leaves out now is released.
+	// verbApply makes a manager apply exactly these settings without force, which releases the fields that it now omits.
 	verbApply verb = "apply"
-	// verbForce is verbApply by force.
+	// verbForce is like verbApply, but forces conflicts.
 	verbForce verb = "force"
 	// verbUpdate makes a manager send a strategic merge patch.
 	verbUpdate verb = "update"
-	// verbPut makes a manager read the object, change it, and put it back.
+	// verbPut makes a manager read the object, change it, and write it back with an update.
 	verbPut verb = "put"
 	// verbJSON makes a manager send a JSON patch, an operation for each setting.
 	verbJSON verb = "json-patch"
 	// verbScale writes replicas of the Deployment through its scale subresource.
 	verbScale verb = "scale"
-	// verbPost creates the object by POST, unless it is there.
+	// verbPost creates the object by POST, unless it exists.
 	verbPost verb = "post"
-	// verbWipe resets managedFields.
+	// verbWipe clears the object's managedFields.
 	verbWipe verb = "wipe"
 	// verbDrop deletes the object.
 	verbDrop verb = "drop"
 
-	// verbRestart stops the operator gracefully and starts it. After a rest it must not cause a write.
+	// verbRestart stops the operator gracefully and starts it again. After a rest step, this must not cause a write.
 	verbRestart verb = "restart"
-	// verbKill kills the operator and starts it.
+	// verbKill kills the operator and starts it again.
 	verbKill verb = "kill"
-	// verbOutage kills the API server and starts it.
+	// verbOutage kills the API server and starts it again.
 	verbOutage verb = "outage"
 )
 
-// shape tells which parts the text of a verb has.
+// shape says which arguments a verb takes in the text form of a step.
 type shape struct{ actor, kind, settings bool }
 
 var shapes = map[verb]shape{
@@ -107,7 +108,7 @@ func (s step) String() string {
 	return strings.Join(words, " ")
 }
 
-// isAct reports whether a step does something, rather than wait and judge.
+// isAct reports whether a step changes something, which is true of every verb except rest.
 func (s step) isAct() bool { return s.verb != verbRest }
 
 func (p program) String() string {
@@ -118,7 +119,7 @@ func (p program) String() string {
 	return text.String()
 }
 
-// parseProgram reads what String writes. Empty lines and lines that begin with # are skipped.
+// parseProgram parses the output of program.String. It skips empty lines and lines that begin with #.
 func parseProgram(text string) (program, error) {
 	var p program
 	for n, line := range strings.Split(text, "\n") {

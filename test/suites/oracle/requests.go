@@ -10,22 +10,22 @@ import (
 	"mycompany.io/application-operator/test/support/harness"
 )
 
-// request is one request of the operator, as the audit log tells it.
+// request is one of the operator's requests, taken from the audit log.
 type request struct {
 	event    cluster.Event
 	resource string
 	code     int
-	// number and uid are those of the answer, of a write that succeeded.
+	// number and uid are the resourceVersion and UID in the response to a successful write.
 	number uint64
 	uid    string
-	// received and answered frame the time at which the API server acted.
+	// The API server handled the request between received and completed.
 	received, completed time.Time
 }
 
 func (r *request) String() string { return r.event.String() }
 
-// requests follows the audit log and sorts the operator's requests by namespace. Watches and Leases are left out, as
-// they go on at rest.
+// requests follows the audit log, and groups the operator's requests by namespace. It omits watches and Leases, because
+// those requests continue at rest.
 type requests struct {
 	log *cluster.AuditLog
 
@@ -58,7 +58,7 @@ func (r *requests) in(namespace string) ([]*request, error) {
 
 func (r *requests) read() error {
 	end, err := r.log.Mark()
-	end.Received = time.Time{} // what is being served belongs to the next look
+	end.Received = time.Time{} // requests that are still in flight belong to the next read
 	if err != nil || end == r.mark {
 		return err
 	}
@@ -68,7 +68,7 @@ func (r *requests) read() error {
 	}
 	r.mark = end
 	for _, event := range events {
-		// What is being written while the mark is taken is read twice.
+		// An event that is logged while the mark is taken is read twice.
 		if id := string(event.AuditID); event.ObjectRef != nil && !r.seen[id] {
 			r.seen[id] = true
 			namespace := event.ObjectRef.Namespace
@@ -78,7 +78,7 @@ func (r *requests) read() error {
 	return nil
 }
 
-// forget drops what is known of a namespace.
+// forget drops the recorded requests of a namespace.
 func (r *requests) forget(namespace string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -102,8 +102,8 @@ func newRequest(event cluster.Event) *request {
 	return r
 }
 
-// isRetry reports whether a request is a try of what the API server refused, or the look at the Application or the child before
-// it. Nothing that fails is final, so at rest these go on, by the back-off.
+// isRetry reports whether a request is a rejected write to a child, or a read, which precedes each retry. The operator
+// never gives up on a failed write, so these requests continue at rest, with back-off.
 func (r *request) isRetry() bool {
 	switch r.event.Verb {
 	case "patch":
@@ -115,7 +115,7 @@ func (r *request) isRetry() bool {
 	}
 }
 
-// withoutRetries returns the requests that break a silence, and how many others there are.
+// withoutRetries returns the requests that are not retries, and the number of retries.
 func withoutRetries(all []*request) (rest []*request, retries int) {
 	for _, request := range all {
 		if request.isRetry() {
@@ -127,7 +127,7 @@ func withoutRetries(all []*request) (rest []*request, retries int) {
 	return rest, retries
 }
 
-// writes reports whether a request may have changed a child.
+// writes reports whether a request was a successful write that was not a dry run.
 func (r *request) writes() bool {
 	switch r.event.Verb {
 	case "patch", "create", "update", "delete", "deletecollection":

@@ -10,27 +10,27 @@ import (
 )
 
 const (
-	// silence is how long the operator must not send anything for the world to count as at rest.
+	// silence is how long the operator must send no request for a namespace to count as at rest.
 	silence = 400 * time.Millisecond
-	// longSilence is the same where silence is what is judged. It is longer than the operator's longest back-off.
+	// longSilence replaces silence when idleness itself is checked. It is longer than the operator's longest back-off.
 	longSilence = 1200 * time.Millisecond
-	// maxRetries bounds what of refused writes may be tried again in a long silence: two children, a look and a write each,
-	// by a back-off that begins at 100 ms.
+	// maxRetries limits the retry requests during longSilence: one read and one write for each of two children, with a
+	// back-off that starts at 100 ms.
 	maxRetries = 24
-	// interruptions is how often the long silence may be broken by what a busy machine held up.
+	// interruptions is how often a request that a busy machine delayed may interrupt longSilence.
 	interruptions = 3
-	// giveUpAfter is the silence after which a state that is not as expected will never be.
+	// giveUpAfter is how long the operator must be idle before a wrong state counts as final.
 	giveUpAfter = 6 * time.Second
-	// afterOutage takes the place of stuck for as long after an API server's outage: clients back off from it.
+	// afterOutage replaces giveUpAfter for this long after an API server outage, because clients are still backing off.
 	afterOutage = 15 * time.Second
-	// restWithin bounds the wait for rest.
+	// restWithin is the timeout for a namespace to come to rest.
 	restWithin = 3 * time.Minute
-	// pollEvery is how often the wait looks.
+	// pollEvery is the polling interval while waiting for rest.
 	pollEvery = 25 * time.Millisecond
 )
 
-// rest waits until everything is as expected and the operator is silent, then judges its writes since the last rest.
-// Strictly, it also makes sure that the silence lasts.
+// rest waits until the state is as expected and the operator is idle, and then checks its writes since the last rest.
+// If strictly is true, it also checks that the operator stays idle for longSilence.
 func (r *run) rest(ctx context.Context, strictly bool) error {
 	broken := 0
 	for broken < interruptions {
@@ -45,7 +45,7 @@ func (r *run) rest(ctx context.Context, strictly bool) error {
 				return err
 			}
 			if restarts != r.world.restarts.Load() {
-				continue // for the sake of another program; what the operator sends then tells nothing
+				continue // another program restarted the operator or the API server, so the requests prove nothing
 			}
 		}
 		if silent {
@@ -76,7 +76,8 @@ func (r *run) settleAndJudge(ctx context.Context) error {
 	return nil
 }
 
-// settle waits for the expected state and for silence.
+// settle waits until the state is as expected and the operator is idle. It returns the first violation if the operator
+// stays idle in a wrong state.
 func (r *run) settle(ctx context.Context) error {
 	started, restarts := time.Now(), r.world.restarts.Load()
 	quietSince, activity, caughtUp := started, -1, -1
@@ -87,14 +88,14 @@ func (r *run) settle(ctx context.Context) error {
 		judged := r.world.history.newest(r.namespace)
 		problems, sent, quiet, err := r.poll(ctx, &activity, &quietSince)
 		if now := r.world.restarts.Load(); now != restarts {
-			started, restarts = time.Now(), now // the world stood still for another program
+			started, restarts = time.Now(), now // another program's restart has blocked this one, so restart the timeout
 		}
 		silent := len(problems) == 0 && quiet >= silence || quiet >= r.world.patience()
 		switch {
 		case err != nil:
 			return err
 		case silent && caughtUp != activity:
-			// The verdict falls at the next look, if there is nothing new by then.
+			// The next poll decides, unless there is new activity by then.
 			if err := r.world.catchUp(ctx); err != nil {
 				return err
 			}
@@ -121,8 +122,8 @@ func (r *run) settle(ctx context.Context) error {
 	}
 }
 
-// upToDate reports whether what was judged, up to that version, is what the API server has: after an outage the watches may be behind,
-// and catch up at any moment.
+// upToDate reports whether the recorded history, which was checked up to the resourceVersion judged, matches the API
+// server's objects. After an outage, the watches may lag and catch up at any time.
 func (r *run) upToDate(ctx context.Context, judged uint64) (bool, error) {
 	r.world.restartLock.RLock()
 	defer r.world.restartLock.RUnlock()
@@ -147,7 +148,7 @@ func (r *run) upToDate(ctx context.Context, judged uint64) (bool, error) {
 	return r.world.history.newest(r.namespace) == judged, nil
 }
 
-// patience is how long nothing must happen before a state that is not as expected counts as final.
+// patience returns how long a namespace must be inactive before a wrong state counts as final.
 func (w *world) patience() time.Duration {
 	w.restartLock.RLock()
 	defer w.restartLock.RUnlock()
@@ -157,9 +158,10 @@ func (w *world) patience() time.Duration {
 	return giveUpAfter
 }
 
-// poll judges what is there now. Quiet is how long nothing has happened in the namespace, on anybody's part.
+// poll checks the current snapshot. sent is the number of the operator's requests in the namespace, and quiet is the
+// time since its last request or the last change of an object. activity and quietSince carry state between calls.
 func (r *run) poll(ctx context.Context, activity *int, quietSince *time.Time) (problems []*failure, sent int, quiet time.Duration, err error) {
-	// While the operator or the API server is being restarted, silence means nothing.
+	// Time during a restart of the operator or the API server does not count as idle.
 	if !r.world.restartLock.TryRLock() {
 		r.world.restartLock.RLock()
 		*quietSince = time.Now()
@@ -179,14 +181,14 @@ func (r *run) poll(ctx context.Context, activity *int, quietSince *time.Time) (p
 		return nil, 0, 0, err
 	}
 	active, _ := withoutRetries(all)
-	now := len(active) + int(r.world.history.newest(r.namespace)) // either grows with whatever happens
+	now := len(active) + int(r.world.history.newest(r.namespace)) // the sum grows with every request and every change
 	if now != *activity {
 		*activity, *quietSince = now, time.Now()
 	}
 	return r.checkSnapshot(r.world.history.snapshot(r.namespace)), len(all), time.Since(*quietSince), nil
 }
 
-// staysSilent reports whether the operator sends nothing more: not even what comes after its longest back-off.
+// staysSilent reports whether the operator sends nothing but a bounded number of retries during longSilence.
 func (r *run) staysSilent(ctx context.Context) (bool, error) {
 	for deadline := time.Now().Add(longSilence); time.Now().Before(deadline); {
 		all, err := r.world.requests.in(r.namespace)
@@ -205,7 +207,7 @@ func (r *run) staysSilent(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// restartAtRest restarts the operator while there is nothing for it to do.
+// restartAtRest restarts the idle operator, and checks that this causes no write.
 func (r *run) restartAtRest(ctx context.Context, s step) error {
 	begin := time.Now()
 	if err := r.act(ctx, s); err != nil {
@@ -217,7 +219,7 @@ func (r *run) restartAtRest(ctx context.Context, s step) error {
 	return r.judgeRestart(begin)
 }
 
-// judgeRestart judges the operator's requests in this namespace since a restart at rest began.
+// judgeRestart returns a failure if the operator has written in this namespace since begin, the start of a restart at rest.
 func (r *run) judgeRestart(begin time.Time) error {
 	all, err := r.world.requests.in(r.namespace)
 	if err != nil {
@@ -229,11 +231,11 @@ func (r *run) judgeRestart(begin time.Time) error {
 	return nil
 }
 
-// needlessWrite returns the first write after begin among the requests since a rest, or nil. A rejected request is no write: only a
-// retry can tell that the rejection stands.
+// needlessWrite returns the first of the requests that is a write after begin, or nil. A rejected request does not
+// count, because a restarted operator must retry to learn that it is still rejected.
 //
-// Another program may cause an outage meanwhile. A starting API server answers 403 until it has loaded the roles, and the status and an
-// Event rightly report that answer.
+// Status writes and Events after a 403 do not count either. Another program may cause an outage meanwhile, a starting
+// API server returns 403 until it has loaded the roles, and the operator is right to report that.
 func needlessWrite(requests []*request, begin time.Time) *request {
 	forbidden := false
 	for _, request := range requests {

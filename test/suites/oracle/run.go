@@ -10,36 +10,36 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// run is one program on its way.
+// run is the execution of one program in its own namespace.
 type run struct {
 	world     *world
 	namespace string
 	program   program
 
-	// spec is what the author has in mind.
+	// spec holds the settings that the author applies to the Application.
 	spec settings
-	// wrote are the versions of children that the program's actors made.
+	// wrote is the set of resourceVersions that the program's actors, and not the operator, created.
 	wrote map[uint64]bool
-	// notes tell what came of each step.
+	// notes holds one line for each executed step, with its error if it had one.
 	notes []string
-	// rested is the newest version of anything at the last rest; judged counts the operator's requests that were judged.
+	// rested is the highest resourceVersion at the last rest. judged is the number of the operator's requests checked so far.
 	rested uint64
 	judged int
 }
 
-// failure says which invariant a run violates, and how.
+// failure is the violation of an invariant during a run.
 type failure struct {
 	invariant string
 	text      string
-	// journal is what happened, for people.
+	// journal describes the steps, requests and final state, for the failure report.
 	journal string
 }
 
 func (f *failure) Error() string { return f.invariant + ": " + f.text }
 
-// newRun gives a program a namespace of its own.
+// newRun creates a namespace for a program, and returns the run without starting it.
 func (w *world) newRun(ctx context.Context, p program) (*run, error) {
-	before := w.history.gap(appKind) // all that will be in the namespace comes later
+	before := w.history.gap(appKind) // every object in the new namespace will have a higher resourceVersion
 	namespace, err := w.createNamespace(ctx)
 	if err != nil {
 		return nil, err
@@ -47,8 +47,7 @@ func (w *world) newRun(ctx context.Context, p program) (*run, error) {
 	return &run{world: w, namespace: namespace, program: p, wrote: map[uint64]bool{}, rested: before}, nil
 }
 
-// play does the steps. It returns a *failure if an invariant does not hold, and any other error if the program could not
-// be played.
+// play runs the steps. It returns a *failure if an invariant is violated, and another error if the program could not be run.
 func (r *run) play(ctx context.Context) error {
 	for n, s := range r.program {
 		if err := r.step(ctx, n, s); err != nil {
@@ -67,7 +66,8 @@ func (r *run) withJournal(err error) error {
 
 func (r *run) step(ctx context.Context, n int, s step) error {
 	if s.verb == verbRest {
-		// What a restart is judged by, and the end, has to be rest indeed.
+		// Before a restart and at the end, the operator must be proven idle, or a late request would be blamed on the
+		// restart.
 		strictly := n == len(r.program)-1 || r.program[n+1].verb == verbRestart
 		return r.rest(ctx, strictly)
 	}
@@ -86,20 +86,20 @@ func (w *world) createNamespace(ctx context.Context) (string, error) {
 	return w.CreateNamespace(ctx)
 }
 
-// end removes what a run leaves behind.
+// end deletes a run's objects, and drops its recorded history.
 func (r *run) end(ctx context.Context) {
 	w := r.world
 	for _, s := range []step{{verb: verbEdit, settings: settings{{key: "deletion", absent: true}}}, {verb: verbDelete}, {verb: verbDrop, kind: deployment}, {verb: verbDrop, kind: service}} {
 		if s.verb == verbEdit && w.history.latest(r.namespace, appKind) == nil {
 			continue
 		}
-		_ = r.act(ctx, s) // the next run has a namespace of its own
+		_ = r.act(ctx, s) // leftover objects do no harm, because the next run has its own namespace
 	}
 	w.history.forget(r.namespace)
 	w.requests.forget(r.namespace)
 }
 
-// note remembers what came of a step.
+// note records a step and its error for the journal.
 func (r *run) note(s step, err error) {
 	text := s.String()
 	if err != nil {
@@ -117,8 +117,8 @@ func firstLine(text string) string {
 	return line
 }
 
-// journal tells people what happened: the steps with their answers, the operator's requests since the last rest, and what
-// is there.
+// journal returns the text of a failure report: the steps with their errors, the operator's requests since the last
+// rest, and the current objects.
 func (r *run) journal() string {
 	var text strings.Builder
 	fmt.Fprintf(&text, "steps:\n  %s\n", strings.Join(r.notes, "\n  "))
@@ -131,7 +131,7 @@ func (r *run) journal() string {
 	return text.String()
 }
 
-// describe lists what is there: the Application's status, and each field of the children with its owners.
+// describe formats a snapshot: the Application's spec and status, and each owned field of the children with its owners.
 func describe(s snapshot) string {
 	var text strings.Builder
 	if s.app == nil {

@@ -8,23 +8,23 @@ import (
 	"time"
 )
 
-// named is a program and where it comes from.
+// named is a program with its origin, which is a file name or a seed.
 type named struct {
 	origin  string
 	program program
 }
 
-// failedProgram is a program that failed.
+// failedProgram is a program and the violation that it caused.
 type failedProgram struct {
 	named
 	failure *failure
 }
 
-// session plays programs in one world, several at a time.
+// session runs programs in one world, several at a time.
 type session struct {
 	world    *world
 	parallel int
-	// maxFailures ends the session: more failures rarely tell more.
+	// maxFailures failed programs end the session, because further failures rarely add information.
 	maxFailures int
 
 	mu     sync.Mutex
@@ -33,13 +33,13 @@ type session struct {
 	errs   []error
 }
 
-// restingProgram is a program that came to its end and now waits for a restart of the operator, which must not make it write.
+// restingProgram is a finished program that waits for a restart of the operator, which must not cause a write.
 type restingProgram struct {
 	named
 	run *run
 }
 
-// playAll plays until all programs are through or enough of them have failed.
+// playAll runs the programs until all have finished or maxFailures have failed.
 func (s *session) playAll(ctx context.Context, all []named) {
 	waiting := make(chan named)
 	var running sync.WaitGroup
@@ -96,7 +96,7 @@ func (s *session) record(one named, err error) {
 	}
 }
 
-// takeResting returns the programs at rest, once there are so many.
+// takeResting removes and returns the programs at rest, or nil if there are fewer than atLeast.
 func (s *session) takeResting(atLeast int) []restingProgram {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,7 +108,7 @@ func (s *session) takeResting(atLeast int) []restingProgram {
 	return taken
 }
 
-// restart restarts the operator once for many programs at rest, and ends them.
+// restart restarts the operator once for all the given programs, checks that it writes nothing for them, and ends their runs.
 func (s *session) restart(ctx context.Context, all []restingProgram) {
 	if len(all) == 0 {
 		return

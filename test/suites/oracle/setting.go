@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// setting is one field in the short language of programs: image=a:1, env.A=2. The same names stand for the fields of an
-// Application's spec and for those of the children that they lead to.
+// setting is one field in the short notation of programs, such as image=a:1 or env.A=2. A key names both a field of the
+// Application's spec and the child's field that is generated from it.
 type setting struct {
 	key   string
 	value string
-	// absent: the field is taken away. It is written -image.
+	// absent means that the field is removed. Its text form is -KEY, such as -image.
 	absent bool
 }
 
@@ -33,10 +33,10 @@ func parseSetting(text string) (setting, error) {
 	return setting{key: key, value: value}, nil
 }
 
-// settings are the fields of one object, each key once, sorted.
+// settings are the fields of one object, sorted by key and without duplicates.
 type settings []setting
 
-// with returns s changed by others: each replaces the one of its key, or takes it away.
+// with returns a copy of s in which each of others replaces or, if it is absent, removes the setting with its key.
 func (s settings) with(others ...setting) settings {
 	changed := slices.Clone(s)
 	for _, other := range others {
@@ -49,7 +49,7 @@ func (s settings) with(others ...setting) settings {
 	return changed
 }
 
-// get returns the value of a key.
+// get returns the value of a key, and whether the key is set.
 func (s settings) get(key string) (string, bool) {
 	for _, one := range s {
 		if one.key == key && !one.absent {

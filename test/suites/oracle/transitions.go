@@ -12,10 +12,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// judgeWrites judges each write of the operator by the object before and after.
+// judgeWrites checks each of the operator's writes by comparing the object before and after it.
 func (r *run) judgeWrites(requests []*request) []*failure {
 	var problems []*failure
-	// What the specs were while the watches were interrupted, nobody knows.
+	// If the watches were interrupted, some specs may be unknown, so only the checks that need no spec count.
 	seenAll := r.world.history.gap(appKind) <= r.rested
 	for i, request := range requests {
 		if request.event.Forced() {
@@ -55,12 +55,12 @@ func (r *run) anyApp(holds func(app *unstructured.Unstructured) bool) bool {
 	return slices.ContainsFunc(r.recent(appKind), func(v version) bool { return holds(v.object) })
 }
 
-// anySpec is anyApp for specs of which something is applied.
+// anySpec is like anyApp, but skips contradictory specs, for which the operator applies nothing.
 func (r *run) anySpec(holds func(app *unstructured.Unstructured) bool) bool {
 	return r.anyApp(func(app *unstructured.Unstructured) bool { return !isContradictory(app) && holds(app) })
 }
 
-// judgeDeletion: only a Service is ever deleted, and only if the spec wants none.
+// judgeDeletion checks that a recent spec allowed the deletion of a child: it was not paused, and did not have that child.
 func (r *run) judgeDeletion(kind string) *failure {
 	unwanted := func(app *unstructured.Unstructured) bool {
 		return desiredFields(app, kind) == nil && !isPaused(specOf(app))
@@ -75,7 +75,7 @@ func (r *run) judgeWrite(kind string, request *request, earlier []*request) *fai
 	before, after, complete := r.versionsAround(kind, request)
 	switch {
 	case !complete || after == nil:
-		return nil // written while the API server went away, or nothing was changed
+		return nil // the history has a gap, or the write changed nothing
 	case before == nil:
 		return r.judgeCreation(kind, request, after, earlier)
 	case r.isOrphaning(before, after):
@@ -85,8 +85,8 @@ func (r *run) judgeWrite(kind string, request *request, earlier []*request) *fai
 	}
 }
 
-// versionsAround returns the object before and after a write. Before is nil if the write created it, after is nil if the write
-// changed nothing.
+// versionsAround returns the object before and after a write. before is nil if the write created the object, and after
+// is nil if it changed nothing. complete is false if the history lacks one of the versions.
 func (r *run) versionsAround(kind string, request *request) (before, after *unstructured.Unstructured, complete bool) {
 	versions := r.world.history.of(r.namespace, kind)
 	n := slices.IndexFunc(versions, func(v version) bool { return v.number == request.number && !v.deleted })
@@ -100,7 +100,7 @@ func (r *run) versionsAround(kind string, request *request) (before, after *unst
 	case n == 0:
 		return nil, nil, false
 	}
-	// A write that changes nothing is answered with the version that somebody else made.
+	// The response to a write that changes nothing has the resourceVersion of an earlier write.
 	if r.wrote[request.number] {
 		return nil, nil, true
 	}
@@ -117,7 +117,8 @@ func (r *run) writesBefore(request *request) []*request {
 	return all[:slices.Index(all, request)]
 }
 
-// judgeCreation: nothing is created for an Application that is gone, going, paused, or does not want it.
+// judgeCreation checks that a child was created for an Application that exists, is not being deleted or paused, and has
+// that child in its spec.
 func (r *run) judgeCreation(kind string, request *request, child *unstructured.Unstructured, earlier []*request) *failure {
 	controller := metav1.GetControllerOf(child)
 	if controller == nil {
@@ -152,8 +153,8 @@ func (r *run) judgeCreation(kind string, request *request, child *unstructured.U
 	return nil
 }
 
-// judgeReplicas: a Deployment that is created has the replicas that a spec wants, or else those of the one before, if there was one.
-// The operator may have missed what these were since the last rest.
+// judgeReplicas checks that a new Deployment has the replicas of a recent spec, or else those of the Deployment that it
+// replaces. Any count since the last rest is accepted, because the operator may have missed the latest.
 func (r *run) judgeReplicas(request *request, child *unstructured.Unstructured, app types.UID) *failure {
 	const path, byDefault = ".spec.replicas", int64(1)
 	created := flatten(child.Object)[path]
@@ -168,7 +169,7 @@ func (r *run) judgeReplicas(request *request, child *unstructured.Unstructured, 
 		had, seen = append(had, flatten(v.object.Object)[path]), v.seen
 	}
 	if r.world.started.Load() > seen.UnixNano() {
-		had = append(had, byDefault) // no Deployment has a status here, by which another process could tell
+		had = append(had, byDefault) // a restarted operator cannot recover the count, because Deployments have no status here
 	}
 	desired := func(app *unstructured.Unstructured) bool { return desiredFields(app, deployment)[path] == created }
 	if slices.Contains(had, created) || r.anySpec(desired) || r.world.history.gap(deployment) > r.rested {
@@ -177,10 +178,11 @@ func (r *run) judgeReplicas(request *request, child *unstructured.Unstructured, 
 	return &failure{invariant: "I5", text: fmt.Sprintf("Deployment was created with %v replicas, and had %v", created, had)}
 }
 
-// judgeChange: a change touches nothing that is somebody else's, sets what a spec wants, and takes away what the operator
-// alone had and no longer wants.
+// judgeChange checks that an update of a child changes no other manager's fields, sets only values from a recent spec,
+// and removes only fields that the operator alone owned and that have left the spec.
 func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured) *failure {
-	// Who lets a child go while it is being written to may see that write: the operator knew it as its own.
+	// A write that races with the removal of the owner reference is allowed, so any recent version of the child may
+	// permit it.
 	children := r.recent(kind)
 	permitted := func(app *unstructured.Unstructured) bool {
 		return !isPaused(specOf(app)) && desiredFields(app, kind) != nil && slices.ContainsFunc(children, func(child version) bool {
@@ -203,8 +205,9 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 	return judgeOthers(r.withoutDroppedClaims(kind, ownedBefore, ownedAfter, was), ownedAfter, is)
 }
 
-// withoutDroppedClaims removes the claims that a one-time manager may lose: those on a field whose live value a spec has and that the
-// operator owns afterwards, and those on the maps and lists around such fields, and on the API server's defaults.
+// withoutDroppedClaims returns before without the claims that the operator may drop from a one-time manager: claims on
+// fields whose live value is in a recent spec and that the operator owns afterwards, on the maps and lists around such
+// fields, and on the API server's defaults.
 func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fields) ownership {
 	rest := maps.Clone(before)
 	for by, paths := range before {
@@ -223,7 +226,7 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 	return rest
 }
 
-// isDefault reports whether a field has one of the defaults that programs can meet.
+// isDefault reports whether a field has a value that the API server defaults. It covers only the fields that programs use.
 func isDefault(path string, live fields) bool {
 	return slices.Contains([]string{
 		"failureThreshold=3", "periodSeconds=10", "successThreshold=1", "timeoutSeconds=1", `scheme="HTTP"`, "defaultMode=420", "resources={}",
@@ -257,7 +260,7 @@ func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAf
 	case exists && ownedAfter.isOwned(path):
 		return &failure{invariant: "I5", text: change + ": no spec of late wants this"}
 	case !existed, !ownedBefore.isOwned(path):
-		return nil // the API server's own: defaults, and what hangs on a type
+		return nil // the API server set or cleared it: a default, or a field that depends on a type
 	case r.anySpec(unwanted):
 		return nil
 	default:
@@ -265,15 +268,15 @@ func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAf
 	}
 }
 
-// goesWithItem reports whether a field went because the list item around it did, which the operator alone owned. An item
-// is there for as long as somebody owns it: who only wrote a field into somebody else's item has not made it his.
+// goesWithItem reports whether a field was removed along with its list item, which no other manager owned. A claim on a
+// field inside an item is not a claim on the item, and does not keep it.
 func goesWithItem(path string, is fields, before ownership) bool {
 	item := itemAround(path)
 	_, exists := is[item]
 	return item != "" && !exists && len(before.others(item)) == 0
 }
 
-// itemAround returns the innermost list item that a field is in, or nothing.
+// itemAround returns the path of the innermost list item that contains a field, or "".
 func itemAround(path string) string {
 	end := strings.LastIndex(path, "]")
 	if end < 0 || end == len(path)-1 {
@@ -282,7 +285,8 @@ func itemAround(path string) string {
 	return path[:end+1]
 }
 
-// judgeOthers: what others own is theirs after a write of the operator as before, as far as it is there.
+// judgeOthers checks that a write of the operator neither added nor removed another manager's claims, except for
+// migrated entries and removed list items.
 func judgeOthers(before, after ownership, is fields) *failure {
 	for by, paths := range before {
 		if by.isOperator() || by.isHandover() || by.name == unknownName || before.migrated(by, after) {
@@ -307,14 +311,14 @@ func judgeOthers(before, after ownership, is fields) *failure {
 	return nil
 }
 
-// isOrphaning reports whether a child was let go. If the garbage collector, or a person, took the owner reference before,
-// the operator still has its claims to give up when the Application goes.
+// isOrphaning reports whether a write orphaned a child. That includes a child whose owner reference the garbage
+// collector or a person removed earlier, because the operator still drops its claims when the Application is deleted.
 func (r *run) isOrphaning(before, after *unstructured.Unstructured) bool {
 	isDeleting := func(app *unstructured.Unstructured) bool { return app.GetDeletionTimestamp() != nil }
 	return metav1.GetControllerOf(after) == nil && (metav1.GetControllerOf(before) != nil || r.anyApp(isDeleting))
 }
 
-// judgeOrphaning: a child that is let go keeps every value but labels for tools, and its other managers what they own.
+// judgeOrphaning checks that orphaning removed only the owner reference and the tool labels, and kept other managers' claims.
 func judgeOrphaning(before, after *unstructured.Unstructured) *failure {
 	was, is := flatten(before.Object), flatten(after.Object)
 	for _, path := range changedPaths(was, is) {
@@ -337,7 +341,7 @@ func changedPaths(was, is fields) []string {
 	})
 }
 
-// filled reports whether a map that was empty has got fields. It has no value of its own that would be lost.
+// filled reports whether the map at path is empty in was and has entries in is. That is not a change of a value.
 func filled(path string, was, is fields) bool {
 	content, isMap := was[path].(map[string]any)
 	return isMap && len(content) == 0 && slices.ContainsFunc(is.paths(), func(below string) bool { return strings.HasPrefix(below, path+".") })
@@ -350,7 +354,7 @@ func valueText(value any, exists bool) string {
 	return asJSON(value)
 }
 
-// readAfterDeletion reports whether the operator asked for an Application after it was gone.
+// readAfterDeletion reports whether the operator read the Application after its deletion, and so must have known of it.
 func readAfterDeletion(requests []*request, gone *version) bool {
 	return slices.ContainsFunc(requests, func(r *request) bool {
 		return r.event.Verb == "get" && r.resource == watched[appKind].Resource && r.received.After(gone.seen)

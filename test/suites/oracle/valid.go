@@ -13,8 +13,8 @@ const (
 
 var volumeSources = []string{"configMap", "emptyDir"}
 
-// valid tells whether the API server takes a child: what validation says about the combinations that programs can come
-// to when two managers each have a part of one thing.
+// valid reports whether the API server accepts a child. It models only the validation rules that programs can break
+// when two managers each own a part of one struct or list.
 func valid(kind string, child fields) bool {
 	if kind == service {
 		return validPorts(child, ".spec.ports[", ".name") && validTargets(child)
@@ -27,7 +27,7 @@ func valid(kind string, child fields) bool {
 	return validEnv(child) && validPorts(child, mainContainer+".ports[", ".name") && validStrategy(child) && validVolumes(child) && hasImages(child)
 }
 
-// validTargets: the name of a port has a letter.
+// validTargets reports whether each named targetPort contains a letter.
 func validTargets(child fields) bool {
 	for _, port := range child.items(".spec.ports[") {
 		if target, named := child[port+".targetPort"].(string); named && !strings.ContainsAny(target, "abcdefghijklmnopqrstuvwxyz") {
@@ -37,12 +37,12 @@ func validTargets(child fields) bool {
 	return true
 }
 
-// validStrategy: only rolling updates have parameters.
+// validStrategy reports whether the strategy avoids combining the type Recreate with rollingUpdate.
 func validStrategy(child fields) bool {
 	return child[strategyType] != "Recreate" || !child.has(rollingUpdate)
 }
 
-// validVolumes: a volume has one source, and what is mounted is a volume.
+// validVolumes reports whether each volume has at most one source, and each mount refers to a volume.
 func validVolumes(child fields) bool {
 	names := map[any]bool{}
 	for _, volume := range child.items(volumeList) {
@@ -65,7 +65,7 @@ func validVolumes(child fields) bool {
 	return true
 }
 
-// hasImages: each container has one.
+// hasImages reports whether each container has an image.
 func hasImages(child fields) bool {
 	for _, container := range child.items(".spec.template.spec.containers[") {
 		if _, found := child[container+".image"]; !found {
@@ -75,7 +75,7 @@ func hasImages(child fields) bool {
 	return true
 }
 
-// validProbe: a probe has one handler, and a handler by network has a port.
+// validProbe reports whether the probe is absent or has exactly one handler. An HTTP or TCP handler must have a port.
 func validProbe(child fields, probe string) bool {
 	handlers := map[string]bool{}
 	exists := false
@@ -99,7 +99,7 @@ func validProbe(child fields, probe string) bool {
 	return !exists || len(handlers) == 1
 }
 
-// validEnv: a variable has one source.
+// validEnv reports whether each variable has at most one value or source.
 func validEnv(child fields) bool {
 	sources := map[string]int{}
 	for path, value := range child {
@@ -120,7 +120,7 @@ func validEnv(child fields) bool {
 	return true
 }
 
-// validPorts: names are there if there are several ports, and each is used once.
+// validPorts reports whether port names are unique, and whether a Service with several ports names all of them.
 func validPorts(child fields, list, field string) bool {
 	items, names := 0, map[any]int{}
 	for path, value := range child {

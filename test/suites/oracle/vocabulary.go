@@ -1,7 +1,7 @@
 package oracle
 
-// The fields that programs speak of, those more often that are worth more trouble. Several actors use the same few
-// values, so that they agree as often as not.
+// The keys and values from which programs are generated. A key that is listed several times is chosen more often. All
+// actors share a few values, so that they agree about as often as they conflict.
 var (
 	specKeys = []string{
 		"image", "image", "pull", "command", "args",
@@ -79,5 +79,5 @@ var (
 	}
 )
 
-// reservedKeys are the settings of partial children that the operator must keep as they are.
+// reservedKeys are the settings that a partial object must not change.
 var reservedKeys = []string{"label.owner", "selector"}

@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// desiredFields returns the fields that an Application wants of a child, or nil if it wants no such child. It is written
-// down from the README's words, not from the operator's code. Of a faulty spec, they mean nothing.
+// desiredFields returns the desired fields of an Application's child, or nil if the spec has no such child. It is
+// written from the documentation, not from the operator's code. The result is meaningless for a contradictory spec.
 //
-// What the partial child says is more of them, and counts where the operator would set something by itself.
+// The partial object adds to the generated fields, and overrides the operator's defaults.
 func desiredFields(app *unstructured.Unstructured, kind string) fields {
 	spec := specOf(app)
 	desired := generatedFields(app, kind)
@@ -29,7 +29,7 @@ func servicePort(spec map[string]any) string {
 	return fmt.Sprintf(`.spec.ports[port=%v,protocol="TCP"]`, spec["port"])
 }
 
-// portName is where the name of spec.port is in a child.
+// portName returns the path of the name of the port that spec.port generates in a child.
 func portName(kind string, spec map[string]any) string {
 	if kind == service {
 		return servicePort(spec) + ".name"
@@ -37,7 +37,7 @@ func portName(kind string, spec map[string]any) string {
 	return fmt.Sprintf(`%s.ports[containerPort=%v,protocol="TCP"].name`, mainContainer, spec["port"])
 }
 
-// defaultFields are the fields that the operator leaves to whoever wants them otherwise, without a word.
+// defaultFields returns the paths of the defaults that the operator leaves to other managers without reporting a conflict.
 func defaultFields(app *unstructured.Unstructured, kind string) []string {
 	spec := specOf(app)
 	paths := []string{".metadata.labels.app", ".metadata.labels." + ownerLabel}
@@ -54,7 +54,8 @@ func defaultFields(app *unstructured.Unstructured, kind string) []string {
 	return slices.DeleteFunc(paths, func(path string) bool { _, asked := partial[path]; return asked })
 }
 
-// generatedFields are those that the spec wants without its partial children.
+// generatedFields returns the desired fields of a child without those of the partial object, or nil if the spec has no
+// such child.
 func generatedFields(app *unstructured.Unstructured, kind string) fields {
 	spec := specOf(app)
 	name := app.GetName()
@@ -92,7 +93,8 @@ func controllerReference(app *unstructured.Unstructured) map[string]any {
 	}
 }
 
-// desiredContainer returns the main container: what the spec says of it, word for word, but for what says nothing.
+// desiredContainer returns the main container, with the spec's container fields copied unchanged, except for an empty
+// value beside a valueFrom.
 func desiredContainer(spec map[string]any) map[string]any {
 	container := map[string]any{"name": "app"}
 	for _, field := range []string{"image", "imagePullPolicy", "command", "args", "envFrom", "resources", "livenessProbe", "readinessProbe", "startupProbe"} {
@@ -106,7 +108,7 @@ func desiredContainer(spec map[string]any) map[string]any {
 			content, _ := entry.(map[string]any)
 			content = maps.Clone(content)
 			if content["value"] == "" && content["valueFrom"] != nil {
-				delete(content, "value") // the source counts
+				delete(content, "value") // valueFrom takes precedence
 			}
 			env = append(env, content)
 		}
@@ -120,10 +122,10 @@ func desiredContainer(spec map[string]any) map[string]any {
 
 func wantsService(spec map[string]any) bool { return spec["expose"] != nil }
 
-// toolLabels are those that Kubernetes recommends for tools.
+// toolLabels are the recommended app.kubernetes.io labels that the operator sets by default.
 var toolLabels = []string{"app.kubernetes.io/name", "app.kubernetes.io/instance", "app.kubernetes.io/managed-by"}
 
-// podLabels is how the path of a label of pods begins.
+// podLabels is the prefix of the path of a pod label.
 const podLabels = ".spec.template.metadata.labels."
 
 func childLabels(name string) map[string]any {
@@ -149,8 +151,8 @@ func controls(app, child *unstructured.Unstructured) bool {
 	return app != nil && metav1.IsControlledBy(child, app)
 }
 
-// adoptable reports whether app may take an object that nobody controls: its writer consents, and a Deployment has the
-// selector, which cannot be changed.
+// adoptable reports whether app may adopt an object: it has no controller, it has the consent annotation, and, if it is
+// a Deployment, its immutable selector is the desired one.
 func adoptable(app, child *unstructured.Unstructured) bool {
 	if child.GetAnnotations()[adoptAnnotation] != app.GetName() || metav1.GetControllerOf(child) != nil {
 		return false

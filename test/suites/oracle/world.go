@@ -21,38 +21,38 @@ type world struct {
 	history  *history
 	requests *requests
 
-	// restartLock is held for reading by whoever acts or listens for silence, and for writing by whoever restarts the operator
-	// or the API server: that concerns all programs, so none of them is in the middle of something then.
+	// restartLock is held for reading while a program acts or checks for idleness, and for writing while the operator
+	// or the API server restarts. A restart affects all programs, so it must not interrupt any of their steps.
 	restartLock sync.RWMutex
-	// restarts counts the turns of order's writers, each at its beginning and at its end.
+	// restarts is incremented at the start and at the end of each restart, so that a program can detect one.
 	restarts atomic.Int64
-	// started is when the operator was started last, in nanoseconds.
+	// started is the time of the operator's last restart, in Unix nanoseconds.
 	started atomic.Int64
 	// probe is an Application that no program touches.
 	probe *harness.Probe
-	// lastOutageEnd is when the API server came back from its last outage.
+	// lastOutageEnd is when the API server last became ready after an outage.
 	lastOutageEnd time.Time
-	// broken is what made the world unfit for more: without an operator every program fails.
+	// broken is the error of a failed restart. Once it is set, no program can run in this world.
 	broken error
 	end    context.CancelFunc
 }
 
-// errBroken is why a program was not played to its end: another one broke the world.
+// errBroken ends a program because another program's restart of the operator or the API server has failed.
 var errBroken = errors.New("the world is broken")
 
-// operatorFlags make retries so frequent that none can be overlooked while silence is awaited.
+// operatorFlags make retries frequent enough that one falls within each wait for idleness.
 var operatorFlags = []string{
 	"--min-backoff=100ms",
 	"--max-backoff=1s",
 	"--one-time-field-managers=" + oneTimeName,
-	"--max-concurrent-reconciles=80", // with fewer, those of slow namespaces wait for each other
-	// Programs, and stories, provoke more writes in a second than people do in an hour.
+	"--max-concurrent-reconciles=80", // with fewer workers, slow namespaces delay each other
+	// Programs cause more writes in a second than people do in an hour.
 	"--write-burst=10000",
 	"--kube-api-qps=1000",
 	"--kube-api-burst=1000",
 }
 
-// newWorld starts a world. stop ends it.
+// newWorld starts an API server and an operator, and begins to record their objects. The caller must call stop.
 func newWorld(ctx context.Context, output io.Writer) (*world, error) {
 	environment, err := harness.Start(ctx, harness.Options{Output: output})
 	if err != nil {
@@ -84,7 +84,7 @@ func (w *world) stop() error {
 	return errors.Join(w.StopOperator(), w.Stop())
 }
 
-// restart restarts the operator, gracefully or not, while nobody acts.
+// restart stops or kills the operator and starts it again, while all programs wait.
 func (w *world) restart(ctx context.Context, gracefully bool) error {
 	return w.exclusively(func() error {
 		if !gracefully {
@@ -96,12 +96,12 @@ func (w *world) restart(ctx context.Context, gracefully bool) error {
 		if err := w.StartOperator(ctx, operatorFlags...); err != nil {
 			return err
 		}
-		// What it sends because it was restarted then tells apart from what it sends later.
+		// Wait for the initial reconciles, so that their requests can be distinguished from later ones.
 		return w.AwaitEverythingSeen(ctx)
 	})
 }
 
-// outage takes the API server away for a moment, while nobody acts.
+// outage stops the API server and starts it again, while all programs wait.
 func (w *world) outage(ctx context.Context) error {
 	return w.exclusively(func() error {
 		if err := w.StopAPIServer(); err != nil {
@@ -113,7 +113,7 @@ func (w *world) outage(ctx context.Context) error {
 	})
 }
 
-// exclusively does what concerns all programs, while none of them is in the middle of something.
+// exclusively runs do while no program is in the middle of a step. If do fails, the world is marked as broken.
 func (w *world) exclusively(do func() error) error {
 	w.restartLock.Lock()
 	defer w.restartLock.Unlock()
@@ -128,7 +128,7 @@ func (w *world) exclusively(do func() error) error {
 	return nil
 }
 
-// ok returns errBroken if there is no point in going on. The caller holds order.
+// ok returns errBroken if a restart has failed. The caller must hold restartLock.
 func (w *world) ok() error {
 	if w.broken != nil {
 		return errBroken
@@ -136,7 +136,7 @@ func (w *world) ok() error {
 	return nil
 }
 
-// catchUp waits until the operator has dealt with what happened before. The caller must not hold order.
+// catchUp waits until the operator has reconciled all earlier changes. The caller must not hold restartLock.
 func (w *world) catchUp(ctx context.Context) error {
 	w.restartLock.RLock()
 	defer w.restartLock.RUnlock()
