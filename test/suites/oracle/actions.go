@@ -93,7 +93,7 @@ func (r *run) write(ctx context.Context, s step) error {
 	case verbPut:
 		return r.put(ctx, s)
 	default:
-		return fmt.Errorf("%s: nobody does this", s.verb)
+		return fmt.Errorf("%s: unsupported verb", s.verb)
 	}
 	return r.recordWrite(before, object, err)
 }

@@ -109,7 +109,7 @@ func pathOf(kind, key string) ([]any, error) {
 	case key == "live.failures":
 		return append(container, "livenessProbe", "failureThreshold"), nil
 	default:
-		return nil, fmt.Errorf("%s: nobody patches this", key)
+		return nil, fmt.Errorf("%s: this setting cannot be patched", key)
 	}
 }
 

@@ -16,7 +16,7 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 		return checkNoOwnedChildren(s)
 	}
 	if s.app.GetDeletionTimestamp() != nil {
-		return []*failure{{invariant: "I4", text: "the Application is being deleted and does not go"}}
+		return []*failure{{invariant: "I4", text: "the Application is stuck in deletion"}}
 	}
 	var problems []*failure
 	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
@@ -160,10 +160,10 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 	own := owners.own()
 	for _, path := range v.applied.paths() {
 		if !flat.holds(path, v.applied[path]) {
-			report("%s is %s, wanted %s", path, asJSON(flat[path]), asJSON(v.applied[path]))
+			report("%s is %s, want %s", path, asJSON(flat[path]), asJSON(v.applied[path]))
 		}
 		if !own[path] {
-			report("%s is wanted and not contested, and the operator does not own it", path)
+			report("%s is desired and has no conflict, but the operator does not own it", path)
 		}
 		if _, isMap := v.applied[path].(map[string]any); !isMap && !isItemOrKey(path) && slices.ContainsFunc(owners.others(path), owner.isOneTime) {
 			report("%s has the value of the spec, and a one-time manager still owns it", path)
@@ -171,7 +171,7 @@ func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*fail
 	}
 	for _, path := range slices.Sorted(maps.Keys(own)) {
 		if _, isDesired := v.applied[path]; !isDesired {
-			report("%s is owned by the operator, which has no business there", path)
+			report("%s is owned by the operator, but must not be", path)
 		}
 	}
 	for by, paths := range owners {
@@ -198,7 +198,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	}
 	status, _, _ := unstructured.NestedMap(app.Object, "status")
 	if status["observedGeneration"] != app.GetGeneration() {
-		report("status", "observedGeneration is %v, the generation %d", status["observedGeneration"], app.GetGeneration())
+		report("status", "observedGeneration is %v, want %d", status["observedGeneration"], app.GetGeneration())
 	}
 	var conflicts []string
 	reason := reasonSynced
@@ -231,7 +231,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	message := fmt.Sprint(synced["message"])
 	for _, kind := range []string{deployment, service} {
 		if bad := verdicts[kind].reason != reasonSynced && !verdicts[kind].contradictory; bad && !strings.Contains(message, kind+" "+appName) {
-			report("status", "condition Synced does not speak of %s: %s", kind, message)
+			report("status", "condition Synced does not mention %s: %s", kind, message)
 		}
 	}
 	for _, paths := range specFaults(app) {
@@ -249,7 +249,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 		report("status", "condition Stalled is %v, expected %t", found["status"], stalled)
 	}
 	if (!good || stalled) && condition(status, "Ready")["status"] == string(metav1.ConditionTrue) {
-		report("status", "condition Ready is True though Synced is not, or nothing will move on")
+		report("status", "condition Ready is True, although the Application is not Synced or is stalled")
 	}
 	return problems
 }
@@ -336,7 +336,7 @@ func checkTransitionTimes(versions []version) []*failure {
 		for _, conditionType := range []string{"Ready", "Synced", "Available", "Stalled"} {
 			old, current := condition(was, conditionType), condition(is, conditionType)
 			if old != nil && current != nil && old["status"] == current["status"] && old["lastTransitionTime"] != current["lastTransitionTime"] {
-				return []*failure{{"status", fmt.Sprintf("condition %s stays %v and has a new transition time", conditionType, current["status"]), ""}}
+				return []*failure{{"status", fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
 			}
 		}
 	}

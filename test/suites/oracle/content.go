@@ -221,7 +221,7 @@ func volumeSource(s setting) (map[string]any, error) {
 	case source == "cm":
 		return map[string]any{"configMap": map[string]any{"name": name}}, nil
 	default:
-		return nil, fmt.Errorf("no such source of a volume")
+		return nil, fmt.Errorf("unknown volume source")
 	}
 }
 

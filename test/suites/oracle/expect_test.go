@@ -77,7 +77,7 @@ func liveChild(t *testing.T, app *unstructured.Unstructured, image string, image
 }
 
 func TestExpectedVerdict(t *testing.T) {
-	const notAdoptable, adopted = "refused", "adopted"
+	const notAdoptable, adopted = "an unowned child without consent", "an unowned child with consent"
 	for _, c := range []struct {
 		name   string
 		spec   string
@@ -89,19 +89,19 @@ func TestExpectedVerdict(t *testing.T) {
 		conflicting []string
 		applied     bool
 	}{
-		{name: "as wanted", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
+		{name: "a child that matches the spec", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
 		{name: "an equal value is shared", spec: "{image: a}", image: "a", owners: []string{operatorName, "x"}, reason: reasonSynced, applied: true},
-		{name: "nobody's value is to be taken", spec: "{image: a}", image: "b", reason: reasonSynced, applied: true},
-		{name: "contested", spec: "{image: a}", image: "b", owners: []string{"x"}, reason: reasonFieldConflict, conflicting: []string{"x"}},
-		{name: "by two", spec: "{image: a}", image: "b", owners: []string{"y", "x"}, reason: reasonFieldConflict, conflicting: []string{"x", "y"}},
-		{name: "yielded", spec: "{image: a, conflictPolicy: Yield}", image: "b", owners: []string{"x"}, reason: reasonFieldsYielded, conflicting: []string{"x"}, applied: true},
-		{name: "lost", spec: "{image: a}", image: "b", owners: []string{unknownName}, reason: reasonOwnershipLost, conflicting: []string{unknownName}},
-		{name: "lost, and applied by another since", spec: "{image: a}", image: "b", owners: []string{unknownName, "x"}, reason: reasonFieldConflict, conflicting: []string{unknownName, "x"}},
-		{name: "paused, contested", spec: "{image: a, paused: true}", image: "b", owners: []string{"x"}, reason: reasonPaused, conflicting: []string{"x"}},
-		{name: "paused, to be changed", spec: "{image: a, paused: true}", image: "b", reason: reasonPaused},
-		{name: "paused, as wanted", spec: "{image: a, paused: true}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
-		{name: "a partial object is wanted, too", spec: "{image: a, paused: true, deployment: {spec: {minReadySeconds: 1}}}", image: "a", owners: []string{operatorName}, reason: reasonPaused},
-		{name: "a contradiction", spec: "{image: a, deployment: {metadata: {labels: {owner: x}}}}", image: "b", owners: []string{"x"}, reason: reasonInvalid},
+		{name: "a different value without an owner is overwritten", spec: "{image: a}", image: "b", reason: reasonSynced, applied: true},
+		{name: "a conflict with one manager", spec: "{image: a}", image: "b", owners: []string{"x"}, reason: reasonFieldConflict, conflicting: []string{"x"}},
+		{name: "a conflict with two managers", spec: "{image: a}", image: "b", owners: []string{"y", "x"}, reason: reasonFieldConflict, conflicting: []string{"x", "y"}},
+		{name: "a conflict under Yield", spec: "{image: a, conflictPolicy: Yield}", image: "b", owners: []string{"x"}, reason: reasonFieldsYielded, conflicting: []string{"x"}, applied: true},
+		{name: "a conflict with before-first-apply only", spec: "{image: a}", image: "b", owners: []string{unknownName}, reason: reasonOwnershipLost, conflicting: []string{unknownName}},
+		{name: "a conflict with before-first-apply and another manager", spec: "{image: a}", image: "b", owners: []string{unknownName, "x"}, reason: reasonFieldConflict, conflicting: []string{unknownName, "x"}},
+		{name: "paused, with a conflict", spec: "{image: a, paused: true}", image: "b", owners: []string{"x"}, reason: reasonPaused, conflicting: []string{"x"}},
+		{name: "paused, with a pending change", spec: "{image: a, paused: true}", image: "b", reason: reasonPaused},
+		{name: "paused, with a child that matches the spec", spec: "{image: a, paused: true}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true},
+		{name: "paused, with a pending change from a partial object", spec: "{image: a, paused: true, deployment: {spec: {minReadySeconds: 1}}}", image: "a", owners: []string{operatorName}, reason: reasonPaused},
+		{name: "a spec that contradicts itself", spec: "{image: a, deployment: {metadata: {labels: {owner: x}}}}", image: "b", owners: []string{"x"}, reason: reasonInvalid},
 		{name: notAdoptable, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonResourceExists,
 			change: func(live *unstructured.Unstructured) { live.SetOwnerReferences(nil) }},
 		{name: adopted, spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
@@ -109,21 +109,21 @@ func TestExpectedVerdict(t *testing.T) {
 				live.SetOwnerReferences(nil)
 				live.SetAnnotations(map[string]string{adoptAnnotation: appName})
 			}},
-		{name: "adoption of another selector", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonResourceExists,
+		{name: "an unowned child with consent but another selector", spec: "{image: a}", image: "a", owners: []string{operatorName}, reason: reasonResourceExists,
 			change: func(live *unstructured.Unstructured) {
 				live.SetOwnerReferences(nil)
 				live.SetAnnotations(map[string]string{adoptAnnotation: appName})
 				_ = unstructured.SetNestedField(live.Object, "other", "spec", "selector", "matchLabels", "app")
 			}},
-		{name: "wiped", spec: "{image: a}", image: "b", reason: reasonOwnershipLost, conflicting: []string{unknownName},
+		{name: "a child without managedFields", spec: "{image: a}", image: "b", reason: reasonOwnershipLost, conflicting: []string{unknownName},
 			change: func(live *unstructured.Unstructured) { live.SetManagedFields(nil) }},
-		{name: "a source of nobody's beside the value of a variable", spec: "{image: a, env: [{name: A, value: x}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
+		{name: "an unowned valueFrom where the spec has a value", spec: "{image: a, env: [{name: A, value: x}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				containers, _, _ := unstructured.NestedSlice(live.Object, "spec", "template", "spec", "containers")
 				containers[0].(map[string]any)["env"] = []any{map[string]any{"name": "A", "valueFrom": map[string]any{"fieldRef": map[string]any{"fieldPath": "p"}}}}
 				_ = unstructured.SetNestedSlice(live.Object, containers, "spec", "template", "spec", "containers")
 			}},
-		{name: "an empty value that somebody else applied", spec: "{image: a, env: [{name: A, value: ''}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
+		{name: "an empty value that another manager also applied", spec: "{image: a, env: [{name: A, value: ''}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				const value = `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"app\"}":{"f:env":{"k:{\"name\":\"A\"}":{"f:value":{}}}}}}}}}`
 				live.SetManagedFields(append(live.GetManagedFields(), metav1.ManagedFieldsEntry{
@@ -141,12 +141,12 @@ func TestExpectedVerdict(t *testing.T) {
 			var conflicting []string
 			for _, one := range got.conflicts {
 				if one.field != plainImage {
-					t.Errorf("contested: %s", one)
+					t.Errorf("unexpected conflict: %s", one)
 				}
 				conflicting = append(conflicting, one.owner.name)
 			}
 			if got.reason != c.reason || !slices.Equal(conflicting, c.conflicting) || (got.applied != nil) != c.applied {
-				t.Errorf("%s, contested by %v, held: %t; expected %s, %v, %t", got.reason, conflicting, got.applied != nil, c.reason, c.conflicting, c.applied)
+				t.Errorf("got %s, conflicts with %v, applied: %t; want %s, %v, %t", got.reason, conflicting, got.applied != nil, c.reason, c.conflicting, c.applied)
 			}
 		})
 	}
@@ -172,49 +172,49 @@ func TestExcluded(t *testing.T) {
 		left         []string
 	}{
 		{
-			name: "a value", kind: deployment, applied: fields{variable: isItem, variable + ".value": "a"},
+			name: "a value against another manager's valueFrom", kind: deployment, applied: fields{variable: isItem, variable + ".value": "a"},
 			live: fields{variable: isItem, variable + ".valueFrom.fieldRef": "p"}, theirs: []string{variable + ".valueFrom.fieldRef"}, ours: []string{variable},
 			conflicting: []string{variable + ".valueFrom.fieldRef"}, left: []string{variable},
 		},
 		{
-			name: "a handler of which the operator has a part", kind: deployment, applied: fields{probe + ".tcpSocket.port": 1},
+			name: "a new probe handler against one that the operator partly owns", kind: deployment, applied: fields{probe + ".tcpSocket.port": 1},
 			live:   fields{probe + ".httpGet.port": 1, probe + ".httpGet.path": "/"},
 			theirs: []string{probe + ".httpGet.path"}, ours: []string{probe + ".httpGet.port"},
 			conflicting: []string{probe + ".httpGet.path"}, left: []string{probe + ".httpGet.port"},
 		},
 		{
-			name: "the rest of a probe", kind: deployment, applied: fields{},
+			name: "a removed probe in which another manager owns a field", kind: deployment, applied: fields{},
 			live:   fields{probe + ".exec.command": "a", probe + ".periodSeconds": 3},
 			theirs: []string{probe + ".periodSeconds"}, ours: []string{probe + ".exec.command"},
 			conflicting: []string{probe + ".periodSeconds"}, left: []string{probe + ".exec.command"},
 		},
 		{
-			name: "parameters of another strategy", kind: deployment, applied: fields{strategyType: "Recreate"},
+			name: "the type Recreate against another manager's rollingUpdate", kind: deployment, applied: fields{strategyType: "Recreate"},
 			live: fields{strategyType: "RollingUpdate", rollingUpdate + ".maxSurge": 1}, theirs: []string{rollingUpdate + ".maxSurge"},
 			conflicting: []string{rollingUpdate + ".maxSurge"},
 		},
 		{
-			name: "another strategy, for its parameters", kind: deployment, applied: fields{rollingUpdate + ".maxSurge": 1},
+			name: "rollingUpdate against another manager's type Recreate", kind: deployment, applied: fields{rollingUpdate + ".maxSurge": 1},
 			live: fields{strategyType: "Recreate"}, theirs: []string{strategyType}, conflicting: []string{strategyType},
 		},
 		{
-			name: "a source of a volume", kind: deployment, applied: fields{volumeList + "v]": isItem, volumeList + "v].emptyDir": map[string]any{}},
+			name: "a volume source against another manager's", kind: deployment, applied: fields{volumeList + "v]": isItem, volumeList + "v].emptyDir": map[string]any{}},
 			live:        fields{volumeList + "v]": isItem, volumeList + "v].configMap.name": "c"},
 			theirs:      []string{volumeList + "v]", volumeList + "v].configMap.name"},
 			conflicting: []string{volumeList + "v].configMap.name"}, left: []string{volumeList + "v]"},
 		},
 		{
-			name: "a name", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
+			name: "a port against another port with the same name", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
 			live: fields{other: isItem, other + ".name": "app", other + ".port": 81}, theirs: []string{other, other + ".name", other + ".port"},
 			conflicting: []string{other + ".name"},
 		},
 		{
-			name: "no name", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
+			name: "a port against an unnamed port", kind: service, applied: fields{port: isItem, port + ".name": "app", port + ".port": 80},
 			live: fields{other: isItem, other + ".port": 81}, theirs: []string{other, other + ".port"},
 			conflicting: []string{other},
 		},
 		{
-			name: "another name", kind: service, applied: fields{port: isItem, port + ".name": "app"},
+			name: "a port beside a port with another name", kind: service, applied: fields{port: isItem, port + ".name": "app"},
 			live: fields{other: isItem, other + ".name": "b"}, theirs: []string{other, other + ".name"}, left: []string{port, port + ".name"},
 		},
 	} {
@@ -232,7 +232,7 @@ func TestExcluded(t *testing.T) {
 				conflicting = append(conflicting, one.field)
 			}
 			if diff := cmp.Diff(c.conflicting, conflicting); diff != "" {
-				t.Errorf("contested (-want +got):\n%s", diff)
+				t.Errorf("conflicts (-want +got):\n%s", diff)
 			}
 			if diff := cmp.Diff(c.left, left.paths()); diff != "" {
 				t.Errorf("left (-want +got):\n%s", diff)
@@ -246,34 +246,34 @@ func TestVerdictRequiresToolLabelsOnlyOnPodsThatHaveThem(t *testing.T) {
 	app := application(t, "{image: a}")
 	live := liveChild(t, app, "a")
 	if applied := expectedVerdict(app, deployment, live).applied; !applied.has(label) {
-		t.Errorf("pods with labels: held are %v", applied.paths())
+		t.Errorf("the tool labels must be applied to pods that have them, got %v", applied.paths())
 	}
 	within(within(within(live.Object, "spec"), "template"), "metadata")["labels"] = selectorLabels(appName)
 	live.SetManagedFields(nil)
 	if applied := expectedVerdict(app, deployment, live).applied; applied == nil || applied.has(label) {
-		t.Errorf("pods without: held are %v", applied.paths())
+		t.Errorf("the tool labels must not be added to pods without them, got %v", applied.paths())
 	}
 }
 
 func TestVerdictForInvalidChild(t *testing.T) {
 	app := application(t, "{image: a, deployment: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}}")
 	if got := expectedVerdict(app, deployment, nil); got.exists == nil || *got.exists || got.reason != reasonInvalid {
-		t.Error("what is invalid in itself is not created")
+		t.Error("an invalid child must have the reason Invalid, and must not exist")
 	}
 }
 
 func TestVerdictForService(t *testing.T) {
 	app := application(t, "{image: a, port: 80, expose: ClusterIP}")
 	if got := expectedVerdict(app, service, nil); got.exists == nil || !*got.exists {
-		t.Error("a Service is wanted")
+		t.Error("the Service must exist if the spec sets expose")
 	}
 	app = application(t, "{image: a, port: 80}")
 	if got := expectedVerdict(app, service, nil); got.exists == nil || *got.exists || got.reason != reasonSynced {
-		t.Error("no Service is wanted")
+		t.Error("no Service must exist if the spec does not set expose")
 	}
 	theirs := parseObject(t, "{apiVersion: v1, kind: Service, metadata: {name: web}}")
 	if got := expectedVerdict(app, service, theirs); got.exists == nil || !*got.exists || got.reason != reasonSynced {
-		t.Error("somebody else's Service does not matter")
+		t.Error("an unrelated Service must stay if the spec does not set expose")
 	}
 }
 
@@ -284,29 +284,29 @@ func TestValid(t *testing.T) {
 		child fields
 		want  bool
 	}{
-		"a probe":                  {deployment, fields{probe + ".tcpSocket.port": int64(1), probe + ".periodSeconds": int64(5)}, true},
-		"no handler":               {deployment, fields{probe + ".periodSeconds": int64(5)}, false},
-		"two handlers":             {deployment, fields{probe + ".tcpSocket.port": int64(1), probe + ".exec.command": []any{"x"}}, false},
-		"a handler without a port": {deployment, fields{probe + ".httpGet.path": "/"}, false},
-		"ports of one name": {deployment, fields{
+		"a probe with one handler":  {deployment, fields{probe + ".tcpSocket.port": int64(1), probe + ".periodSeconds": int64(5)}, true},
+		"a probe without a handler": {deployment, fields{probe + ".periodSeconds": int64(5)}, false},
+		"a probe with two handlers": {deployment, fields{probe + ".tcpSocket.port": int64(1), probe + ".exec.command": []any{"x"}}, false},
+		"a handler without a port":  {deployment, fields{probe + ".httpGet.path": "/"}, false},
+		"two ports with the same name": {deployment, fields{
 			mainContainer + ".ports[containerPort=1]": isItem, mainContainer + ".ports[containerPort=1].name": "a",
 			mainContainer + ".ports[containerPort=2]": isItem, mainContainer + ".ports[containerPort=2].name": "a",
 		}, false},
-		"parameters of no rolling update": {deployment, fields{strategyType: "Recreate", rollingUpdate + ".maxSurge": int64(1)}, false},
-		"parameters of a rolling update":  {deployment, fields{strategyType: "RollingUpdate", rollingUpdate + ".maxSurge": int64(1)}, true},
-		"a volume of two sources": {deployment, fields{
+		"rollingUpdate with the type Recreate":      {deployment, fields{strategyType: "Recreate", rollingUpdate + ".maxSurge": int64(1)}, false},
+		"rollingUpdate with the type RollingUpdate": {deployment, fields{strategyType: "RollingUpdate", rollingUpdate + ".maxSurge": int64(1)}, true},
+		"a volume with two sources": {deployment, fields{
 			volumeList + "v]": isItem, volumeList + "v].emptyDir": map[string]any{}, volumeList + "v].configMap.name": "c",
 		}, false},
-		"a mount of nothing": {deployment, fields{mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v"}, false},
-		"a mount": {deployment, fields{
+		"a mount of a missing volume": {deployment, fields{mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v"}, false},
+		"a mount of an existing volume": {deployment, fields{
 			mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v", volumeList + "v]": isItem, volumeList + "v].name": "v",
 		}, true},
 		"a container without an image": {deployment, fields{mainContainer: isItem}, false},
-		"a port without a name": {service, fields{
+		"an unnamed port among several": {service, fields{
 			".spec.ports[port=1]": isItem, ".spec.ports[port=1].name": "a", ".spec.ports[port=2]": isItem,
 		}, false},
-		"a target without a letter": {service, fields{".spec.ports[port=1]": isItem, ".spec.ports[port=1].targetPort": "70"}, false},
-		"the only port needs none":  {service, fields{".spec.ports[port=1]": isItem}, true},
+		"a targetPort name without a letter": {service, fields{".spec.ports[port=1]": isItem, ".spec.ports[port=1].targetPort": "70"}, false},
+		"a single unnamed port":              {service, fields{".spec.ports[port=1]": isItem}, true},
 	} {
 		if got := valid(c.kind, c.child); got != c.want {
 			t.Errorf("%s: valid is %t", name, got)
@@ -326,15 +326,15 @@ func TestTransitionRules(t *testing.T) {
 		after   ownership
 		want    string
 	}{
-		"seized":           {".spec.x", fields{".spec.x": "1"}, fields{".spec.x": "2"}, ownership{other: {".spec.x": true}}, nil, "I2"},
-		"removed":          {".spec.x", fields{".spec.x": "1"}, fields{}, ownership{other: {".spec.x": true}}, nil, "I2"},
-		"a default":        {".spec.x", fields{}, fields{".spec.x": "1"}, nil, nil, ""},
-		"gone with a type": {".spec.x", fields{".spec.x": "1"}, fields{}, nil, nil, ""},
-		"a label of pods":  {podLabels + toolLabels[0], fields{}, fields{podLabels + toolLabels[0]: appName}, nil, ownership{us: {podLabels + toolLabels[0]: true}}, "I5"},
-		"not asked for":    {".spec.x", fields{}, fields{".spec.x": "1"}, nil, ownership{us: {".spec.x": true}}, "I5"},
-		"back to default":  {".spec.replicas", fields{".spec.replicas": int64(3)}, fields{".spec.replicas": int64(1)}, ownership{us: {".spec.replicas": true}}, nil, "I5"},
-		"with its item":    {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{}, ownership{us: {item: true}, other: {item + ".value": true}}, nil, ""},
-		"an item of both": {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{item: isItem}, ownership{us: {item: true}, other: {item: true, item + ".value": true}},
+		"changing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{".spec.x": "2"}, ownership{other: {".spec.x": true}}, nil, "I2"},
+		"removing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{}, ownership{other: {".spec.x": true}}, nil, "I2"},
+		"the API server adds a default":       {".spec.x", fields{}, fields{".spec.x": "1"}, nil, nil, ""},
+		"an unowned field disappears":         {".spec.x", fields{".spec.x": "1"}, fields{}, nil, nil, ""},
+		"adding a tool label to pods":         {podLabels + toolLabels[0], fields{}, fields{podLabels + toolLabels[0]: appName}, nil, ownership{us: {podLabels + toolLabels[0]: true}}, "I5"},
+		"setting a field that no spec has":    {".spec.x", fields{}, fields{".spec.x": "1"}, nil, ownership{us: {".spec.x": true}}, "I5"},
+		"resetting the replica count":         {".spec.replicas", fields{".spec.replicas": int64(3)}, fields{".spec.replicas": int64(1)}, ownership{us: {".spec.replicas": true}}, nil, "I5"},
+		"removing a field with its list item": {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{}, ownership{us: {item: true}, other: {item + ".value": true}}, nil, ""},
+		"removing a field of a shared item": {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{item: isItem}, ownership{us: {item: true}, other: {item: true, item + ".value": true}},
 			nil, "I2"},
 	} {
 		got := ""
@@ -363,12 +363,12 @@ func TestPredictApply(t *testing.T) {
 		applied fields
 		want    []string
 	}{
-		"nothing is wanted there":    {fields{}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds"}},
-		"a part of it still is":      {fields{probe + ".httpGet.port": int64(1)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".httpGet.port", probe + ".httpGet.scheme", probe + ".periodSeconds"}},
-		"another handler is instead": {fields{probe + ".tcpSocket.port": int64(2)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds", probe + ".tcpSocket.port"}},
+		"the probe leaves the spec": {fields{}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds"}},
+		"the handler's port stays":  {fields{probe + ".httpGet.port": int64(1)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".httpGet.port", probe + ".httpGet.scheme", probe + ".periodSeconds"}},
+		"the handler is replaced":   {fields{probe + ".tcpSocket.port": int64(2)}, []string{".spec.paused", probe + ".failureThreshold", probe + ".periodSeconds", probe + ".tcpSocket.port"}},
 	} {
 		if got := predictApply(c.applied, live, owners).paths(); !slices.Equal(got, c.want) {
-			t.Errorf("%s: left are %v, want %v", name, got, c.want)
+			t.Errorf("%s: the remaining fields are %v, want %v", name, got, c.want)
 		}
 	}
 }
@@ -381,9 +381,9 @@ func TestConflictWithOwnerOfRemovedMap(t *testing.T) {
 	desired := fields{limits + ".cpu": "500m"}
 	got := conflictingFields(deployment, desired, fields{mainContainer + ".resources": map[string]any{}}, owners)
 	if len(got) != 1 || got[0].field != limits || got[0].owner.name != "x" {
-		t.Errorf("contested: %v", got)
+		t.Errorf("got the conflicts %v, want one on the map", got)
 	}
 	if got := conflictingFields(deployment, desired, fields{limits + ".memory": "1Gi"}, owners); len(got) > 0 {
-		t.Errorf("contested although the map is there: %v", got)
+		t.Errorf("got conflicts although the map exists: %v", got)
 	}
 }

@@ -191,7 +191,7 @@ func collect(owned map[string]bool, path string, tree map[string]any) error {
 			}
 			next += "[" + itemKey(slices.Sorted(maps.Keys(item)), item) + "]"
 		default:
-			return fmt.Errorf("no path element: %q", element)
+			return fmt.Errorf("invalid path element %q", element)
 		}
 		below, _ := value.(map[string]any)
 		if len(below) == 0 {

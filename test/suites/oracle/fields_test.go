@@ -71,7 +71,7 @@ func TestOwnedPaths(t *testing.T) {
 	}
 	for _, broken := range []string{`[]`, `{"x:y": {}}`, `{"k:name": {}}`} {
 		if _, err := ownedPaths([]byte(broken)); err == nil {
-			t.Errorf("%s passes for managedFields", broken)
+			t.Errorf("the invalid fieldsV1 %s was accepted", broken)
 		}
 	}
 }
@@ -145,7 +145,7 @@ func TestChanges(t *testing.T) {
 		change.applyTo(object)
 		again, err := newChange(deployment, s, object)
 		if err != nil || (s.absent && again.op != "") || (!s.absent && !cmp.Equal(again.value, any(s.value)) && again.value != int64(2)) {
-			t.Errorf("%s does not hold: then %v, %v", c.setting, again, err)
+			t.Errorf("%s was not applied: the next change is %v, error %v", c.setting, again, err)
 		}
 	}
 }
@@ -155,38 +155,38 @@ func TestSpecFaults(t *testing.T) {
 		spec string
 		want map[string][]string
 	}{
-		"a field of its own": {"{image: a, deployment: {spec: {minReadySeconds: 1}}}", map[string][]string{}},
-		"more of the main container": {
+		"a field that no short field sets": {"{image: a, deployment: {spec: {minReadySeconds: 1}}}", map[string][]string{}},
+		"an additional port and container": {
 			"{image: a, port: 80, deployment: {spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 81, name: b}]}, {name: b, image: b}]}}}}}",
 			map[string][]string{},
 		},
-		"twice": {
+		"the image in both places": {
 			"{image: a, deployment: {spec: {template: {spec: {containers: [{name: app, image: a}]}}}}}",
 			map[string][]string{deployment: {"spec.deployment" + plainImage}},
 		},
-		"an entry twice": {
+		"a variable in both places": {
 			"{image: a, env: [{name: A, value: x}], deployment: {spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: y}]}]}}}}}",
 			map[string][]string{deployment: {"spec.deployment" + mainContainer + `.env[name="A"].value`}},
 		},
-		"a name that is taken": {
+		"a duplicate port name": {
 			"{image: a, port: 80, deployment: {spec: {template: {spec: {containers: [{name: app, ports: [{containerPort: 90, name: app}]}]}}}}}",
 			map[string][]string{deployment: {"spec.deployment" + mainContainer + `.ports[containerPort=90,protocol="TCP"]`}},
 		},
-		"a second source": {
+		"a valueFrom for a variable with a value": {
 			"{image: a, env: [{name: A, value: x}], deployment: {spec: {template: {spec: {containers: [{name: app, env: [{name: A, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]}]}}}}}",
 			map[string][]string{deployment: {"spec.deployment" + mainContainer + `.env[name="A"].valueFrom`}},
 		},
-		"the port's name": {
+		"another name for the Service's port": {
 			"{image: a, port: 80, expose: ClusterIP, service: {spec: {ports: [{port: 80, name: x}]}}}",
 			map[string][]string{},
 		},
-		"the Service's selector": {"{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {x: y}}}}", map[string][]string{}},
-		"the Deployment's selector": {
+		"another Service selector": {"{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {x: y}}}}", map[string][]string{}},
+		"another Deployment selector": {
 			"{image: a, deployment: {spec: {selector: {matchLabels: {x: y}}}}}", map[string][]string{deployment: {"spec.deployment.spec.selector"}},
 		},
-		"a Service without a port": {"{image: a, expose: ClusterIP, service: {spec: {sessionAffinity: None}}}", map[string][]string{service: {"spec.expose"}}},
-		"no Service":               {"{image: a, port: 80, service: {metadata: {labels: {x: y}}}}", map[string][]string{service: {"spec.service"}}},
-		"an operator's label, on pods": {
+		"a Service without a port":    {"{image: a, expose: ClusterIP, service: {spec: {sessionAffinity: None}}}", map[string][]string{service: {"spec.expose"}}},
+		"spec.service without expose": {"{image: a, port: 80, service: {metadata: {labels: {x: y}}}}", map[string][]string{service: {"spec.service"}}},
+		"a reserved pod label": {
 			"{image: a, deployment: {spec: {template: {metadata: {labels: {owner: x, team: y}}}}}}",
 			map[string][]string{deployment: {"spec.deployment.spec.template.metadata.labels.owner"}},
 		},

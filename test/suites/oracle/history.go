@@ -214,7 +214,7 @@ func (h *history) forget(namespace string) {
 func number(resourceVersion string) uint64 {
 	n, err := strconv.ParseUint(resourceVersion, 10, 64)
 	if err != nil {
-		panic(fmt.Sprintf("resourceVersion %q is no number", resourceVersion))
+		panic(fmt.Sprintf("resourceVersion %q is not a number", resourceVersion))
 	}
 	return n
 }

@@ -25,7 +25,7 @@ func TestPrograms(t *testing.T) {
 		seed := c.seed + uint64(n)
 		all = append(all, named{fmt.Sprintf("seed %d", seed), generate(seed, c.steps)})
 	}
-	t.Logf("%d programs in testdata, %d of %d steps from seed %d on", len(all)-c.programs, c.programs, c.steps, c.seed)
+	t.Logf("%d programs from testdata, and %d random programs of %d steps starting at seed %d", len(all)-c.programs, c.programs, c.steps, c.seed)
 	for len(all) > 0 && !t.Failed() {
 		n := min(len(all), c.programsPerWorld)
 		playInWorld(t, c, all[:n])
@@ -80,13 +80,13 @@ func playInWorld(t *testing.T, c config, all []named) {
 func report(t *testing.T, c config, w *world, one failedProgram) {
 	for range c.attempts - 1 {
 		if w.failureOf(t.Context(), one.program) == nil && w.broken == nil {
-			t.Logf("[FLAKEY] %s failed, and did not when it was played again: %v\n%s", one.origin, one.failure, indent(one.failure.journal))
+			t.Logf("[FLAKEY] %s failed, but passed when it was run again: %v\n%s", one.origin, one.failure, indent(one.failure.journal))
 			return
 		}
 	}
 	m := &minimiser{fails: w.failureOf, parallel: c.parallel, budget: c.reduceWithin}
 	shortest, found := m.reduce(t.Context(), one.program, one.failure)
-	t.Errorf("%s failed: %v\n%s\nReduced from %d steps to %d, it fails so: %v\n%s\n%s",
+	t.Errorf("%s failed: %v\n%s\nReduced from %d steps to %d, it fails with: %v\n%s\n%s",
 		one.origin, one.failure, indent(one.failure.journal), len(one.program), len(shortest), found, shortest, indent(found.journal))
 }
 

@@ -140,7 +140,7 @@ func parseStep(words []string) (step, error) {
 	s := step{verb: verb(words[0])}
 	shape, ok := shapes[s.verb]
 	if !ok {
-		return s, fmt.Errorf("no verb %q", words[0])
+		return s, fmt.Errorf("unknown verb %q", words[0])
 	}
 	words = words[1:]
 	for _, part := range []struct {
@@ -157,7 +157,7 @@ func parseStep(words []string) (step, error) {
 		*part.to, words = words[0], words[1:]
 	}
 	if shape.kind && s.kind != deployment && s.kind != service && (s.verb != verbWipe || s.kind != appKind) {
-		return s, fmt.Errorf("no kind %q", s.kind)
+		return s, fmt.Errorf("unknown kind %q", s.kind)
 	}
 	if !shape.settings && len(words) > 0 {
 		return s, fmt.Errorf("%s takes no settings", s.verb)

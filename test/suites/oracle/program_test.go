@@ -17,7 +17,7 @@ func TestProgramsRoundTripThroughText(t *testing.T) {
 			t.Fatalf("seed %d: -generated +parsed:\n%s", seed, diff)
 		}
 		if text != generate(seed, 30).String() {
-			t.Fatalf("seed %d makes two programs", seed)
+			t.Fatalf("seed %d generates two different programs", seed)
 		}
 	}
 }
@@ -47,15 +47,15 @@ func TestGeneratedSettingsHaveContent(t *testing.T) {
 
 func TestParseErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		"dance":                        `line 1: no verb "dance"`,
+		"dance":                        `line 1: unknown verb "dance"`,
 		"rest\nrest now":               "line 2: rest takes no settings",
 		"apply":                        "line 1: apply needs an actor",
 		"apply helm":                   "line 1: apply needs a kind",
-		"apply helm Pod":               `line 1: no kind "Pod"`,
+		"apply helm Pod":               `line 1: unknown kind "Pod"`,
 		"create image":                 `line 1: "image" is neither KEY=VALUE nor -KEY`,
 		"scale kubectl":                "line 1: scale takes replicas=NUMBER",
 		"scale kubectl cpu=1":          "line 1: scale takes replicas=NUMBER",
-		"\n# a comment\nwipe Workload": `line 3: no kind "Workload"`,
+		"\n# a comment\nwipe Workload": `line 3: unknown kind "Workload"`,
 	} {
 		if _, err := parseProgram(text); err == nil || err.Error() != want {
 			t.Errorf("%q: %v, expected %s", text, err, want)

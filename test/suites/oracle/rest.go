@@ -58,7 +58,7 @@ func (r *run) rest(ctx context.Context, strictly bool) error {
 	if err != nil {
 		return err
 	}
-	return &failure{invariant: "I3", text: "the operator goes on at rest: " + all[len(all)-1].String()}
+	return &failure{invariant: "I3", text: "the operator keeps sending requests at rest: " + all[len(all)-1].String()}
 }
 
 func (r *run) settleAndJudge(ctx context.Context) error {
