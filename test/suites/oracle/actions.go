@@ -161,7 +161,7 @@ func (r *run) deleteApplication(ctx context.Context) error {
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
-	return &failure{invariant: "I4", text: fmt.Sprintf("the Application is still there %s after it was deleted", harness.Patience)}
+	return &failure{invariant: noChildOutlivesApp, text: fmt.Sprintf("the Application is still there %s after it was deleted", harness.Patience)}
 }
 
 // applicationExists reports whether the API server still has the Application with this UID.

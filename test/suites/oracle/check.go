@@ -16,7 +16,7 @@ func (r *run) checkSnapshot(s snapshot) []*failure {
 		return checkNoOwnedChildren(s)
 	}
 	if s.app.GetDeletionTimestamp() != nil {
-		return []*failure{{invariant: "I4", text: "the Application is stuck in deletion"}}
+		return []*failure{{invariant: noChildOutlivesApp, text: "the Application is stuck in deletion"}}
 	}
 	var problems []*failure
 	pods, ports := expectedVerdict(s.app, deployment, s.children[deployment]), expectedVerdict(s.app, service, s.children[service])
@@ -135,7 +135,7 @@ func checkNoOwnedChildren(s snapshot) []*failure {
 			continue
 		}
 		if owner := metav1.GetControllerOf(child); owner != nil && owner.Kind == appKind {
-			problems = append(problems, &failure{"I4", fmt.Sprintf("%s belongs to an Application that is gone", kind), ""})
+			problems = append(problems, &failure{noChildOutlivesApp, fmt.Sprintf("%s belongs to an Application that is gone", kind), ""})
 		}
 	}
 	return problems
@@ -143,17 +143,17 @@ func checkNoOwnedChildren(s snapshot) []*failure {
 
 func checkChild(kind string, live *unstructured.Unstructured, v verdict) []*failure {
 	if v.exists != nil && *v.exists != (live != nil) {
-		return []*failure{{"I5", fmt.Sprintf("%s exists: %t, expected: %t", kind, live != nil, *v.exists), ""}}
+		return []*failure{{ownsDesiredFields, fmt.Sprintf("%s exists: %t, expected: %t", kind, live != nil, *v.exists), ""}}
 	}
 	if v.unmigrated {
-		return []*failure{{"I5", kind + " still has the entry of an older operator", ""}}
+		return []*failure{{ownsDesiredFields, kind + " still has the entry of an older operator", ""}}
 	}
 	if v.applied == nil || live == nil {
 		return nil
 	}
 	var problems []*failure
 	report := func(format string, args ...any) {
-		problems = append(problems, &failure{"I5", kind + " " + fmt.Sprintf(format, args...), ""})
+		problems = append(problems, &failure{ownsDesiredFields, kind + " " + fmt.Sprintf(format, args...), ""})
 	}
 	flat := flatten(live.Object)
 	owners := readOwnership(live, flat)
@@ -198,7 +198,7 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	}
 	status, _, _ := unstructured.NestedMap(app.Object, "status")
 	if status["observedGeneration"] != app.GetGeneration() {
-		report("status", "observedGeneration is %v, want %d", status["observedGeneration"], app.GetGeneration())
+		report(correctStatus, "observedGeneration is %v, want %d", status["observedGeneration"], app.GetGeneration())
 	}
 	var conflicts []string
 	reason := reasonSynced
@@ -221,22 +221,22 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 		}
 	}
 	if listed := listedConflicts(status); !slices.Equal(listed, conflicts) {
-		report("I6", "status.conflicts is\n  %s\nexpected\n  %s", strings.Join(listed, "\n  "), strings.Join(conflicts, "\n  "))
+		report(listsConflicts, "status.conflicts is\n  %s\nexpected\n  %s", strings.Join(listed, "\n  "), strings.Join(conflicts, "\n  "))
 	}
 
 	synced := condition(status, "Synced")
 	if want := string(metav1.ConditionTrue); good != (synced["status"] == want) || synced["reason"] != reason {
-		report("status", "condition Synced is %v/%v, expected %t/%s", synced["status"], synced["reason"], good, reason)
+		report(correctStatus, "condition Synced is %v/%v, expected %t/%s", synced["status"], synced["reason"], good, reason)
 	}
 	message := fmt.Sprint(synced["message"])
 	for _, kind := range []string{deployment, service} {
 		if bad := verdicts[kind].reason != reasonSynced && !verdicts[kind].contradictory; bad && !strings.Contains(message, kind+" "+appName) {
-			report("status", "condition Synced does not mention %s: %s", kind, message)
+			report(correctStatus, "condition Synced does not mention %s: %s", kind, message)
 		}
 	}
 	for _, paths := range specFaults(app) {
 		if !slices.ContainsFunc(paths, func(path string) bool { return strings.Contains(message, path) }) {
-			report("status", "condition Synced names none of %v: %s", paths, message)
+			report(correctStatus, "condition Synced names none of %v: %s", paths, message)
 		}
 	}
 	// Stalled depends on all children, not only on the one with the worst reason. An invalid child stalls until the
@@ -246,10 +246,10 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 		stalled = stalled || verdict.contradictory || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
 	}
 	if found := condition(status, "Stalled"); stalled != (found["status"] == string(metav1.ConditionTrue)) {
-		report("status", "condition Stalled is %v, expected %t", found["status"], stalled)
+		report(correctStatus, "condition Stalled is %v, expected %t", found["status"], stalled)
 	}
 	if (!good || stalled) && condition(status, "Ready")["status"] == string(metav1.ConditionTrue) {
-		report("status", "condition Ready is True, although the Application is not Synced or is stalled")
+		report(correctStatus, "condition Ready is True, although the Application is not Synced or is stalled")
 	}
 	return problems
 }
@@ -314,12 +314,12 @@ func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 			case by.name == finalizerName && by.operation == "Apply" && path == `.metadata.finalizers[="`+orphanFinalizer+`"]`:
 				finalizer = true
 			case strings.HasPrefix(by.name, operatorName):
-				problems = append(problems, &failure{"I5", fmt.Sprintf("%s owns %s of the Application", by.name, path), ""})
+				problems = append(problems, &failure{ownsDesiredFields, fmt.Sprintf("%s owns %s of the Application", by.name, path), ""})
 			}
 		}
 	}
 	if desired := orphans(specOf(app)); desired != finalizer || desired != slices.Contains(app.GetFinalizers(), orphanFinalizer) {
-		problems = append(problems, &failure{"I5", fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
+		problems = append(problems, &failure{ownsDesiredFields, fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
 	}
 	return problems
 }
@@ -336,7 +336,7 @@ func checkTransitionTimes(versions []version) []*failure {
 		for _, conditionType := range []string{"Ready", "Synced", "Available", "Stalled"} {
 			old, current := condition(was, conditionType), condition(is, conditionType)
 			if old != nil && current != nil && old["status"] == current["status"] && old["lastTransitionTime"] != current["lastTransitionTime"] {
-				return []*failure{{"status", fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
+				return []*failure{{correctStatus, fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
 			}
 		}
 	}

@@ -326,16 +326,16 @@ func TestTransitionRules(t *testing.T) {
 		after   ownership
 		want    string
 	}{
-		"changing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{".spec.x": "2"}, ownership{other: {".spec.x": true}}, nil, "I2"},
-		"removing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{}, ownership{other: {".spec.x": true}}, nil, "I2"},
+		"changing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{".spec.x": "2"}, ownership{other: {".spec.x": true}}, nil, keepsOthersFields},
+		"removing another manager's field":    {".spec.x", fields{".spec.x": "1"}, fields{}, ownership{other: {".spec.x": true}}, nil, keepsOthersFields},
 		"the API server adds a default":       {".spec.x", fields{}, fields{".spec.x": "1"}, nil, nil, ""},
 		"an unowned field disappears":         {".spec.x", fields{".spec.x": "1"}, fields{}, nil, nil, ""},
-		"adding a tool label to pods":         {podLabels + toolLabels[0], fields{}, fields{podLabels + toolLabels[0]: appName}, nil, ownership{us: {podLabels + toolLabels[0]: true}}, "I5"},
-		"setting a field that no spec has":    {".spec.x", fields{}, fields{".spec.x": "1"}, nil, ownership{us: {".spec.x": true}}, "I5"},
-		"resetting the replica count":         {".spec.replicas", fields{".spec.replicas": int64(3)}, fields{".spec.replicas": int64(1)}, ownership{us: {".spec.replicas": true}}, nil, "I5"},
+		"adding a tool label to pods":         {podLabels + toolLabels[0], fields{}, fields{podLabels + toolLabels[0]: appName}, nil, ownership{us: {podLabels + toolLabels[0]: true}}, ownsDesiredFields},
+		"setting a field that no spec has":    {".spec.x", fields{}, fields{".spec.x": "1"}, nil, ownership{us: {".spec.x": true}}, ownsDesiredFields},
+		"resetting the replica count":         {".spec.replicas", fields{".spec.replicas": int64(3)}, fields{".spec.replicas": int64(1)}, ownership{us: {".spec.replicas": true}}, nil, ownsDesiredFields},
 		"removing a field with its list item": {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{}, ownership{us: {item: true}, other: {item + ".value": true}}, nil, ""},
 		"removing a field of a shared item": {item + ".value", fields{item: isItem, item + ".value": "1"}, fields{item: isItem}, ownership{us: {item: true}, other: {item: true, item + ".value": true}},
-			nil, "I2"},
+			nil, keepsOthersFields},
 	} {
 		got := ""
 		if found := r.judgeField(deployment, c.path, c.was, c.is, c.before, c.after); found != nil {

@@ -17,9 +17,9 @@ func TestReduce(t *testing.T) {
 		wipe := slices.IndexFunc(p, func(s step) bool { return s.verb == verbWipe })
 		switch {
 		case create >= 0 && wipe > create:
-			return &failure{invariant: "I2"}
+			return &failure{invariant: keepsOthersFields}
 		case wipe >= 0:
-			return &failure{invariant: "I6"} // a different failure, which reduce must not follow
+			return &failure{invariant: listsConflicts} // a different failure, which reduce must not follow
 		default:
 			return nil
 		}
@@ -30,8 +30,8 @@ func TestReduce(t *testing.T) {
 		t.Fatal(err)
 	}
 	m := &minimiser{fails: fails, parallel: 3, budget: time.Minute}
-	shortest, found := m.reduce(t.Context(), p, &failure{invariant: "I2"})
-	if diff := cmp.Diff("create image=a\nwipe Deployment\nrest\n", shortest.String()); diff != "" || found.invariant != "I2" {
+	shortest, found := m.reduce(t.Context(), p, &failure{invariant: keepsOthersFields})
+	if diff := cmp.Diff("create image=a\nwipe Deployment\nrest\n", shortest.String()); diff != "" || found.invariant != keepsOthersFields {
 		t.Errorf("%v, -want +got:\n%s", found, diff)
 	}
 	if p.String() != strings.TrimLeft(text, "\n") {

@@ -58,7 +58,7 @@ func (r *run) rest(ctx context.Context, strictly bool) error {
 	if err != nil {
 		return err
 	}
-	return &failure{invariant: "I3", text: "the operator keeps sending requests at rest: " + all[len(all)-1].String()}
+	return &failure{invariant: idleAtRest, text: "the operator keeps sending requests at rest: " + all[len(all)-1].String()}
 }
 
 func (r *run) settleAndJudge(ctx context.Context) error {
@@ -113,7 +113,7 @@ func (r *run) settle(ctx context.Context) error {
 		case len(problems) > 0 && time.Since(started) > restWithin:
 			return problems[0]
 		case time.Since(started) > restWithin:
-			return &failure{invariant: "I3", text: fmt.Sprintf("the operator does not come to rest: %d requests in all", sent)}
+			return &failure{invariant: idleAtRest, text: fmt.Sprintf("the operator does not come to rest: %d requests in all", sent)}
 		}
 		select {
 		case <-ctx.Done():
@@ -174,7 +174,7 @@ func (r *run) poll(ctx context.Context, activity *int, quietSince *time.Time) (p
 		return nil, 0, 0, err
 	}
 	if err := r.world.OperatorFailure(); err != nil {
-		return nil, 0, 0, &failure{invariant: "crash", text: err.Error()}
+		return nil, 0, 0, &failure{invariant: keepsRunning, text: err.Error()}
 	}
 	all, err := r.world.requests.in(r.namespace)
 	if err != nil {
@@ -226,7 +226,7 @@ func (r *run) judgeRestart(begin time.Time) error {
 		return err
 	}
 	if write := needlessWrite(all[r.judged:], begin); write != nil {
-		return &failure{invariant: "I7", text: "a write after a restart at rest: " + write.String()}
+		return &failure{invariant: idleAfterRestart, text: "a write after a restart at rest: " + write.String()}
 	}
 	return nil
 }

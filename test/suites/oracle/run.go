@@ -27,6 +27,19 @@ type run struct {
 	judged int
 }
 
+// The invariants that the oracle checks. A failure's message starts with the invariant that was violated.
+const (
+	neverForces        = "no write may be forced"
+	keepsOthersFields  = "other managers' fields must not change"
+	idleAtRest         = "the operator must be idle at rest"
+	noChildOutlivesApp = "a deleted Application must go, and leave no owned child"
+	ownsDesiredFields  = "the operator must apply exactly the desired fields"
+	listsConflicts     = "the status must list exactly the conflicts"
+	idleAfterRestart   = "a restart at rest must cause no write"
+	correctStatus      = "the status must be correct"
+	keepsRunning       = "the operator and the API server must keep running"
+)
+
 // failure is the violation of an invariant during a run.
 type failure struct {
 	invariant string

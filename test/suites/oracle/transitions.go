@@ -19,7 +19,7 @@ func (r *run) judgeWrites(requests []*request) []*failure {
 	seenAll := r.world.history.gap(appKind) <= r.rested
 	for i, request := range requests {
 		if request.event.Forced() {
-			problems = append(problems, &failure{invariant: "I1", text: request.String()})
+			problems = append(problems, &failure{invariant: neverForces, text: request.String()})
 		}
 		kind := map[string]string{"deployments": deployment, "services": service}[request.resource]
 		if kind == "" || !request.writes() {
@@ -31,7 +31,7 @@ func (r *run) judgeWrites(requests []*request) []*failure {
 		} else {
 			found = r.judgeWrite(kind, request, requests[:i])
 		}
-		if found != nil && (seenAll || found.invariant == "I2") {
+		if found != nil && (seenAll || found.invariant == keepsOthersFields) {
 			found.text += "\n  by " + request.String()
 			problems = append(problems, found)
 		}
@@ -66,7 +66,7 @@ func (r *run) judgeDeletion(kind string) *failure {
 		return desiredFields(app, kind) == nil && !isPaused(specOf(app))
 	}
 	if !r.anySpec(unwanted) {
-		return &failure{invariant: "I5", text: fmt.Sprintf("%s was deleted, although every recent spec has it", kind)}
+		return &failure{invariant: ownsDesiredFields, text: fmt.Sprintf("%s was deleted, although every recent spec has it", kind)}
 	}
 	return nil
 }
@@ -122,7 +122,7 @@ func (r *run) writesBefore(request *request) []*request {
 func (r *run) judgeCreation(kind string, request *request, child *unstructured.Unstructured, earlier []*request) *failure {
 	controller := metav1.GetControllerOf(child)
 	if controller == nil {
-		return &failure{invariant: "I4", text: kind + " was created without an owner"}
+		return &failure{invariant: noChildOutlivesApp, text: kind + " was created without an owner"}
 	}
 	var app *version
 	for _, v := range r.world.history.of(r.namespace, appKind) {
@@ -135,17 +135,17 @@ func (r *run) judgeCreation(kind string, request *request, child *unstructured.U
 		app = &v
 	}
 	if app == nil {
-		return &failure{invariant: "I4", text: kind + " was created for an Application that never existed"}
+		return &failure{invariant: noChildOutlivesApp, text: kind + " was created for an Application that never existed"}
 	}
 	gone := app.number < request.number && (app.deleted || app.object.GetDeletionTimestamp() != nil)
 	if gone && (readAfterDeletion(earlier, app) || request.received.Sub(app.seen) > 10*time.Second) {
-		return &failure{invariant: "I4", text: kind + " was created after its Application was gone"}
+		return &failure{invariant: noChildOutlivesApp, text: kind + " was created after its Application was gone"}
 	}
 	wants := func(app *unstructured.Unstructured) bool {
 		return app.GetUID() == controller.UID && desiredFields(app, kind) != nil && !isPaused(specOf(app))
 	}
 	if !r.anySpec(wants) {
-		return &failure{invariant: "I5", text: kind + " was created, although no recent spec has it"}
+		return &failure{invariant: ownsDesiredFields, text: kind + " was created, although no recent spec has it"}
 	}
 	if kind == deployment {
 		return r.judgeReplicas(request, child, controller.UID)
@@ -175,7 +175,7 @@ func (r *run) judgeReplicas(request *request, child *unstructured.Unstructured, 
 	if slices.Contains(had, created) || r.anySpec(desired) || r.world.history.gap(deployment) > r.rested {
 		return nil
 	}
-	return &failure{invariant: "I5", text: fmt.Sprintf("Deployment was created with %v replicas, want one of %v", created, had)}
+	return &failure{invariant: ownsDesiredFields, text: fmt.Sprintf("Deployment was created with %v replicas, want one of %v", created, had)}
 }
 
 // judgeChange checks that an update of a child changes no other manager's fields, sets only values from a recent spec,
@@ -190,12 +190,12 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 		})
 	}
 	if !r.anySpec(permitted) {
-		return &failure{invariant: "I5", text: kind + " was written, although no recent, unpaused Application has it and controls or may adopt it"}
+		return &failure{invariant: ownsDesiredFields, text: kind + " was written, although no recent, unpaused Application has it and controls or may adopt it"}
 	}
 	was, is := flatten(before.Object), flatten(after.Object)
 	ownedBefore, ownedAfter := readOwnership(before, was), readOwnership(after, is)
 	if ownedBefore.own() == nil && ownedAfter.own() != nil && ownedBefore.hasLegacy() && ownedAfter.hasLegacy() {
-		return &failure{invariant: "I5", text: kind + " was applied without migrating an older operator's entry"}
+		return &failure{invariant: ownsDesiredFields, text: kind + " was applied without migrating an older operator's entry"}
 	}
 	for _, path := range changedPaths(was, is) {
 		if found := r.judgeField(kind, path, was, is, ownedBefore, ownedAfter); found != nil {
@@ -240,7 +240,7 @@ func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAf
 	current, exists := is[path]
 	change := fmt.Sprintf("%s %s: %s -> %s", kind, path, valueText(old, existed), valueText(current, exists))
 	if others := ownedBefore.others(path); existed && len(others) > 0 && !goesWithItem(path, is, ownedBefore) {
-		return &failure{invariant: "I2", text: fmt.Sprintf("%s, owned by %v", change, others)}
+		return &failure{invariant: keepsOthersFields, text: fmt.Sprintf("%s, owned by %v", change, others)}
 	}
 	desired := func(app *unstructured.Unstructured) bool {
 		value, desired := desiredFields(app, kind)[path]
@@ -252,19 +252,19 @@ func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAf
 	}
 	switch {
 	case !existed && slices.Contains(toolLabels, strings.TrimPrefix(path, podLabels)):
-		return &failure{invariant: "I5", text: change + ": adding a default label restarts the pods"}
+		return &failure{invariant: ownsDesiredFields, text: change + ": adding a default label restarts the pods"}
 	case r.anySpec(desired):
 		return nil
 	case path == ".spec.replicas":
-		return &failure{invariant: "I5", text: change + ": no recent spec has this count"}
+		return &failure{invariant: ownsDesiredFields, text: change + ": no recent spec has this count"}
 	case exists && ownedAfter.isOwned(path):
-		return &failure{invariant: "I5", text: change + ": no recent spec has this value"}
+		return &failure{invariant: ownsDesiredFields, text: change + ": no recent spec has this value"}
 	case !existed, !ownedBefore.isOwned(path):
 		return nil // the API server set or cleared it: a default, or a field that depends on a type
 	case r.anySpec(unwanted):
 		return nil
 	default:
-		return &failure{invariant: "I5", text: change + ": every recent spec has this field"}
+		return &failure{invariant: ownsDesiredFields, text: change + ": every recent spec has this field"}
 	}
 }
 
@@ -294,7 +294,7 @@ func judgeOthers(before, after ownership, is fields) *failure {
 		}
 		for path := range paths {
 			if !after[by][path] && !goesWithItem(path, is, before) {
-				return &failure{invariant: "I2", text: fmt.Sprintf("%v lost %s", by, path)}
+				return &failure{invariant: keepsOthersFields, text: fmt.Sprintf("%v lost %s", by, path)}
 			}
 		}
 	}
@@ -304,7 +304,7 @@ func judgeOthers(before, after ownership, is fields) *failure {
 		}
 		for path := range paths {
 			if !before[by][path] {
-				return &failure{invariant: "I2", text: fmt.Sprintf("%v gained %s", by, path)}
+				return &failure{invariant: keepsOthersFields, text: fmt.Sprintf("%v gained %s", by, path)}
 			}
 		}
 	}
@@ -325,7 +325,7 @@ func judgeOrphaning(before, after *unstructured.Unstructured) *failure {
 		_, stays := is[path]
 		isForTools := !stays && slices.ContainsFunc(toolLabels, func(name string) bool { return path == ".metadata.labels."+name })
 		if !isForTools && !strings.HasPrefix(path, ".metadata.ownerReferences") {
-			return &failure{invariant: "I5", text: fmt.Sprintf("%s was changed when the child was orphaned", path)}
+			return &failure{invariant: ownsDesiredFields, text: fmt.Sprintf("%s was changed when the child was orphaned", path)}
 		}
 	}
 	return judgeOthers(readOwnership(before, was), readOwnership(after, is), is)

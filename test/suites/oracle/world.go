@@ -123,7 +123,7 @@ func (w *world) exclusively(do func() error) error {
 		return errBroken
 	}
 	if w.broken = do(); w.broken != nil {
-		return &failure{invariant: "crash", text: w.broken.Error()}
+		return &failure{invariant: keepsRunning, text: w.broken.Error()}
 	}
 	return nil
 }
@@ -145,7 +145,7 @@ func (w *world) catchUp(ctx context.Context) error {
 	}
 	err := w.probe.CatchUp(ctx)
 	if wait.Interrupted(err) && ctx.Err() == nil {
-		return &failure{invariant: "I5", text: err.Error()}
+		return &failure{invariant: ownsDesiredFields, text: err.Error()}
 	}
 	return err
 }
