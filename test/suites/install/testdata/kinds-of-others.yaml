@@ -1,4 +1,4 @@
-# Kinds of others that components have objects of. These stand-ins serve the kinds and take any content.
+# Minimal CRDs for the third-party kinds that the components use. They accept any content.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
