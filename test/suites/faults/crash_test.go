@@ -72,7 +72,8 @@ func crash(ctx context.Context, k requestKind) {
 // dry runs do not count.
 func oneWrite(name string) *faultproxy.Rule {
 	proxy.Add(faultproxy.Match{Resource: "events"}, faultproxy.Pass())
-	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"}, Namespace: namespace, Name: named(name), Stored: true},
+	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"},
+		Namespace: namespace, Name: named(name), Stored: true},
 		faultproxy.InTurn(append([]faultproxy.Fault{faultproxy.Pass()}, slices.Repeat([]faultproxy.Fault{faultproxy.Hang(time.Minute)}, 20)...)...))
 }
 

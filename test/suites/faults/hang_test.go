@@ -27,7 +27,8 @@ var _ = Describe("A webhook that hangs in one namespace", func() {
 			Expect(webhook.Close(ctx)).To(Succeed())
 		})
 		forEach(numbered(applications), func(name string) {
-			Expect(env.ApplyYAML(ctx, author, elsewhere, "{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: {image: a}}")).To(Succeed())
+			Expect(env.ApplyYAML(ctx, author, elsewhere,
+				"{apiVersion: application.mycompany.io/v1alpha1, kind: Application, metadata: {name: "+name+"}, spec: {image: a}}")).To(Succeed())
 		})
 		Eventually(reviews.Load).ShouldNot(BeZero())
 

@@ -237,7 +237,8 @@ func applyAsRival(ctx context.Context, name, spec string) {
 // wiping changes the Application's image and clears its managedFields, as some clients do.
 func wiping(ctx context.Context, name string) {
 	GinkgoHelper()
-	Expect(env.MergeYAML(ctx, "wiper", application(ctx, name), "{metadata: {managedFields: [{}]}, spec: {image: 'registry.example/web:2'}}")).To(Succeed())
+	Expect(env.MergeYAML(ctx, "wiper", application(ctx, name),
+		"{metadata: {managedFields: [{}]}, spec: {image: 'registry.example/web:2'}}")).To(Succeed())
 }
 
 func deleting(ctx context.Context, name string) {

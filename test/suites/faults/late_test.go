@@ -22,7 +22,8 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 		late := map[string]*faultproxy.Rule{}
 		for _, name := range names {
 			for _, resource := range resources {
-				late[name+" "+resource] = proxy.Add(faultproxy.Match{Verbs: []string{"apply"}, Resource: resource, Namespace: namespace, Name: named(name)},
+				late[name+" "+resource] = proxy.Add(faultproxy.Match{Verbs: []string{"apply"},
+					Resource: resource, Namespace: namespace, Name: named(name)},
 					faultproxy.InTurn(faultproxy.Late()))
 			}
 		}
@@ -42,5 +43,6 @@ var _ = Describe("Writes that the network delivers after later ones", func() {
 
 // outdated selects the operator's writes for the spec newImage.
 func outdated(e cluster.Event) bool {
-	return slices.ContainsFunc([]string{"web:2", `"kind":"Service"`, `"observedGeneration":2`}, func(part string) bool { return strings.Contains(e.RequestBody(), part) })
+	return slices.ContainsFunc([]string{"web:2", `"kind":"Service"`, `"observedGeneration":2`},
+		func(part string) bool { return strings.Contains(e.RequestBody(), part) })
 }

@@ -20,7 +20,8 @@ var _ = Describe("Forged managedFields entries that are too large to decode", fu
 		GinkgoHelper()
 		Eventually(ctx, func(g Gomega) {
 			g.Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(object), object)).To(Succeed())
-			object.SetManagedFields(append(slices.DeleteFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Manager == manager }), entries...))
+			object.SetManagedFields(append(slices.DeleteFunc(object.GetManagedFields(),
+				func(e metav1.ManagedFieldsEntry) bool { return e.Manager == manager }), entries...))
 			g.Expect(env.Client.Update(ctx, object)).To(Succeed())
 		}).Should(Succeed())
 	}
@@ -56,6 +57,7 @@ var _ = Describe("Forged managedFields entries that are too large to decode", fu
 		setEntries(ctx, deployment, madeUp("apps/v1"))
 		deleting(ctx, name)
 		Eventually(ctx, syncedStates).Should(BeEmpty())
-		Expect(must(takeSnapshot(ctx)).deployments[name]).To(And(HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
+		Expect(must(takeSnapshot(ctx)).deployments[name]).To(And(
+			HaveField("OwnerReferences", BeEmpty()), HaveField("Spec.Replicas", HaveValue(BeEquivalentTo(3)))))
 	})
 })

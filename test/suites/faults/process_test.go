@@ -93,7 +93,8 @@ func runInstead(ctx context.Context, kubeconfig, redirection string) {
 	GinkgoHelper()
 	Expect(env.StopOperator()).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) { start(ctx, operatorFlags...) })
-	command := env.OperatorCommand(ctx, append([]string{"--kubeconfig=" + kubeconfig, "--metrics-bind-address=0", "--health-probe-bind-address=0"}, operatorFlags...)...)
+	command := env.OperatorCommand(ctx, append([]string{"--kubeconfig=" + kubeconfig, "--metrics-bind-address=0",
+		"--health-probe-bind-address=0"}, operatorFlags...)...)
 	process, err := env.StartProcess(cluster.ProcessOptions{
 		Name: "application-operator-instead", Path: "/bin/sh", Args: append([]string{"-c", `exec "$0" "$@"` + redirection}, command.Args...),
 		Env: []string{"GORACE=halt_on_error=1 atexit_sleep_ms=0"},

@@ -79,7 +79,8 @@ var _ = Describe("A storm of random faults while several managers edit many Appl
 		sent := func() cluster.Events { return requests(mark, cluster.Except(cluster.OnResource("events"))) }
 		Consistently(sent).WithTimeout(2*maxBackoff).Should(BeEmpty(), "the operator must send no request at rest, not even a read")
 		if long() {
-			Eventually(ctx, env.Metric).WithArguments("go_goroutines").Should(BeNumerically("<=", 1.1*goroutines), "the storm must not leak goroutines")
+			Eventually(ctx, env.Metric).WithArguments("go_goroutines").Should(
+				BeNumerically("<=", 1.1*goroutines), "the storm must not leak goroutines")
 		}
 		Expect(env.StopOperator()).To(Succeed())
 		start(ctx, operatorFlags...)
@@ -206,10 +207,12 @@ func (p *writers) act(ctx context.Context) {
 	case 1:
 		p.replicas[name] = 1 + p.random.Int32N(9)
 		scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: p.replicas[name]}}
-		Expect(env.Client.SubResource("scale").Update(ctx, deployment, client.WithSubResourceBody(scale), client.FieldOwner("autoscaler"))).To(Succeed())
+		Expect(env.Client.SubResource("scale").Update(ctx, deployment, client.WithSubResourceBody(scale),
+			client.FieldOwner("autoscaler"))).To(Succeed())
 	case 2:
 		p.notes[name] = fmt.Sprint(p.random.Uint64())
-		Expect(env.MergeYAML(ctx, "annotator", deployment, fmt.Sprintf("{metadata: {annotations: {example.com/note: '%s'}}}", p.notes[name]))).To(Succeed())
+		Expect(env.MergeYAML(ctx, "annotator", deployment,
+			fmt.Sprintf("{metadata: {annotations: {example.com/note: '%s'}}}", p.notes[name]))).To(Succeed())
 	case 3:
 		if p.conflicting[name] {
 			p.release(ctx, name)

@@ -33,7 +33,8 @@ var _ = Describe("When every request for a child loses its connection, the opera
 				for _, conditionType := range []string{v1alpha1.ConditionSynced, v1alpha1.ConditionReady} {
 					c := apimeta.FindStatusCondition(application(ctx, name).Status.Conditions, conditionType)
 					Expect(c).NotTo(BeNil(), conditionType)
-					Expect(c.Message).NotTo(Or(MatchRegexp(`\d+\.\d+\.\d+\.\d+`), MatchRegexp(`:\d+`), ContainSubstring("http")), "the message must not contain addresses or ports")
+					Expect(c.Message).NotTo(Or(MatchRegexp(`\d+\.\d+\.\d+\.\d+`), MatchRegexp(`:\d+`), ContainSubstring("http")),
+						"the message must not contain addresses or ports")
 				}
 			}
 			Eventually(ctx, eventsOf(v1alpha1.ReasonApplyFailed)).Should(ContainElements(names))

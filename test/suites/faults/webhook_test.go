@@ -48,10 +48,13 @@ var _ = Describe("A webhook that denies Deployments with a different message eac
 			}
 			for _, name := range names {
 				named := cluster.Named(name)
-				Expect(len(requests(mark, named, statusWrites, cluster.WithCode(http.StatusOK)))).To(BeNumerically("<=", 1+2*late(name)), "writes of the status")
-				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(BeNumerically("<=", maxAttempts(begun)), "writes of the Deployment")
+				Expect(len(requests(mark, named, statusWrites, cluster.WithCode(http.StatusOK)))).To(
+					BeNumerically("<=", 1+2*late(name)), "writes of the status")
+				Expect(len(requests(mark, named, cluster.OnResource("deployments"), cluster.Writes()))).To(
+					BeNumerically("<=", maxAttempts(begun)), "writes of the Deployment")
 			}
-			Expect(len(requests(mark, cluster.OnResource("events"), cluster.Writes()))).To(BeNumerically("<=", 2*(len(names)+late(names...))), "Events")
+			Expect(len(requests(mark, cluster.OnResource("events"), cluster.Writes()))).To(
+				BeNumerically("<=", 2*(len(names)+late(names...))), "Events")
 
 			By("removing the webhook")
 			Expect(denying.webhook.Unregister(ctx)).To(Succeed())

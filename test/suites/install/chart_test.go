@@ -72,7 +72,8 @@ func chartSpecs(s *site) {
 		pod := deployment.Spec.Template.Spec
 		Expect(pod.NodeSelector).To(HaveKeyWithValue("disk", "ssd"))
 		Expect(pod.Containers[0].Image).To(Equal("registry.example/operator:v9"))
-		Expect(pod.Containers[0].Args).To(ContainElements("--watch-namespaces=shop,42", "--application-selector=tier in (a,b)", "--metrics-bind-address=0", "--max-concurrent-reconciles=8"))
+		Expect(pod.Containers[0].Args).To(ContainElements("--watch-namespaces=shop,42",
+			"--application-selector=tier in (a,b)", "--metrics-bind-address=0", "--max-concurrent-reconciles=8"))
 		output, err := s.OperatorCommand(ctx, append(pod.Containers[0].Args, "--version")...).CombinedOutput()
 		Expect(err).NotTo(HaveOccurred(), string(output))
 
@@ -86,7 +87,8 @@ func chartSpecs(s *site) {
 
 		watched := HaveKeyWithValue("namespaceSelector", HaveKeyWithValue("matchExpressions", ConsistOf(
 			Equal(map[string]any{"key": "kubernetes.io/metadata.name", "operator": "In", "values": []any{"shop", "42"}}))))
-		Expect(found["ValidatingWebhookConfiguration  application-operator-warnings"]["webhooks"]).To(ConsistOf(watched), "the webhook must select only the watched namespaces")
+		Expect(found["ValidatingWebhookConfiguration  application-operator-warnings"]["webhooks"]).To(
+			ConsistOf(watched), "the webhook must select only the watched namespaces")
 		for _, children := range []string{"deployments", "services"} {
 			binding := found["ValidatingAdmissionPolicyBinding  application-operator-guard-"+children]["spec"]
 			Expect(binding).To(HaveKeyWithValue("matchResources", watched), children)

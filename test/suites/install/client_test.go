@@ -16,7 +16,8 @@ var _ = Describe("A program in another module", func() {
 		module := GinkgoT().TempDir()
 		Expect(os.CopyFS(module, os.DirFS("testdata/client"))).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
-			Expect(env.Kubectl(ctx, "delete", "--namespace=default", "--ignore-not-found", "appl/example", "configmap/example")).Error().NotTo(HaveOccurred())
+			Expect(env.Kubectl(ctx, "delete", "--namespace=default", "--ignore-not-found", "appl/example",
+				"configmap/example")).Error().NotTo(HaveOccurred())
 		})
 		// With the checkout's checksums and -mod=mod, the build needs only modules that are already downloaded.
 		script := `go mod init example.com/client; cp "$CHECKOUT/go.sum" .` + "\n" + section("Go clients")[0] + "go run -mod=mod -ldflags='-s -w' ."

@@ -86,7 +86,8 @@ var _ = Describe("The manifests", func() {
 		installDefault(ctx)
 		deployment := operatorDeployment(ctx)
 		Expect(deployment.Spec.Replicas).To(HaveValue(BeEquivalentTo(2)))
-		Expect(deployment.Spec.Template.Spec.TerminationGracePeriodSeconds).To(HaveValue(BeNumerically(">", 30)), "the pod's grace period must exceed the manager's shutdown timeout")
+		Expect(deployment.Spec.Template.Spec.TerminationGracePeriodSeconds).To(
+			HaveValue(BeNumerically(">", 30)), "the pod's grace period must exceed the manager's shutdown timeout")
 
 		budget := &policyv1.PodDisruptionBudget{}
 		Expect(env.Client.Get(ctx, operatorKey, budget)).To(Succeed())
@@ -97,7 +98,8 @@ var _ = Describe("The manifests", func() {
 	It("point the Service at the metrics port, and the readiness probe at the health port", func(ctx SpecContext) {
 		installDefault(ctx)
 		service := &corev1.Service{}
-		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics"}, service)).To(Succeed())
+		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics"},
+			service)).To(Succeed())
 		Expect(labels.SelectorFromSet(service.Spec.Selector).Matches(labels.Set(operatorDeployment(ctx).Spec.Template.Labels))).To(BeTrue())
 		Expect(service.Spec.Ports).To(ConsistOf(HaveField("TargetPort", intstr.FromString("metrics"))))
 
@@ -125,7 +127,8 @@ var _ = Describe("The manifests", func() {
 			HaveKeyWithValue("authorization", HaveKeyWithValue("credentials", Equal(map[string]any{"name": "application-operator-metrics-reader", "key": "token"})))))))
 
 		secret := &corev1.Secret{}
-		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics-reader"}, secret)).To(Succeed())
+		Expect(env.Client.Get(ctx, client.ObjectKey{Namespace: harness.OperatorNamespace, Name: "application-operator-metrics-reader"},
+			secret)).To(Succeed())
 		Expect(secret.Type).To(Equal(corev1.SecretTypeServiceAccountToken))
 		account := "system:serviceaccount:" + harness.OperatorNamespace + ":" + secret.Annotations[corev1.ServiceAccountNameKey]
 		canI := func(verb, resource string) string {

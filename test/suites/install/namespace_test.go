@@ -54,7 +54,8 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 		Expect(err).NotTo(HaveOccurred())
 		begin, err := env.Audit().Mark()
 		Expect(err).NotTo(HaveOccurred())
-		operator, err := env.StartOperatorAs(ctx, account, append(watchFlags(ctx, namespace, "application-operator"), "--leader-elect", "--leader-election-namespace="+namespace)...)
+		operator, err := env.StartOperatorAs(ctx, account,
+			append(watchFlags(ctx, namespace, "application-operator"), "--leader-elect", "--leader-election-namespace="+namespace)...)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(operator.Stop)
 
@@ -86,7 +87,8 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 	It("can update its children while the guard denies the edits of other users", func(ctx SpecContext) {
 		install(ctx, overlay("namespace: "+namespace, "single-namespace", "guard-deny"))
 		DeferCleanup(func(ctx SpecContext) {
-			_, err := env.Kubectl(ctx, "delete", "validatingadmissionpolicies,validatingadmissionpolicybindings", "--selector", "app.kubernetes.io/name=application-operator")
+			_, err := env.Kubectl(ctx, "delete", "validatingadmissionpolicies,validatingadmissionpolicybindings",
+				"--selector", "app.kubernetes.io/name=application-operator")
 			Expect(err).NotTo(HaveOccurred())
 		})
 		operator, err := env.StartOperatorAs(ctx, account, watchFlags(ctx, namespace, "application-operator")...)
@@ -107,7 +109,8 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 		apply("a")
 		Eventually(command).WithContext(ctx).Should(HaveExactElements("a"))
 		Eventually(func() error {
-			_, err := env.Kubectl(ctx, "set", "image", "deployment/guarded", "app=registry.example/web:2", "--namespace", namespace, "--dry-run=server")
+			_, err := env.Kubectl(ctx, "set", "image", "deployment/guarded", "app=registry.example/web:2",
+				"--namespace", namespace, "--dry-run=server")
 			return err
 		}).Should(MatchError(ContainSubstring("belongs in spec.image of Application guarded")))
 		apply("b")

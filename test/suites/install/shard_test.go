@@ -40,8 +40,9 @@ var _ = Describe("Three shards", func() {
 		By("installing an operator for each shard")
 		for _, shard := range shards {
 			install(ctx, kustomization(strings.NewReplacer("blue", shard, "deploy/", "DEPLOY/").Replace(example("nameSuffix: -blue"))))
-			operator, err := env.StartOperatorAs(ctx, account(shard), append(watchFlags(ctx, "application-operator-"+shard, "application-operator-"+shard),
-				"--leader-elect", "--leader-election-namespace=application-operator-"+shard)...)
+			operator, err := env.StartOperatorAs(ctx, account(shard),
+				append(watchFlags(ctx, "application-operator-"+shard, "application-operator-"+shard),
+					"--leader-elect", "--leader-election-namespace=application-operator-"+shard)...)
 			Expect(err).NotTo(HaveOccurred())
 			DeferCleanup(operator.Stop)
 		}
@@ -68,7 +69,8 @@ var _ = Describe("Three shards", func() {
 		}
 		expectWrites := func(user, prefix string) {
 			GinkgoHelper()
-			sent, err := env.Audit().Since(begin, cluster.ByUser(user), cluster.InNamespace(namespace), cluster.Writes(), cluster.Except(cluster.OnResource("events")))
+			sent, err := env.Audit().Since(begin, cluster.ByUser(user), cluster.InNamespace(namespace),
+				cluster.Writes(), cluster.Except(cluster.OnResource("events")))
 			Expect(err).NotTo(HaveOccurred())
 			Expect(sent).NotTo(BeEmpty())
 			for _, request := range sent {

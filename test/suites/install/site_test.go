@@ -45,13 +45,15 @@ var _ = Describe("With the manual's commands,", Ordered, Label(onSite), SpecPrio
 		s.root = GinkgoT().TempDir()
 		Expect(os.Symlink(manifests, filepath.Join(s.root, "deploy"))).To(Succeed())
 		Expect(os.WriteFile(filepath.Join(s.root, "kustomization.yaml"), []byte(example("newName:")), 0o600)).To(Succeed())
-		Expect(os.WriteFile(filepath.Join(s.root, "values.yaml"), []byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
+		Expect(os.WriteFile(filepath.Join(s.root, "values.yaml"),
+			[]byte("image: {repository: registry.example/application-operator, tag: v0.2.0}"), 0o600)).To(Succeed())
 		plugin, err := harness.BuildPlugin(ctx)
 		Expect(err).NotTo(HaveOccurred())
 		helm := strings.TrimSpace(runGo(ctx, "-C", "test/tools/pinned/helm", "tool", "-n", "helm"))
 		kubectl, err := cluster.KubectlPath()
 		Expect(err).NotTo(HaveOccurred())
-		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")}, string(os.PathListSeparator))
+		s.path = strings.Join([]string{filepath.Dir(plugin), filepath.Dir(helm), filepath.Dir(kubectl), os.Getenv("PATH")},
+			string(os.PathListSeparator))
 
 		DeferCleanup(s.stopCluster)
 	})
@@ -105,7 +107,8 @@ func (s *site) run(ctx context.Context, commands string) error {
 	Expect(err).NotTo(HaveOccurred())
 	shell := exec.CommandContext(ctx, "sh", "-ec", commands)
 	shell.Dir = s.root
-	shell.Env = slices.Concat(kubectl.Env, []string{"PATH=" + s.path, "HELM_CACHE_HOME=" + s.Dir(), "HELM_CONFIG_HOME=" + s.Dir(), "HELM_DATA_HOME=" + s.Dir()})
+	shell.Env = slices.Concat(kubectl.Env,
+		[]string{"PATH=" + s.path, "HELM_CACHE_HOME=" + s.Dir(), "HELM_CONFIG_HOME=" + s.Dir(), "HELM_DATA_HOME=" + s.Dir()})
 	shell.Stdout, shell.Stderr = GinkgoWriter, GinkgoWriter
 	return shell.Run()
 }

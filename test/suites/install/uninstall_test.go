@@ -75,7 +75,8 @@ func uninstallSpecs(s *site) {
 		delete(before, "policy-delete")
 		Eventually(s.children).WithContext(ctx).Should(Equal(before))
 		Expect(s.run(ctx, "kubectl wait --for=delete namespace/"+harness.OperatorNamespace+" --timeout=5m")).To(Succeed())
-		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-orphan --namespace shop")).To(Succeed(), "the Application must wait for an operator to remove its finalizer")
+		Expect(s.run(ctx, "kubectl get applications.application.mycompany.io/policy-orphan --namespace shop")).To(Succeed(),
+			"the Application must wait for an operator to remove its finalizer")
 	}
 
 	It("in the wrong order can be completed by starting an operator again", func(ctx SpecContext) {

@@ -51,7 +51,8 @@ func newChange(kind string, s setting, live map[string]any) (change, error) {
 }
 
 func isNumber(key string) bool {
-	return slices.Contains([]string{"replicas", "minready", "grace", "surge"}, key) || strings.HasSuffix(key, ".period") || strings.HasSuffix(key, ".failures")
+	return slices.Contains([]string{"replicas", "minready", "grace", "surge"}, key) ||
+		strings.HasSuffix(key, ".period") || strings.HasSuffix(key, ".failures")
 }
 
 // pathOf returns the path of a setting in a child, as field names and list items.

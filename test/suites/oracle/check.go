@@ -243,7 +243,8 @@ func checkStatus(app *unstructured.Unstructured, verdicts map[string]verdict) []
 	// spec changes.
 	stalled := false
 	for _, verdict := range verdicts {
-		stalled = stalled || verdict.contradictory || verdict.abandoned || slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
+		stalled = stalled || verdict.contradictory || verdict.abandoned ||
+			slices.Contains([]string{reasonFieldConflict, reasonOwnershipLost, reasonResourceExists, reasonInvalid}, verdict.reason)
 	}
 	if found := condition(status, "Stalled"); stalled != (found["status"] == string(metav1.ConditionTrue)) {
 		report(correctStatus, "condition Stalled is %v, expected %t", found["status"], stalled)
@@ -319,7 +320,8 @@ func checkApplicationFields(app *unstructured.Unstructured) []*failure {
 		}
 	}
 	if desired := orphans(specOf(app)); desired != finalizer || desired != slices.Contains(app.GetFinalizers(), orphanFinalizer) {
-		problems = append(problems, &failure{ownsDesiredFields, fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
+		problems = append(problems, &failure{ownsDesiredFields,
+			fmt.Sprintf("finalizers are %v, owned: %t, expected: %t", app.GetFinalizers(), finalizer, desired), ""})
 	}
 	return problems
 }
@@ -336,7 +338,8 @@ func checkTransitionTimes(versions []version) []*failure {
 		for _, conditionType := range []string{"Ready", "Synced", "Available", "Stalled"} {
 			old, current := condition(was, conditionType), condition(is, conditionType)
 			if old != nil && current != nil && old["status"] == current["status"] && old["lastTransitionTime"] != current["lastTransitionTime"] {
-				return []*failure{{correctStatus, fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
+				return []*failure{{correctStatus,
+					fmt.Sprintf("condition %s is still %v, but has a new transition time", conditionType, current["status"]), ""}}
 			}
 		}
 	}

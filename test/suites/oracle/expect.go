@@ -49,7 +49,8 @@ const (
 	reasonStatusContested = "StatusContested"
 )
 
-var reasonsBySeverity = []string{reasonSynced, reasonFieldsYielded, reasonPaused, reasonResourceExists, reasonFieldConflict, reasonOwnershipLost, reasonInvalid}
+var reasonsBySeverity = []string{reasonSynced, reasonFieldsYielded, reasonPaused, reasonResourceExists,
+	reasonFieldConflict, reasonOwnershipLost, reasonInvalid}
 
 // expectedVerdict returns the expected state of one child of an Application that is not being deleted. live may be nil.
 func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstructured.Unstructured) verdict {
@@ -97,7 +98,8 @@ func expectedVerdict(app *unstructured.Unstructured, kind string, live *unstruct
 	conflicting = append(conflicting, blocked...)
 	sortConflicts(conflicting)
 	conflicting = slices.Compact(conflicting)
-	result := verdict{reason: reasonSynced, conflicts: conflicting, exists: new(true), unmigrated: !isPaused(spec) && owners.own() == nil && owners.hasLegacy()}
+	result := verdict{reason: reasonSynced, conflicts: conflicting, exists: new(true), unmigrated: !isPaused(spec) &&
+		owners.own() == nil && owners.hasLegacy()}
 	upToDate := isUpToDate(applied, flat, owners)
 	lost := len(conflicting) > 0 && !slices.ContainsFunc(conflicting, func(c conflict) bool { return c.owner.name != unknownName })
 	switch {

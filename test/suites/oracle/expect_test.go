@@ -60,7 +60,8 @@ func liveChild(t *testing.T, app *unstructured.Unstructured, image string, image
 		if err := yaml.Unmarshal([]byte(fields), &tree); err != nil {
 			t.Fatal(err)
 		}
-		entries = append(entries, map[string]any{"manager": manager, "operation": operation, "apiVersion": deploymentVersion, "fieldsType": "FieldsV1", "fieldsV1": tree})
+		entries = append(entries, map[string]any{"manager": manager, "operation": operation,
+			"apiVersion": deploymentVersion, "fieldsType": "FieldsV1", "fieldsV1": tree})
 	}
 	ours := ""
 	if slices.Contains(imageOwners, operatorName) {
@@ -120,7 +121,8 @@ func TestExpectedVerdict(t *testing.T) {
 		{name: "an unowned valueFrom where the spec has a value", spec: "{image: a, env: [{name: A, value: x}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
 			change: func(live *unstructured.Unstructured) {
 				containers, _, _ := unstructured.NestedSlice(live.Object, "spec", "template", "spec", "containers")
-				containers[0].(map[string]any)["env"] = []any{map[string]any{"name": "A", "valueFrom": map[string]any{"fieldRef": map[string]any{"fieldPath": "p"}}}}
+				containers[0].(map[string]any)["env"] = []any{map[string]any{"name": "A",
+					"valueFrom": map[string]any{"fieldRef": map[string]any{"fieldPath": "p"}}}}
 				_ = unstructured.SetNestedSlice(live.Object, containers, "spec", "template", "spec", "containers")
 			}},
 		{name: "an empty value that another manager also applied", spec: "{image: a, env: [{name: A, value: ''}]}", image: "a", owners: []string{operatorName}, reason: reasonSynced, applied: true,
@@ -146,7 +148,8 @@ func TestExpectedVerdict(t *testing.T) {
 				conflicting = append(conflicting, one.owner.name)
 			}
 			if got.reason != c.reason || !slices.Equal(conflicting, c.conflicting) || (got.applied != nil) != c.applied {
-				t.Errorf("got %s, conflicts with %v, applied: %t; want %s, %v, %t", got.reason, conflicting, got.applied != nil, c.reason, c.conflicting, c.applied)
+				t.Errorf("got %s, conflicts with %v, applied: %t; want %s, %v, %t", got.reason,
+					conflicting, got.applied != nil, c.reason, c.conflicting, c.applied)
 			}
 		})
 	}
@@ -299,7 +302,8 @@ func TestValid(t *testing.T) {
 		}, false},
 		"a mount of a missing volume": {deployment, fields{mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v"}, false},
 		"a mount of an existing volume": {deployment, fields{
-			mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v", volumeList + "v]": isItem, volumeList + "v].name": "v",
+			mainContainer + ".volumeMounts[m]": isItem, mainContainer + ".volumeMounts[m].name": "v",
+			volumeList + "v]": isItem, volumeList + "v].name": "v",
 		}, true},
 		"a container without an image": {deployment, fields{mainContainer: isItem}, false},
 		"an unnamed port among several": {service, fields{

@@ -32,7 +32,8 @@ var listKeys = map[string][]string{
 
 // isAtomic reports whether Server-Side Apply treats the map at path as a single field.
 func isAtomic(path string) bool {
-	return path == ".spec.selector" || path == ".spec.template.spec.nodeSelector" || strings.Contains(path, ".valueFrom.") || strings.HasPrefix(path, ".metadata.ownerReferences[")
+	return path == ".spec.selector" || path == ".spec.template.spec.nodeSelector" ||
+		strings.Contains(path, ".valueFrom.") || strings.HasPrefix(path, ".metadata.ownerReferences[")
 }
 
 // flatten returns the fields of an object, without its status and without metadata that no manager owns.

@@ -229,7 +229,8 @@ func TestPartialContent(t *testing.T) {
 }
 
 func TestRetainKeys(t *testing.T) {
-	content, err := childContent(deployment, settings{{key: "strategy", value: "Recreate"}, {key: "volume.data", value: "empty"}, {key: "volume.logs", absent: true}})
+	content, err := childContent(deployment,
+		settings{{key: "strategy", value: "Recreate"}, {key: "volume.data", value: "empty"}, {key: "volume.logs", absent: true}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -155,7 +155,8 @@ func (g *generator) contradictions() settings {
 }
 
 func (g *generator) scaleApplication() step {
-	return step{verb: verbScaleApp, actor: g.pick("kubectl", autoscaler, oneTimeName), settings: settings{{key: "replicas", value: g.value("replicas")}}}
+	return step{verb: verbScaleApp, actor: g.pick("kubectl", autoscaler, oneTimeName),
+		settings: settings{{key: "replicas", value: g.value("replicas")}}}
 }
 
 func (g *generator) tamper() step {

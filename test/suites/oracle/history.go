@@ -126,7 +126,8 @@ func (h *history) resume(kind string, list *unstructured.UnstructuredList) {
 	h.gaps[kind] = number(list.GetResourceVersion())
 	for key, versions := range h.versions {
 		if last := versions[len(versions)-1]; key.kind == kind && !present[key.namespace] && !last.deleted {
-			h.versions[key] = append(versions, version{number: number(list.GetResourceVersion()), object: last.object, deleted: true, seen: time.Now(), afterGap: true})
+			h.versions[key] = append(versions,
+				version{number: number(list.GetResourceVersion()), object: last.object, deleted: true, seen: time.Now(), afterGap: true})
 		}
 	}
 }

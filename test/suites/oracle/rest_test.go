@@ -14,7 +14,8 @@ func TestNeedlessWrite(t *testing.T) {
 	restart := time.Now()
 	sent := func(second int, verb, resource, subresource string, code int) *request {
 		var event cluster.Event
-		text := fmt.Sprintf(`{"verb": %q, "objectRef": {"resource": %q, "subresource": %q}, "responseStatus": {"code": %d}}`, verb, resource, subresource, code)
+		text := fmt.Sprintf(`{"verb": %q, "objectRef": {"resource": %q, "subresource": %q}, "responseStatus": {"code": %d}}`,
+			verb, resource, subresource, code)
 		if err := json.Unmarshal([]byte(text), &event); err != nil {
 			t.Fatal(err)
 		}

@@ -190,7 +190,8 @@ func (r *run) judgeChange(kind string, before, after *unstructured.Unstructured)
 		})
 	}
 	if !r.anySpec(permitted) {
-		return &failure{invariant: ownsDesiredFields, text: kind + " was written, although no recent, unpaused Application has it and controls or may adopt it"}
+		return &failure{invariant: ownsDesiredFields,
+			text: kind + " was written, although no recent, unpaused Application has it and controls or may adopt it"}
 	}
 	was, is := flatten(before.Object), flatten(after.Object)
 	ownedBefore, ownedAfter := readOwnership(before, was), readOwnership(after, is)
@@ -216,7 +217,8 @@ func (r *run) withoutDroppedClaims(kind string, before, after ownership, was fie
 		}
 		rest[by] = maps.Clone(paths)
 		maps.DeleteFunc(rest[by], func(path string, _ bool) bool {
-			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)), func(other string) bool { return other != path && isInside(other, path) })
+			isParent := slices.ContainsFunc(slices.Collect(maps.Keys(paths)),
+				func(other string) bool { return other != path && isInside(other, path) })
 			return !after[by][path] && (isParent || isDefault(path, was) || after.own()[path] && r.anySpec(func(app *unstructured.Unstructured) bool {
 				value, desired := desiredFields(app, kind)[path]
 				return desired && was.holds(path, value)
@@ -232,7 +234,8 @@ func isDefault(path string, live fields) bool {
 		"failureThreshold=3", "periodSeconds=10", "successThreshold=1", "timeoutSeconds=1", `scheme="HTTP"`, "defaultMode=420", "resources={}",
 		`terminationMessagePath="/dev/termination-log"`, `terminationMessagePolicy="File"`, "terminationGracePeriodSeconds=30",
 	}, path[strings.LastIndex(path, ".")+1:]+"="+asJSON(live[path])) ||
-		slices.ContainsFunc([]string{".imagePullPolicy", ".serviceAccount", ".targetPort", ".nodePort"}, func(name string) bool { return strings.HasSuffix(path, name) })
+		slices.ContainsFunc([]string{".imagePullPolicy", ".serviceAccount", ".targetPort", ".nodePort"},
+			func(name string) bool { return strings.HasSuffix(path, name) })
 }
 
 func (r *run) judgeField(kind, path string, was, is fields, ownedBefore, ownedAfter ownership) *failure {

@@ -23,11 +23,14 @@ var _ = Describe("On objects of any kind,", func() {
 		Expect(env.CreateYAML(ctx, "kubectl-create", namespace, configMapManifest("{a: old, b: old, c: old}"))).To(Succeed())
 		transfer := []string{"transfer", "configmap/web", "--from=kubectl-create", "--to=git"}
 		next := configMapManifest("{a: new, c: old}")
-		Expect(succeeds(ctx, append(transfer, "--dry-run=client")...)).To(And(ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each of them that it omits")))
-		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))
+		Expect(succeeds(ctx, append(transfer, "--dry-run=client")...)).To(And(
+			ContainSubstring("  .data.a\n  .data.b\n  .data.c\n"), ContainSubstring("deletes each of them that it omits")))
+		Expect(succeeds(ctx, append(transfer, "--dry-run=server", "--filename="+writeFile(next))...)).To(
+			MatchRegexp(`the manifest omits these.*\n  \.data\.b\n[^ ]`))
 		Expect(pluginWithInput(ctx, "n\n", transfer...).code).NotTo(BeZero())
 		Expect(plugin(ctx, append(transfer, "--field=.data.x", "--yes")...).stderr).To(ContainSubstring(`"kubectl-create" does not own .data.x`))
-		Expect(plugin(ctx, "transfer", "configmap/web", "--from=kubectl-creat", "--to=git", "--yes").stderr).To(ContainSubstring("did you mean kubectl-create?"))
+		Expect(plugin(ctx, "transfer", "configmap/web", "--from=kubectl-creat", "--to=git", "--yes").stderr).To(
+			ContainSubstring("did you mean kubectl-create?"))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 
 		succeeds(ctx, append(transfer, "--field=.data.a", "--yes")...)
@@ -44,7 +47,8 @@ var _ = Describe("On objects of any kind,", func() {
 
 	It("owners --type finds a manually edited object in a list of several pages", func(ctx SpecContext) {
 		for i := range 120 {
-			Expect(env.ApplyYAML(ctx, "git", namespace, fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())
+			Expect(env.ApplyYAML(ctx, "git", namespace,
+				fmt.Sprintf("{apiVersion: v1, kind: ConfigMap, metadata: {name: c%d, labels: {tier: a}}, data: {a: x}}", i))).To(Succeed())
 		}
 		Expect(env.ApplyYAML(ctx, "git", namespace, configMapManifest("{a: x}"))).To(Succeed())
 		edit(ctx, "kubectl-edit", get(ctx, &corev1.ConfigMap{}), "{data: {a: edited}}")
@@ -64,6 +68,7 @@ var _ = AfterEach(func() {
 	Expect(err).NotTo(HaveOccurred())
 	for _, e := range lists {
 		query := e.Query()
-		Expect(query.Get("limit")+query.Get("fieldSelector")+query.Get("labelSelector")).NotTo(BeEmpty(), "a list request has neither a limit nor a selector: %s", e)
+		Expect(query.Get("limit")+query.Get("fieldSelector")+query.Get("labelSelector")).NotTo(BeEmpty(),
+			"a list request has neither a limit nor a selector: %s", e)
 	}
 })

@@ -73,5 +73,6 @@ func pluginWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 // realWrites is pluginWrites without dry runs and SelfSubjectReviews, which store nothing.
 func realWrites(m cluster.Mark, filters ...cluster.Filter) cluster.Events {
 	GinkgoHelper()
-	return pluginWrites(m, append(filters, func(e cluster.Event) bool { return e.Query().Get("dryRun") == "" }, cluster.Except(cluster.OnResource("selfsubjectreviews")))...)
+	return pluginWrites(m, append(filters,
+		func(e cluster.Event) bool { return e.Query().Get("dryRun") == "" }, cluster.Except(cluster.OnResource("selfsubjectreviews")))...)
 }

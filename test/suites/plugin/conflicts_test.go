@@ -33,19 +33,22 @@ var (
 	}
 	imageSet = conflictCause{
 		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-set", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`)
+			edit(ctx, "kubectl-set", theDeployment(ctx),
+				`{spec: {template: {spec: {containers: [{name: app, image: "registry.example/web:theirs"}]}}}}`)
 		},
 		field: imageField, owner: "kubectl-set Update ", desired: "registry.example/web:ours", live: "registry.example/web:theirs",
 	}
 	variableEdited = conflictCause{
 		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: 'it''s "theirs"'}]}]}}}}`)
+			edit(ctx, "kubectl-edit", theDeployment(ctx),
+				`{spec: {template: {spec: {containers: [{name: app, env: [{name: MODE, value: 'it''s "theirs"'}]}]}}}}`)
 		},
 		field: modeField, owner: "kubectl-edit Update ", desired: "it's ours", live: `it's "theirs"`,
 	}
 	emptyValueFilled = conflictCause{
 		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-set", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: theirs}]}]}}}}`)
+			edit(ctx, "kubectl-set", theDeployment(ctx),
+				`{spec: {template: {spec: {containers: [{name: app, env: [{name: FLAG, value: theirs}]}]}}}}`)
 		},
 		field: flagField, owner: "kubectl-set Update ", desired: "", live: "theirs",
 	}
@@ -146,7 +149,8 @@ var _ = Describe("The conflicts command", func() {
 
 	It("reports a yielded field, and prints a command that takes it back", func(ctx SpecContext) {
 		scaled.setUp(ctx, strings.Replace(ourSpec, "replicas", "conflictPolicy: Yield, replicas", 1))
-		Expect(plugin(ctx, "conflicts", "web").stdout).To(ContainSubstring("deployment/web: the operator yields 1 field, and applies the rest (conflictPolicy Yield)"))
+		Expect(plugin(ctx, "conflicts", "web").stdout).To(
+			ContainSubstring("deployment/web: the operator yields 1 field, and applies the rest (conflictPolicy Yield)"))
 		Expect(paste(ctx, findResolution(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands[0]).code).To(BeZero())
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), ".spec.replicas") }).Should(ConsistOf("application-operator Apply"))

@@ -89,7 +89,8 @@ var _ = Describe("The diff command", func() {
 		// The Deployment controller may be writing, too.
 		Expect(retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 			deployment := theDeployment(ctx)
-			deployment.ManagedFields = slices.DeleteFunc(deployment.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "gone" })
+			deployment.ManagedFields = slices.DeleteFunc(deployment.ManagedFields,
+				func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "gone" })
 			return env.Client.Update(ctx, deployment)
 		})).To(Succeed())
 

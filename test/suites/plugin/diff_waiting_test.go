@@ -32,7 +32,8 @@ var _ = Describe("The diff command predicts that the operator delays the change 
 
 		applySpec(ctx, "{"+spec+"}")
 		Eventually(ctx, synced).Should(BeEquivalentTo("False"))
-		Expect(meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message).To(ContainSubstring(child + " " + reason))
+		Expect(meta.FindStatusCondition(theApplication(ctx).Status.Conditions, v1alpha1.ConditionSynced).Message).To(
+			ContainSubstring(child + " " + reason))
 		Expect(state()).To(Equal(before))
 	}
 
@@ -63,7 +64,8 @@ var _ = Describe("The diff command predicts that the operator delays the change 
 
 	It("if the spec that removes the child is invalid", func(ctx SpecContext) {
 		givenSynced(ctx, "{"+exposed+", disruptionBudget: {}}")
-		expectWaiting(ctx, exposed+", service: {spec: {externalIPs: [nonsense]}}", 2, "PodDisruptionBudget web", "is not changed until the spec is valid")
+		expectWaiting(ctx, exposed+", service: {spec: {externalIPs: [nonsense]}}", 2, "PodDisruptionBudget web",
+			"is not changed until the spec is valid")
 	})
 
 	It("if the Deployment cannot take over the replicas from an autoscaler", func(ctx SpecContext) {

@@ -48,6 +48,7 @@ var _ = Describe("kubectl", func() {
 		Expect(completed("owners", "web", here, "--output", "")).To(ContainElements("html", "json", "yaml"))
 		Expect(completed("owners", "web", here, "--manager", "app")).To(ContainElement("application-operator"))
 		Expect(completed("owners", "web", here, "--field", ".spec.rep")).To(ContainElement(".spec.replicas"))
-		Expect(completed("owners", "deployment/web", here, "--field", ".spec.template.spec.containers[name=")).To(ContainElement(`.spec.template.spec.containers[name="app"].image`))
+		Expect(completed("owners", "deployment/web", here, "--field", ".spec.template.spec.containers[name=")).To(
+			ContainElement(`.spec.template.spec.containers[name="app"].image`))
 	})
 })

@@ -176,7 +176,8 @@ var _ = Describe("conflicts --filename", func() {
 		Expect(check("kubectl", "").stderr).To(ContainSubstring("none of the objects exists"))
 		Expect(kubectl(ctx, deployment(""), "apply", "-f", "-", "--namespace="+namespace).code).To(BeZero())
 		const changed = "revisionHistoryLimit: 3, replicas: 2, "
-		Expect(kubectl(ctx, deployment(changed), "apply", "--server-side", "-f", "-", "--namespace="+namespace).stderr).To(ContainSubstring(".spec.revisionHistoryLimit"))
+		Expect(kubectl(ctx, deployment(changed), "apply", "--server-side", "-f", "-", "--namespace="+namespace).stderr).To(
+			ContainSubstring(".spec.revisionHistoryLimit"))
 		for _, command := range commandsIn(check("kubectl", changed).stdout) {
 			Expect(paste(ctx, command).code).To(BeZero())
 		}
@@ -196,7 +197,8 @@ var _ = Describe("conflicts --filename", func() {
 			Expect(env.CreateYAML(ctx, manager, namespace, secret(name, "}, data: {key: bGl2ZQ==}"))).To(Succeed())
 		}
 		const wanted = "}, data: {key: d2FudGVk}"
-		manifests := secret("edited", wanted) + secret("hook", ", annotations: {helm.sh/hook: pre-upgrade}"+wanted) + secret("helm3", wanted) + secret("new", wanted)
+		manifests := secret("edited", wanted) + secret("hook", ", annotations: {helm.sh/hook: pre-upgrade}"+wanted) +
+			secret("helm3", wanted) + secret("new", wanted)
 		for _, format := range []string{"wide", "json"} {
 			r := pluginWithInput(ctx, manifests, "conflicts", "-f", "-", "--field-manager=helm", "--output="+format)
 			Expect(r.code).To(Equal(1))

@@ -51,7 +51,8 @@ var _ = Describe("With Argo CD's Application kind installed,", Serial, Ordered, 
 			Expect(list.Items[0].APIVersion).To(Equal("application.mycompany.io/v1alpha1"), "%v", args)
 			Expect(list.ownersOf("Application")).To(HaveKeyWithValue(".spec.image", ConsistOf("author Apply")))
 		}
-		Expect(succeeds(ctx, "owners", "web", "--object=application")).To(HavePrefix("# Application.application.mycompany.io web in namespace " + namespace))
+		Expect(succeeds(ctx, "owners", "web", "--object=application")).To(
+			HavePrefix("# Application.application.mycompany.io web in namespace " + namespace))
 		Expect(succeeds(ctx, "tree", "web")).To(MatchRegexp(`(?m)^Application/web +\w+ +\w+, Synced `))
 	})
 
@@ -74,7 +75,9 @@ var _ = Describe("With Argo CD's Application kind installed,", Serial, Ordered, 
 	})
 
 	It("the operator's CRD uses none of Argo CD's short names, and a child's owner reference has the group", func(ctx SpecContext) {
-		Expect(kubectl(ctx, "", "get", "crd", "applications.application.mycompany.io", "--output=jsonpath={.spec.names.shortNames}").stdout).To(Equal(`["appl"]`))
-		Expect(succeeds(ctx, "owners", "web", "--field=.metadata.ownerReferences")).To(ContainSubstring("apiVersion: application.mycompany.io/v1alpha1"))
+		Expect(kubectl(ctx, "", "get", "crd", "applications.application.mycompany.io",
+			"--output=jsonpath={.spec.names.shortNames}").stdout).To(Equal(`["appl"]`))
+		Expect(succeeds(ctx, "owners", "web", "--field=.metadata.ownerReferences")).To(
+			ContainSubstring("apiVersion: application.mycompany.io/v1alpha1"))
 	})
 })

@@ -67,7 +67,8 @@ var _ = DescribeTable("An import uses only the fields that the cluster's CRD has
 		By(fmt.Sprint("importing ", args))
 		imported := succeeds(ctx, append([]string{"import"}, args...)...)
 		Expect(imported).To(And(leftOut("Service front"), leftOut("HorizontalPodAutoscaler web"), leftOut("PodDisruptionBudget web")))
-		Expect(imported).To(And(ContainSubstring("spec.serviceName"), ContainSubstring("spec.autoscaling"), ContainSubstring("spec.disruptionBudget")))
+		Expect(imported).To(And(ContainSubstring("spec.serviceName"), ContainSubstring("spec.autoscaling"),
+			ContainSubstring("spec.disruptionBudget")))
 		mustKubectl(ctx, "apply", "--dry-run=server", "--validate=strict", "--filename="+writeFile(imported))
 	}
 

@@ -125,7 +125,8 @@ var _ = Describe("The import command", func() {
 			ContainSubstring("Adopting deployment/web changes nothing in its spec. No pods will restart."),
 			ContainSubstring("deployment/web gets the labels app.kubernetes.io/instance=web, app=web, owner=application-operator."),
 			ContainSubstring("Adopting service/web changes nothing in its spec.")))
-		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"), ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
+		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"),
+			ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
 			ContainSubstring("protocol: TCP"), ContainSubstring("Helm keeps track of Deployment web")))
 		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "last-applied", "revision"} {
 			Expect(shown.stdout).NotTo(ContainSubstring(absent))
@@ -192,8 +193,10 @@ var _ = Describe("The import command", func() {
 		Expect(kubectl(ctx, "", "set", "env", "deployment/web", "--containers=server", "LEVEL=debug", "--namespace="+namespace).code).To(BeZero())
 		restart := func(when string) {
 			edit(ctx, "rancher", theDeployment(ctx), "{spec: {template: {metadata: {annotations: {cattle.io/timestamp: "+when+"}}}}}")
-			edit(ctx, "vault-secrets-operator", theDeployment(ctx), "{spec: {template: {metadata: {annotations: {vso.secrets.hashicorp.com/restartedAt: "+when+"}}}}}")
-			edit(ctx, "Reloader", theDeployment(ctx), "{spec: {template: {spec: {containers: [{name: server, env: [{name: STAKATER_DB_SECRET, value: "+when+"}]}]}}}}")
+			edit(ctx, "vault-secrets-operator", theDeployment(ctx),
+				"{spec: {template: {metadata: {annotations: {vso.secrets.hashicorp.com/restartedAt: "+when+"}}}}}")
+			edit(ctx, "Reloader", theDeployment(ctx),
+				"{spec: {template: {spec: {containers: [{name: server, env: [{name: STAKATER_DB_SECRET, value: "+when+"}]}]}}}}")
 			edit(ctx, "controller", theService(ctx), "{metadata: {annotations: {metallb.io/ip-allocated-from-pool: "+when+"}}}")
 		}
 		restart("monday")
@@ -203,7 +206,8 @@ var _ = Describe("The import command", func() {
 		Expect(adopted.stdout).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
 			ContainSubstring("The pods keep the annotation cattle.io/timestamp: it is for Rancher to write."),
 			ContainSubstring("Container server keeps the variable STAKATER_DB_SECRET: it is for Reloader to write.")))
-		Expect(adopted.stderr).To(And(ContainSubstring("Adopting deployment/web changes nothing"), ContainSubstring("Adopting service/web changes nothing"),
+		Expect(adopted.stderr).To(And(ContainSubstring("Adopting deployment/web changes nothing"),
+			ContainSubstring("Adopting service/web changes nothing"),
 			ContainSubstring("kubectl-set"), Not(ContainSubstring("Reloader")), Not(ContainSubstring("vault"))))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theDeployment(ctx).Spec).To(Equal(before))
@@ -212,13 +216,15 @@ var _ = Describe("The import command", func() {
 			ContainElements(HaveField("Manager", "rancher"), HaveField("Manager", "vault-secrets-operator"), HaveField("Manager", "Reloader"))))
 
 		restart("friday")
-		Expect(env.MergeYAML(ctx, "author", theApplication(ctx), `{spec: {deployment: {metadata: {annotations: {is: new}}}, service: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
+		Expect(env.MergeYAML(ctx, "author", theApplication(ctx),
+			`{spec: {deployment: {metadata: {annotations: {is: new}}}, service: {metadata: {annotations: {is: new}}}}}`)).To(Succeed())
 		isNew := HaveField("Annotations", HaveKeyWithValue("is", "new"))
 		Eventually(ctx, theDeployment).Should(isNew)
 		Eventually(ctx, theService).Should(And(isNew, HaveField("Annotations", HaveKeyWithValue("metallb.io/ip-allocated-from-pool", "friday"))))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(theDeployment(ctx).Spec.Template).To(And(
-			HaveField("Annotations", And(HaveKeyWithValue("cattle.io/timestamp", "friday"), HaveKeyWithValue("vso.secrets.hashicorp.com/restartedAt", "friday"))),
+			HaveField("Annotations", And(HaveKeyWithValue("cattle.io/timestamp", "friday"),
+				HaveKeyWithValue("vso.secrets.hashicorp.com/restartedAt", "friday"))),
 			HaveField("Spec.Containers", ContainElement(HaveField("Env", ContainElement(corev1.EnvVar{Name: "STAKATER_DB_SECRET", Value: "friday"}))))))
 	})
 
@@ -235,7 +241,8 @@ var _ = Describe("The import command", func() {
 		Expect(kubectl(ctx, shop, "apply", "--filename=-", "--namespace="+namespace).code).To(BeZero())
 		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes", "--field-manager="+toolManager)
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
-		edited := strings.NewReplacer("image: registry.example/shop:1\n", "image: registry.example/shop:2\n", "  replicas: 2\n", "").Replace(adopted.stdout)
+		edited := strings.NewReplacer("image: registry.example/shop:1\n", "image: registry.example/shop:2\n",
+			"  replicas: 2\n", "").Replace(adopted.stdout)
 		again := kubectl(ctx, edited, "apply", "--server-side", "--field-manager="+toolManager, "--filename=-")
 		Expect(again.code).To(BeZero(), again.stderr)
 		Expect(theApplication(ctx).Spec).To(And(HaveField("Image", "registry.example/shop:2"), HaveField("Replicas", BeNil())))
@@ -273,7 +280,8 @@ var _ = Describe("The import command", func() {
 		Expect(kubectl(ctx, policy, "create", "--filename=-").code).To(BeZero())
 		DeferCleanup(func(ctx SpecContext) { Expect(kubectl(ctx, policy, "delete", "--filename=-").code).To(BeZero()) })
 		Eventually(func() string { // policies and RBAC changes take effect after a delay
-			return kubectl(ctx, "", "patch", "deployment/web", `--patch={"spec":{"paused":true}}`, "--dry-run=server", "--as=creator", "--namespace="+namespace).stderr
+			return kubectl(ctx, "", "patch", "deployment/web", `--patch={"spec":{"paused":true}}`,
+				"--dry-run=server", "--as=creator", "--namespace="+namespace).stderr
 		}).Should(ContainSubstring("denied by the test"))
 
 		r := plugin(ctx, "import", "web", "--adopt", "--yes", "--as=creator")
@@ -404,7 +412,8 @@ var _ = Describe("The import command", func() {
 			fmt.Sprintf("{metadata: {ownerReferences: [{apiVersion: v1, kind: ConfigMap, name: owner, uid: %s, controller: true}]}}", owner.UID))).To(Succeed())
 		r := pluginWithInput(ctx, "y\n", "import", "deployment/web", "--adopt")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(And(ContainSubstring("deployment/web cannot be adopted: it is already controlled by ConfigMap owner"), Not(ContainSubstring("Proceed?"))))
+		Expect(r.stderr).To(And(ContainSubstring("deployment/web cannot be adopted: it is already controlled by ConfigMap owner"),
+			Not(ContainSubstring("Proceed?"))))
 		Expect(realWrites(auditStart)).To(BeEmpty())
 	})
 
@@ -517,5 +526,6 @@ func isImport(e cluster.Event) bool {
 	}
 	annotations, _ := consent.Metadata["annotations"].(map[string]any)
 	name, exists := annotations[v1alpha1.AnnotationAdopt]
-	return len(annotations) == 1 && exists && (name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
+	return len(annotations) == 1 && exists &&
+		(name == nil || name == e.ObjectRef.Name || e.ObjectRef.Resource == "services" && (name == "web" || name == "wordpress"))
 }

@@ -151,7 +151,8 @@ var _ = Describe("After an adoption and a manual change, the printed commands le
 				}
 				j.release(ctx, func(spec *v1alpha1.ApplicationSpec) { spec.Env, spec.ReadinessProbe = nil, nil })
 			}
-			name := fmt.Sprintf("created by %s, %s, policy %s, reply %s, released by %s", creator.name, intervention.name, policy, choice, strings.Join(apply, " "))
+			name := fmt.Sprintf("created by %s, %s, policy %s, reply %s, released by %s", creator.name,
+				intervention.name, policy, choice, strings.Join(apply, " "))
 			if intervention.name == "an undo" {
 				It(name, withControllers, run)
 			} else {

@@ -57,7 +57,8 @@ func podUIDs(ctx context.Context) []apitypes.UID {
 // requests that were rejected with 409.
 func countApplies(mark cluster.Mark) map[string]int {
 	GinkgoHelper()
-	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace), cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
+	writes, err := env.OperatorWrites(mark, cluster.OnResource("deployments"), cluster.InNamespace(namespace),
+		cluster.Except(cluster.Event.DryRun), cluster.Except(cluster.WithCode(http.StatusConflict)))
 	Expect(err).NotTo(HaveOccurred())
 	counts := map[string]int{}
 	for _, write := range writes {

@@ -23,7 +23,8 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 	It("are shown by the reports, and keep and take end their conflicts", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`autoscaling: {minReplicas: 2, maxReplicas: 4}, disruptionBudget: {}}`)
 		succeeds(ctx, "wait", "web")
-		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"), MatchRegexp(`HorizontalPodAutoscaler/web +2 to 4 replicas`), ContainSubstring("PodDisruptionBudget/web")))
+		Expect(succeeds(ctx, "tree", "web")).To(And(ContainSubstring("Service/front"),
+			MatchRegexp(`HorizontalPodAutoscaler/web +2 to 4 replicas`), ContainSubstring("PodDisruptionBudget/web")))
 		Expect(succeeds(ctx, "owners", "web", "--object=horizontalpodautoscaler")).To(ContainSubstring("maxReplicas: 4"))
 		Expect(succeeds(ctx, "export", "web")).To(And(ContainSubstring("kind: HorizontalPodAutoscaler"), ContainSubstring("name: front")))
 
@@ -38,20 +39,24 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 		Expect(spec.Autoscaling.MaxReplicas).To(BeEquivalentTo(9))
 		Expect(spec.DisruptionBudget.MaxUnavailable.IntVal).To(BeEquivalentTo(2))
 		expectNextRelease(ctx, rest+"autoscaling: {maxReplicas: 5}, disruptionBudget: {minAvailable: 100%}")
-		Eventually(ctx, statusText).Should(And(ContainSubstring("poddisruptionbudget/web never allows the eviction"), Not(ContainSubstring("nothing to do"))))
+		Eventually(ctx, statusText).Should(And(
+			ContainSubstring("poddisruptionbudget/web never allows the eviction"), Not(ContainSubstring("nothing to do"))))
 
 		By("predicting the switch to spec.replicas")
 		scale(ctx, "kube-controller-manager", 4)
 		predicted := plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3", `+rest+`replicas: 3}`)))
-		Expect(predicted.stdout).To(And(ContainSubstring("+  replicas: 3"), ContainSubstring("horizontalpodautoscaler/web in namespace "+namespace+" would be deleted")), predicted.stderr)
-		Expect(plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3"}`))).stdout).To(ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
+		Expect(predicted.stdout).To(And(ContainSubstring("+  replicas: 3"),
+			ContainSubstring("horizontalpodautoscaler/web in namespace "+namespace+" would be deleted")), predicted.stderr)
+		Expect(plugin(ctx, "diff", "--filename="+writeFile(manifest(`{image: "a:3"}`))).stdout).To(
+			ContainSubstring("service/front in namespace " + namespace + " would be deleted"))
 	})
 
 	It("appear on the HTML page that owners builds from a file", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", `+rest+`disruptionBudget: {}}`)
 		mustKubectl(ctx, "patch", "service/front", `--patch={"spec": {"type": "NodePort"}}`)
 		awaitConflicts(ctx)
-		saved := kubectl(ctx, "", "get", "appl/web", "deployment/web", "service/front", "pdb/web", "--show-managed-fields", "--output=yaml", "--namespace="+namespace)
+		saved := kubectl(ctx, "", "get", "appl/web", "deployment/web", "service/front", "pdb/web",
+			"--show-managed-fields", "--output=yaml", "--namespace="+namespace)
 		Expect(saved.code).To(BeZero(), saved.stderr)
 
 		page := succeeds(ctx, "owners", "--filename="+writeFile(saved.stdout), "--output=html")
@@ -98,7 +103,8 @@ var _ = Describe("The optional children and a named Service", withControllers, f
 			`--patch={"spec": {"image": "a:2", "expose": "NodePort", "autoscaling": {"maxReplicas": 5, "targetCPUUtilizationPercentage": 70}, "disruptionBudget": {"maxUnavailable": 2}}}`)
 		succeeds(ctx, "wait", "web")
 		Expect(theApplication(ctx).Status.Conditions).To(ContainElement(HaveField("Reason", v1alpha1.ReasonSynced)))
-		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.Metrics[0].Resource.Target.AverageUtilization).To(HaveValue(BeEquivalentTo(70)))
+		Expect(get(ctx, &autoscalingv2.HorizontalPodAutoscaler{}).Spec.Metrics[0].Resource.Target.AverageUtilization).To(
+			HaveValue(BeEquivalentTo(70)))
 		Expect(get(ctx, &policyv1.PodDisruptionBudget{}).Spec.MaxUnavailable.IntVal).To(BeEquivalentTo(2))
 	})
 })

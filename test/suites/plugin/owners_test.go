@@ -114,7 +114,8 @@ var _ = Describe("The owners command", func() {
 		for _, format := range []string{"yaml", "json"} {
 			var saved string
 			Eventually(func(g Gomega) { // the Deployment's status changes during the rollout
-				saved = kubectl(ctx, "", "get", "deployment/web", "service/web", "--namespace="+namespace, "--show-managed-fields", "--output="+format).stdout
+				saved = kubectl(ctx, "", "get", "deployment/web", "service/web", "--namespace="+namespace,
+					"--show-managed-fields", "--output="+format).stdout
 				piped := pluginWithInput(ctx, saved, "owners", "--filename=-", "--output=json")
 				g.Expect(readOwners(piped.stdout).ownersOf("Deployment")).To(Equal(listOwners(ctx, "deployment/web").ownersOf("Deployment")))
 			}).Should(Succeed())
@@ -126,7 +127,8 @@ var _ = Describe("The owners command", func() {
 
 	It("reports the exact owners of the Application's own spec and status fields", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "1"}], readinessProbe: {grpc: {port: 8080}}}`)
-		Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx), `{metadata: {finalizers: [example.com/hold]}, spec: {env: [{name: A, value: "1"}, {name: B, value: "2"}]}}`)).To(Succeed())
+		Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx),
+			`{metadata: {finalizers: [example.com/hold]}, spec: {env: [{name: A, value: "1"}, {name: B, value: "2"}]}}`)).To(Succeed())
 		DeferCleanup(func(ctx SpecContext) {
 			Expect(env.MergeYAML(ctx, "envtool", theApplication(ctx), `{metadata: {finalizers: null}}`)).To(Succeed())
 		})
@@ -173,7 +175,8 @@ var _ = Describe("The owners command", func() {
 
 	It("hides the values of variables and Secrets with --redact and in HTML", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "registry.example/web:1", env: [{name: A, value: "s3cr3t"}]}`)
-		Expect(env.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "pool", Namespace: namespace}, StringData: map[string]string{"password": "s3cr3t"}})).To(Succeed())
+		Expect(env.Client.Create(ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Name: "pool", Namespace: namespace},
+			StringData: map[string]string{"password": "s3cr3t"}})).To(Succeed())
 		Expect(succeeds(ctx, "owners", "web")).To(ContainSubstring("s3cr3t"))
 		for _, hidden := range [][]string{{"web", "--redact"}, {"web", "--output=html"}, {"web", "--object=application", "--redact"}, {"secret/pool", "--redact"}, {"secret/pool", "--output=html"}} {
 			output := succeeds(ctx, append([]string{"owners"}, hidden...)...)

@@ -105,7 +105,8 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 
 	It("is taken back on the right port if two ports have the same number", func(ctx SpecContext) {
 		const udp = `.spec.ports[port=53,protocol="UDP"].name`
-		theirs := partialConflict{"service", "injector", `metadata: {name: web}, spec: {ports: [{port: 53, protocol: UDP, name: theirs}]}`, udp, "dns-udp", "theirs"}
+		theirs := partialConflict{"service", "injector",
+			`metadata: {name: web}, spec: {ports: [{port: 53, protocol: UDP, name: theirs}]}`, udp, "dns-udp", "theirs"}
 		theirs.setUp(ctx, partialPorts)
 		for _, command := range findResolution(listConflicts(ctx, "web")[0].Resolutions, "Take the field").Commands {
 			Expect(paste(ctx, command).code).To(BeZero(), command)
@@ -185,7 +186,8 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Expect(paste(ctx, strings.TrimSpace(lines[len(lines)-1])).code).To(BeZero(), r.stdout)
 		Eventually(ctx, func(ctx context.Context) []string { return ownersOf(theDeployment(ctx), proxyToken) }).Should(ConsistOf("vault Apply"))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
-		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(ContainElement(HaveField("Env", ContainElement(HaveField("Value", "our-secret")))))
+		Expect(theDeployment(ctx).Spec.Template.Spec.Containers).To(
+			ContainElement(HaveField("Env", ContainElement(HaveField("Value", "our-secret")))))
 	})
 
 	It("is reported by conflicts, diff and take if its name is misspelt", func(ctx SpecContext) {
@@ -194,7 +196,8 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		r := plugin(ctx, "conflicts")
 		Expect(r.code).To(BeZero(), r.stderr)
 		const problem = "the spec of Application web is invalid, and the operator applies nothing of it: spec.deployment.spec.template.spec.contianers: "
-		Expect(r.stderr).To(And(HavePrefix("Warning: in namespace "+namespace+", "+problem), ContainSubstring("containers"), HaveSuffix("No conflicts.\n")))
+		Expect(r.stderr).To(And(HavePrefix("Warning: in namespace "+namespace+", "+problem),
+			ContainSubstring("containers"), HaveSuffix("No conflicts.\n")))
 		for _, command := range []string{"diff", "take"} {
 			args := []string{command, "web"}
 			if command == "take" {

@@ -39,7 +39,8 @@ func (r *rejectedSpec) setUp(ctx context.Context) {
 	if r.updates {
 		edit(ctx, "other", theDeployment(ctx), "{spec: "+r.theirs+"}")
 	} else {
-		Expect(env.ApplyYAML(ctx, "other", namespace, "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "+r.theirs+"}")).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "other", namespace,
+			"{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: "+r.theirs+"}")).To(Succeed())
 	}
 	applySpec(ctx, "{image: registry.example/web:1, "+r.after+"}")
 	awaitConflicts(ctx)

@@ -77,7 +77,8 @@ var _ = Describe("The release after a hotfix", func() {
 	It("is reported as blocked if the hotfix was copied into the spec by hand, and the printed command unblocks it", func(ctx SpecContext) {
 		hotfix(ctx)
 		givenSynced(ctx, `{image: "a:2"}`)
-		Expect(syncedMessage(ctx)).To(And(ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
+		Expect(syncedMessage(ctx)).To(And(
+			ContainSubstring(imageField+` of "kubectl-set"`), ContainSubstring("kubectl application take web --shared")))
 		Expect(succeeds(ctx, "owners", "web", "--output=html")).To(ContainSubstring("next change in the spec would conflict"))
 		shown := succeeds(ctx, "status", "web")
 		Expect(shown).To(And(ContainSubstring("would conflict: "+imageField), Not(ContainSubstring("nothing to do"))))
@@ -87,7 +88,8 @@ var _ = Describe("The release after a hotfix", func() {
 	})
 
 	It("removes a variable and a probe that a hotfix had added", func(ctx SpecContext) {
-		edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}]}}}}`)
+		edit(ctx, "kubectl-edit", theDeployment(ctx),
+			`{spec: {template: {spec: {containers: [{name: app, env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}]}}}}`)
 		givenSynced(ctx, `{image: "a:1", env: [{name: B, value: b}], livenessProbe: {httpGet: {port: 80}}}`)
 		pasteOnlyCommand(ctx, succeeds(ctx, "status", "web"))
 		expectNextRelease(ctx, "")
@@ -169,14 +171,17 @@ var _ = Describe("The release after a hotfix", func() {
 		kubectlInNamespace(ctx, "", "label", "deployment/web", "service/web", "owner=payments", "--overwrite")
 		expectNextRelease(ctx, "port: 81, expose: ClusterIP")
 		Expect(theDeployment(ctx).Labels).To(HaveKeyWithValue("owner", "payments"))
-		Expect(theService(ctx)).To(And(HaveField("Labels", HaveKeyWithValue("owner", "payments")), HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(81))))))
+		Expect(theService(ctx)).To(And(HaveField("Labels", HaveKeyWithValue("owner", "payments")),
+			HaveField("Spec.Ports", ConsistOf(HaveField("Port", BeEquivalentTo(81))))))
 	})
 
 	It("is blocked by a duplicated variable, whose last entry is shown as the live value", func(ctx SpecContext) {
 		givenSynced(ctx, `{image: "a:1", env: [{name: L, value: x}]}`)
-		patched("json", "deployment/web", `[{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": "L", "value": "z"}}]`)(ctx)
+		patched("json", "deployment/web",
+			`[{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": "L", "value": "z"}}]`)(ctx)
 		awaitConflicts(ctx)
-		Expect(listConflicts(ctx, "web")).To(ConsistOf(And(HaveField("Live", HaveKeyWithValue("value", "z")), HaveField("Wanted", HaveKeyWithValue("value", "x")))))
+		Expect(listConflicts(ctx, "web")).To(
+			ConsistOf(And(HaveField("Live", HaveKeyWithValue("value", "z")), HaveField("Wanted", HaveKeyWithValue("value", "x")))))
 		Expect(succeeds(ctx, "take", "web", "--all", "--yes")).To(ContainSubstring(`{"name":"L","value":"z"} -> {"name":"L","value":"x"}`))
 		Eventually(ctx, theContainer).Should(HaveField("Env", Equal([]corev1.EnvVar{{Name: "L", Value: "x"}})))
 	})
@@ -252,7 +257,8 @@ var _ = Describe("An autoscaler that competes with spec.replicas", func() {
 var _ = Describe("The take command for many Applications", func() {
 	It("asks once, continues after a failure, and finds only the remaining work when it is repeated", func(ctx SpecContext) {
 		apply := func(name, image string) {
-			Expect(env.ApplyYAML(ctx, "author", namespace, strings.Replace(manifest(`{image: "`+image+`"}`), "name: web", "name: "+name, 1))).To(Succeed())
+			Expect(env.ApplyYAML(ctx, "author", namespace,
+				strings.Replace(manifest(`{image: "`+image+`"}`), "name: web", "name: "+name, 1))).To(Succeed())
 		}
 		awaitImages := func(images string) {
 			Eventually(ctx, func(ctx context.Context) string {
@@ -269,7 +275,8 @@ var _ = Describe("The take command for many Applications", func() {
 
 		r := pluginWithInput(ctx, "y\n", "take", "one", "missing", "--shared")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stdout).To(And(ContainSubstring("[1/1] one: done\n"), ContainSubstring("missing: failed: "), HaveSuffix("Total: 1 changed, 0 unchanged, 1 failed.\n")))
+		Expect(r.stdout).To(And(ContainSubstring("[1/1] one: done\n"), ContainSubstring("missing: failed: "),
+			HaveSuffix("Total: 1 changed, 0 unchanged, 1 failed.\n")))
 		Expect(succeeds(ctx, "take", "--all-applications", "--shared", "--yes")).To(Equal(`one: nothing to take
 two: take 1 field from "kubectl-set" (Update); no value changes
 web: nothing to take

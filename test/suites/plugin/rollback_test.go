@@ -90,7 +90,8 @@ deployment: {spec: {template: {spec: {containers: [{name: app, args: [new]}]}}}}
 
 		r := plugin(ctx, "rollback", "web", "--dry-run=server", "--redact")
 		Expect(r.code).To(BeZero())
-		Expect(r.stdout).To(And(ContainSubstring("to revision 1"), ContainSubstring("containerPort=80"), ContainSubstring("TOKEN"), Not(ContainSubstring("secret"))))
+		Expect(r.stdout).To(And(ContainSubstring("to revision 1"), ContainSubstring("containerPort=80"),
+			ContainSubstring("TOKEN"), Not(ContainSubstring("secret"))))
 		Expect(r.stderr).To(ContainSubstring("Flux tracks Application web"))
 		Expect(succeeds(ctx, "rollback", "web", "--to-revision=2", "--dry-run=client")).To(ContainSubstring(unpullableImage + ":2"))
 		Expect(plugin(ctx, "rollback", "web", "--to-revision=9").stderr).To(ContainSubstring("kubectl rollout history deployment/web"))

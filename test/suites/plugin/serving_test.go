@@ -40,7 +40,8 @@ var _ = Describe("When an Application does not serve, the status command", withC
 		givenSynced(ctx, `{image: a, port: 80, expose: LoadBalancer}`)
 		succeeds(ctx, "wait", "web", "--allow-unreachable")
 		Expect(plugin(ctx, "wait", "web", "--timeout=0").code).To(Equal(1))
-		Eventually(ctx, statusText).Should(And(ContainSubstring("no address, 1/1 endpoints ready, LoadBalancerPending"), Not(ContainSubstring("nothing to do"))))
+		Eventually(ctx, statusText).Should(And(
+			ContainSubstring("no address, 1/1 endpoints ready, LoadBalancerPending"), Not(ContainSubstring("nothing to do"))))
 
 		service := theService(ctx)
 		service.Status.LoadBalancer.Ingress = []corev1.LoadBalancerIngress{{Hostname: "shop.example"}}
@@ -54,7 +55,8 @@ var _ = Describe("When an Application does not serve, the status command", withC
 		givenSynced(ctx, `{image: a, port: 80, expose: ClusterIP, conflictPolicy: Yield}`)
 		succeeds(ctx, "wait", "web")
 		edit(ctx, "other", theService(ctx), "{spec: {selector: {app: primary}}}")
-		Eventually(ctx, statusText).Should(And(ContainSubstring("0/0 endpoints ready, SelectorMismatch"), ContainSubstring("selects none of this Application's pods")))
+		Eventually(ctx, statusText).Should(And(
+			ContainSubstring("0/0 endpoints ready, SelectorMismatch"), ContainSubstring("selects none of this Application's pods")))
 		Expect(pasteWithInput(ctx, nextCommand(ctx), "t\n").code).To(BeZero())
 		succeeds(ctx, "wait", "web")
 	})

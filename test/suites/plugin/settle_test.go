@@ -56,7 +56,8 @@ var kindsOfConflict = map[string]kindOfConflict{
 	"a value that replaced a valueFrom": {
 		spec: `{image: "registry.example/web:ours", env: [{name: A, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]}`,
 		provoke: func(ctx context.Context) {
-			edit(ctx, "kubectl-edit", theDeployment(ctx), `{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs, valueFrom: null}]}]}}}}`)
+			edit(ctx, "kubectl-edit", theDeployment(ctx),
+				`{spec: {template: {spec: {containers: [{name: app, env: [{name: A, value: theirs, valueFrom: null}]}]}}}}`)
 		},
 	},
 	"an atomic list": {
@@ -189,8 +190,10 @@ var _ = Describe("A user who may not read Services", func() {
 		scale(ctx, "kubectl", 7)
 		awaitConflicts(ctx)
 		allow(ctx, "settler",
-			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource}, Verbs: []string{"get", "list", "patch"}},
-			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"}, Verbs: []string{"get", "list", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{v1alpha1.GroupName}, Resources: []string{v1alpha1.Resource},
+				Verbs: []string{"get", "list", "patch"}},
+			rbacv1.PolicyRule{APIGroups: []string{"apps"}, Resources: []string{"deployments", "replicasets"},
+				Verbs: []string{"get", "list", "patch"}},
 			rbacv1.PolicyRule{APIGroups: []string{""}, Resources: []string{"pods", "events"}, Verbs: []string{"list"}},
 		)
 		var shown result
@@ -280,14 +283,16 @@ var _ = Describe("A field that a mutating webhook changes on each write", func()
 			response := &admissionv1.AdmissionResponse{Allowed: true}
 			if request.Kind.Kind == "Deployment" {
 				kind := admissionv1.PatchTypeJSONPatch
-				response.PatchType, response.Patch = &kind, []byte(`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "mirror.example/web:1"}]`)
+				response.PatchType, response.Patch = &kind,
+					[]byte(`[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value": "mirror.example/web:1"}]`)
 			}
 			return response
 		})
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(webhook.Close)
 		Eventually(ctx, func(ctx context.Context) (string, error) {
-			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace, "--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
+			return env.Kubectl(ctx, "create", "deployment", "probe", "--namespace="+namespace,
+				"--image=registry.example/web:1", "--dry-run=server", "--output=yaml")
 		}).Should(ContainSubstring("mirror.example"))
 		givenSynced(ctx, `{image: "registry.example/web:1"}`)
 		r := plugin(ctx, "diff", "web") // concurrent writes of the Deployment controller must not show either

@@ -197,7 +197,8 @@ var _ = Describe("The take command", func() {
 		grant(ctx, "writer", "get", "patch")
 		r = take(ctx, "--field=.spec.replicas", "--yes", "--as=writer")
 		Expect(r.code).To(BeZero(), r.stderr)
-		Expect(r.stderr).To(And(ContainSubstring("Warning: the change was made, but the Event about it could not be created"), ContainSubstring("you may not create events.events.k8s.io")))
+		Expect(r.stderr).To(And(ContainSubstring("Warning: the change was made, but the Event about it could not be created"),
+			ContainSubstring("you may not create events.events.k8s.io")))
 		Eventually(ctx, liveValue).WithArguments(".spec.replicas").Should(BeEquivalentTo(2))
 	})
 
@@ -225,7 +226,8 @@ var _ = Describe("The give command", func() {
 		r := give(ctx, "--field="+field, "--to=gitops")
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(ownersOf(theDeployment(ctx), field)).To(ConsistOf("application-operator Apply", "gitops Apply"))
-		Eventually(ctx, eventsOf).WithArguments("FieldReleased").Should(ConsistOf(HaveField("Note", fmt.Sprintf(`admin released fields of Deployment web: %s to "gitops" (Apply)`, field))))
+		Eventually(ctx, eventsOf).WithArguments("FieldReleased").Should(
+			ConsistOf(HaveField("Note", fmt.Sprintf(`admin released fields of Deployment web: %s to "gitops" (Apply)`, field))))
 
 		By("pasting the command that it prints")
 		Expect(paste(ctx, lastLine(r.stdout)).code).To(BeZero())
@@ -234,7 +236,8 @@ var _ = Describe("The give command", func() {
 		Expect(liveValue(ctx, field)).To(Equal(value))
 
 		By("changing the field as the new owner, without force")
-		Expect(env.ApplyYAML(ctx, "gitops", namespace, `{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: `+theirs+`}`)).To(Succeed())
+		Expect(env.ApplyYAML(ctx, "gitops", namespace,
+			`{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: `+theirs+`}`)).To(Succeed())
 		Expect(liveValue(ctx, field)).NotTo(Equal(value))
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		Expect(listConflicts(ctx)).To(BeEmpty())

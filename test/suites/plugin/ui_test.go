@@ -85,7 +85,8 @@ var _ = Describe("kubectl application ui", func() {
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
 		Eventually(pages).Should(Receive(And(Not(ContainSubstring("Not all of this is up to date")), ContainSubstring("the Application wants 2"))))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
-		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"), Not(ContainSubstring("the Application wants 2")))))
+		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"),
+			Not(ContainSubstring("the Application wants 2")))))
 	})
 
 	It("fails if the user may not read the Application", func(ctx SpecContext) {

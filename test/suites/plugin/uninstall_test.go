@@ -20,7 +20,8 @@ var _ = Describe("The uninstall command", func() {
 	It("pins the delete commands that it prints to the current kubeconfig", func(ctx SpecContext) {
 		applySpec(ctx, "{image: registry.example/web:1}")
 		Expect(strings.Count(plugin(ctx, "uninstall").stdout, "\n  KUBECONFIG="+env.Kubeconfig()+" kubectl delete ")).To(Equal(2))
-		Expect(commandsIn(plugin(ctx, "uninstall", "--kubeconfig="+env.Kubeconfig()).stdout)).To(HaveEach(ContainSubstring(" --kubeconfig=" + env.Kubeconfig())))
+		Expect(commandsIn(plugin(ctx, "uninstall", "--kubeconfig="+env.Kubeconfig()).stdout)).To(
+			HaveEach(ContainSubstring(" --kubeconfig=" + env.Kubeconfig())))
 	})
 
 	It("lists the children that the garbage collector has yet to delete", func(ctx SpecContext) {

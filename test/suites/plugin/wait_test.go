@@ -71,7 +71,8 @@ var _ = Describe("The wait command", withControllers, func() {
 		}
 		r := kubectl(ctx, "", "application", "wait", "-f", folder, "--timeout=45s")
 		Expect(r.code).To(BeZero())
-		Expect(r.stdout).To(And(ContainSubstring(namespace+"/web: generation 1 has rolled out"), ContainSubstring(other+"/idle: generation 1 has rolled out")))
+		Expect(r.stdout).To(And(ContainSubstring(namespace+"/web: generation 1 has rolled out"),
+			ContainSubstring(other+"/idle: generation 1 has rolled out")))
 		Expect(theDeployment(ctx).Status.AvailableReplicas).To(BeEquivalentTo(2))
 
 		r = pluginWithInput(ctx, manifest("{image: 'a:0'}"), "wait", "-f", "-")
@@ -86,7 +87,8 @@ var _ = Describe("The wait command", withControllers, func() {
 		givenSynced(ctx, "{image: 'a:1'}")
 		kubectlSucceedsHere(ctx, "set", "image", "deployment/web", "app=a:2")
 		applySpec(ctx, "{image: 'a:3'}")
-		Expect(waitFails(ctx)).To(And(ContainSubstring("FieldConflict"), ContainSubstring("kubectl-set"), ContainSubstring("application resolve web")))
+		Expect(waitFails(ctx)).To(And(ContainSubstring("FieldConflict"), ContainSubstring("kubectl-set"),
+			ContainSubstring("application resolve web")))
 
 		applySpec(ctx, "{image: 'a:3', conflictPolicy: Yield}")
 		message := waitFails(ctx)

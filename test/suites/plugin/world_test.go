@@ -88,7 +88,8 @@ func edit(ctx context.Context, manager string, object client.Object, patch strin
 func scale(ctx context.Context, manager string, replicas int32) {
 	GinkgoHelper()
 	scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: replicas}}
-	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(ctx), client.WithSubResourceBody(scale), client.FieldOwner(manager))).To(Succeed())
+	Expect(env.Client.SubResource("scale").Update(ctx, theDeployment(ctx), client.WithSubResourceBody(scale),
+		client.FieldOwner(manager))).To(Succeed())
 }
 
 // writeFile writes content to a temporary file that is removed after the spec, and returns its path.

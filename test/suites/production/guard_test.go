@@ -64,7 +64,8 @@ var _ = Describe("The guard in Deny mode", func() {
 		Eventually(func(ctx context.Context) error {
 			return edit(ctx, namesake, &appsv1.Deployment{}, shop, `{"spec":{"revisionHistoryLimit":3}}`)
 		}).WithContext(ctx).Should(Succeed())
-		Expect(edit(ctx, namesake, &appsv1.Deployment{}, shop, app(`"image":"other"`))).To(MatchError(ContainSubstring(denied + "spec.image of Application web")))
+		Expect(edit(ctx, namesake, &appsv1.Deployment{}, shop, app(`"image":"other"`))).To(
+			MatchError(ContainSubstring(denied + "spec.image of Application web")))
 	})
 
 	It("denies edits of partial-object fields, even along with the owner reference's removal, unless paused", func(ctx SpecContext) {
@@ -119,7 +120,8 @@ var _ = Describe("The guard in Deny mode", func() {
 		DeferCleanup(webhook.Close)
 		Eventually(func(ctx context.Context) (string, error) {
 			restarted := &appsv1.Deployment{}
-			err := edit(ctx, env.Client, restarted, namespace, `{"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"now"}}}}}`)
+			err := edit(ctx, env.Client, restarted, namespace,
+				`{"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"now"}}}}}`)
 			return restarted.Spec.Template.Spec.Containers[0].Image, err
 		}).WithContext(ctx).Should(Equal("mirror.example/web:1"))
 		Expect(webhook.Unregister(ctx)).To(Succeed())

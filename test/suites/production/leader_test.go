@@ -99,7 +99,8 @@ var _ = Describe("Two replicas of the operator", Ordered, func() {
 		Eventually(imageOf(namespace, nameOf(0))).WithContext(ctx).Should(Equal("registry.example/web:3"))
 		sent := requests(before, by(follower), cluster.Except(cluster.OnResource("leases"), cluster.OnResource("events")))
 		for i := edited; i < applications; i++ {
-			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))), "the new leader must send no request for an unchanged Application")
+			Expect(sent).NotTo(ContainElement(HaveField("ObjectRef.Name", nameOf(i))),
+				"the new leader must send no request for an unchanged Application")
 		}
 		Expect(sent).NotTo(BeEmpty())
 		// Read the audit log directly to include watches that are still open, since requests returns only completed ones.
@@ -114,7 +115,8 @@ var _ = Describe("Two replicas of the operator", Ordered, func() {
 		Expect(replicas[leader].Stop()).To(Succeed(), "the leader must exit with 0")
 		taken, _ := awaitTakeover(ctx, holder)
 		AddReportEntry("hand-over", taken.Sub(asked), ReportEntryVisibilityFailureOrVerbose)
-		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)), "the leader must release the Lease instead of letting it expire")
+		Expect(taken).To(BeTemporally("<", asked.Add(4*leaseDuration)),
+			"the leader must release the Lease instead of letting it expire")
 
 		By("checking that only the new leader writes, and that none of its requests is forbidden")
 		apply(ctx, namespace, nameOf(0), "{image: registry.example/web:2, replicas: 1}")
@@ -195,7 +197,8 @@ func operatorWrites(since cluster.Mark, replica string) cluster.Events {
 func roles() (leader, follower string) {
 	GinkgoHelper()
 	Eventually(func() string {
-		renewals := requests(cluster.Mark{}, cluster.ByUser(harness.OperatorUser), cluster.OnResource("leases"), cluster.WithVerb("update", "create"), cluster.WithCode(200, 201))
+		renewals := requests(cluster.Mark{}, cluster.ByUser(harness.OperatorUser), cluster.OnResource("leases"),
+			cluster.WithVerb("update", "create"), cluster.WithCode(200, 201))
 		if len(renewals) == 0 {
 			return ""
 		}

@@ -101,7 +101,8 @@ func outcomes(lines []string) []string {
 		case entry.Outcome != "":
 			summaries = append(summaries, strings.TrimSuffix(fmt.Sprintf("%s %s %v", entry.Child, entry.Outcome, entry.Changed), " []"))
 		case entry.Condition != "":
-			summaries = append(summaries, strings.TrimSuffix(fmt.Sprintf("%s %s %s %v", entry.Condition, entry.Status, entry.Reason, entry.Conflicts), " []"))
+			summaries = append(summaries,
+				strings.TrimSuffix(fmt.Sprintf("%s %s %s %v", entry.Condition, entry.Status, entry.Reason, entry.Conflicts), " []"))
 		default:
 			continue
 		}

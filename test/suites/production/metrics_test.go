@@ -65,7 +65,8 @@ var _ = Describe("The operator's metrics", func() {
 		command := env.OperatorCommand(ctx, "--kubeconfig="+env.Kubeconfig(), "--metrics-cert-dir="+GinkgoT().TempDir())
 		output, err := command.CombinedOutput()
 		Expect(err).To(HaveOccurred())
-		Expect(string(output)).To(And(HavePrefix("application-operator: --metrics-cert-dir must have a certificate in tls.crt"), ContainSubstring("no such file")))
+		Expect(string(output)).To(And(HavePrefix("application-operator: --metrics-cert-dir must have a certificate in tls.crt"),
+			ContainSubstring("no such file")))
 	})
 
 	It("include every name that the alerting rules and the dashboard use", func(ctx SpecContext) {
@@ -137,7 +138,8 @@ var _ = Describe("The operator's metrics", func() {
 		Expect(operator.Stop()).To(Succeed())
 		start(ctx, "series-2", flags...)
 		Eventually(series).Should(And(HaveKeyWithValue(conflicts, 28.0), HaveKeyWithValue(conflicting, 28.0), HaveKeyWithValue(inSync, 32.0)))
-		Expect(series()).To(HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 0.0), "a restart must not record the time to Synced again")
+		Expect(series()).To(HaveKeyWithValue(`application_operator_time_to_synced_seconds_count`, 0.0),
+			"a restart must not record the time to Synced again")
 		Expect(series()).To(HaveKeyWithValue(`application_operator_applies_total{kind="Deployment",outcome="Configured"}`, 0.0))
 
 		By("deleting all Applications")

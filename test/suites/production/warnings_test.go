@@ -27,7 +27,8 @@ var _ = Describe("The warning webhook", func() {
 		namespace := newNamespace(ctx)
 		certificates := newCertificates()
 		address := reserveAddress()
-		operator := start(ctx, "webhook", "--watch-namespaces="+namespace, "--webhook-bind-address="+address, "--webhook-cert-dir="+certificates.folder)
+		operator := start(ctx, "webhook", "--watch-namespaces="+namespace, "--webhook-bind-address="+address,
+			"--webhook-cert-dir="+certificates.folder)
 		registerWebhook(ctx, namespace, address, certificates.authority())
 		kubectlApply := func(spec string) string {
 			return kubectl(ctx, "apply", "--namespace", namespace, "-f", application(spec))
@@ -51,19 +52,22 @@ var _ = Describe("The warning webhook", func() {
 
 		By("changing only the Application's labels")
 		kubectlApply("{image: registry.example/web:2, replicas: 4, port: 80, expose: ClusterIP, conflictPolicy: Yield}")
-		Expect(kubectl(ctx, "label", "application.application.mycompany.io/web", "team=red", "--namespace", namespace)).NotTo(ContainSubstring("Warning"))
+		Expect(kubectl(ctx, "label", "application.application.mycompany.io/web", "team=red", "--namespace", namespace)).NotTo(
+			ContainSubstring("Warning"))
 
 		By("rotating the webhook's certificate")
 		next := certificates.rotate()
 		Eventually(func() bool { return parseFirstCertificate(next).Equal(servedCertificate(address)) }).Should(BeTrue())
 		registerWebhook(ctx, namespace, address, next)
 		Eventually(func() string {
-			return kubectl(ctx, "apply", "--dry-run=server", "--namespace", namespace, "-f", application("{image: registry.example/web:3, replicas: 6, port: 80, expose: ClusterIP, conflictPolicy: Yield}"))
+			return kubectl(ctx, "apply", "--dry-run=server", "--namespace", namespace, "-f",
+				application("{image: registry.example/web:3, replicas: 6, port: 80, expose: ClusterIP, conflictPolicy: Yield}"))
 		}).Should(HavePrefix(warning))
 
 		By("applying while the operator is stopped")
 		Expect(operator.Stop()).To(Succeed())
-		Expect(kubectlApply("{image: registry.example/web:4, replicas: 6, port: 80, expose: ClusterIP}")).To(Equal("application.application.mycompany.io/web configured\n"))
+		Expect(kubectlApply("{image: registry.example/web:4, replicas: 6, port: 80, expose: ClusterIP}")).To(
+			Equal("application.application.mycompany.io/web configured\n"))
 	})
 
 	It("names a field of spec.deployment by its path in the spec, and warns about an unknown field", func(ctx SpecContext) {
@@ -104,12 +108,14 @@ var _ = Describe("The warning webhook", func() {
 		scale(ctx, namespace, "web", 5)
 		Eventually(synced(namespace, "web")).WithContext(ctx).Should(Equal("FieldConflict"))
 		kubectlDryRun := func() string {
-			return kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--dry-run=server", "--namespace", namespace, "-f", application("{image: registry.example/web:1, replicas: 9}"))
+			return kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--dry-run=server",
+				"--namespace", namespace, "-f", application("{image: registry.example/web:1, replicas: 9}"))
 		}
 		Eventually(kubectlDryRun).Should(ContainSubstring("Warning: spec.replicas will not take effect"))
 		before := mark()
 		Expect(kubectlDryRun()).To(ContainSubstring("Warning: spec.replicas will not take effect"))
-		Expect(requests(before, by("silent"), cluster.Except(cluster.WithVerb("watch"), cluster.OnResource("leases"), cluster.OnResource("events")))).To(BeEmpty())
+		Expect(requests(before, by("silent"),
+			cluster.Except(cluster.WithVerb("watch"), cluster.OnResource("leases"), cluster.OnResource("events")))).To(BeEmpty())
 	})
 })
 
@@ -140,9 +146,12 @@ var _ = Describe("The guard", func() {
 			ContainSubstring("this change to Deployment web belongs in spec.image"+instead+namespace),
 			HaveSuffix("deployment.apps/web image updated\n")))
 		Expect(inNamespace(ctx, "set", "env", "deployment/web", "A=b")).To(ContainSubstring("belongs in spec.env of Application web"))
-		Expect(inNamespace(ctx, "patch", "deployment/web", "--type=merge", "--patch", `{"spec":{"replicas":7}}`)).To(ContainSubstring("belongs in spec.replicas of Application web"))
-		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"type":"NodePort"}}`)).To(ContainSubstring("belongs in spec.expose of Application web"))
-		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"selector":{"app":"other"}}}`)).To(ContainSubstring("the selector of Service web leads to"))
+		Expect(inNamespace(ctx, "patch", "deployment/web", "--type=merge", "--patch", `{"spec":{"replicas":7}}`)).To(
+			ContainSubstring("belongs in spec.replicas of Application web"))
+		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"type":"NodePort"}}`)).To(
+			ContainSubstring("belongs in spec.expose of Application web"))
+		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"selector":{"app":"other"}}}`)).To(
+			ContainSubstring("the selector of Service web leads to"))
 
 		By("making edits that the spec does not cover, or that agree with it")
 		for _, command := range [][]string{
@@ -173,7 +182,8 @@ var _ = Describe("The guard", func() {
 		Expect(inNamespace(ctx, "scale", "deployment/web", "--replicas=2")).To(ContainSubstring("scaled"))
 
 		By("letting a controller write")
-		controller, err := client.New(env.ConfigFor("system:serviceaccount:kube-system:horizontal-runner", "system:masters"), client.Options{Scheme: env.Client.Scheme()})
+		controller, err := client.New(env.ConfigFor("system:serviceaccount:kube-system:horizontal-runner", "system:masters"),
+			client.Options{Scheme: env.Client.Scheme()})
 		Expect(err).NotTo(HaveOccurred())
 		deployment := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "web"}}
 		Expect(controller.Patch(ctx, deployment, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"replicas":3}}`)))).To(Succeed())
