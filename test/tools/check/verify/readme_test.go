@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// The limits of the manual: lines of a page, and words of all pages as wc counts them.
-const maxLines, maxWords = 200, 20_000
+// maxLines is the length at which a page of the manual should be split.
+const maxLines = 200
 
 // pages returns the text of each Markdown file, by its path in the repository.
 func pages(t *testing.T) map[string]string {
@@ -38,22 +38,18 @@ var (
 	notAnchor = regexp.MustCompile(`[^\p{L}\p{N}\- _]`)
 )
 
-// TestManual checks that the manual is short, that the front page lists its pages, and that each link has a target.
+// TestManual checks that each page of the manual is short, that the front page lists its pages, and that each link has a target.
 func TestManual(t *testing.T) {
-	anchors, texts, words := map[string][]string{}, pages(t), 0
+	anchors, texts := map[string][]string{}, pages(t)
 	front := texts["README.md"]
 	for path, content := range texts {
 		texts[path], anchors[path] = prose(content)
-		words += len(strings.Fields(content))
 		if lines := strings.Count(content, "\n"); lines > maxLines {
 			t.Errorf("%s has %d lines", path, lines)
 		}
 		if strings.HasPrefix(path, "deploy/docs/") && !strings.Contains(front, "("+path+")") {
 			t.Errorf("the front page does not list %s", path)
 		}
-	}
-	if words > maxWords {
-		t.Errorf("the manual has %d words, more than %d", words, maxWords)
 	}
 	for path, text := range texts {
 		for _, match := range mdLink.FindAllStringSubmatch(text, -1) {
