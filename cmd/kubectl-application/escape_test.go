@@ -25,7 +25,7 @@ func TestErrorsAreEscaped(t *testing.T) {
 		{"tree", "web", "--context=\u202e"}, {"render", "-f", "\u202e\x1b[2J"}, {"x\x1b[2J"}, {"owners", "--\u202e"}, {"tree", "web", "--namespace=a\u202e"},
 	} {
 		out, errOut, code := runPlugin(t, append([]string{"kubectl-application", "--server=" + server.URL, "--color=always"}, args...)...)
-		if shown := encode.Lines(out + errOut); shown != out+errOut || code == 0 || !strings.Contains(errOut, "error: ") {
+		if shown := encode.EscapeLines(out + errOut); shown != out+errOut || code == 0 || !strings.Contains(errOut, "error: ") {
 			t.Errorf("%q, code %d: %s", args, code, shown)
 		}
 	}

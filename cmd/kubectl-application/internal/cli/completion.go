@@ -61,16 +61,16 @@ func (f *Factory) complete(
 	defer cancel()
 	c, err := f.Client()
 	if err != nil {
-		cobra.CompErrorln(encode.Lines(err.Error()))
+		cobra.CompErrorln(encode.EscapeLines(err.Error()))
 		return nil, cobra.ShellCompDirectiveError
 	}
 	found, err := candidates(ctx, c)
 	if err != nil {
-		cobra.CompErrorln(encode.Lines(err.Error()))
+		cobra.CompErrorln(encode.EscapeLines(err.Error()))
 		return nil, cobra.ShellCompDirectiveError
 	}
 	// Values with unprintable characters are not offered: on the command line they would look like a different word.
-	found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsText(s) })
+	found = slices.DeleteFunc(found, func(s string) bool { return !strings.HasPrefix(s, toComplete) || !encode.IsPrintable(s) })
 	slices.Sort(found)
 	return slices.Compact(found), cobra.ShellCompDirectiveNoFileComp
 }

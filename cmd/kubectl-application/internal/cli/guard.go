@@ -91,16 +91,16 @@ func (w *escapingWriter) Flush() error {
 
 func (w *escapingWriter) escape(text []byte) string {
 	all := string(text)
-	if shown := encode.Lines(all); shown == all || w.coloured == nil || !w.coloured() {
+	if shown := encode.EscapeLines(all); shown == all || w.coloured == nil || !w.coloured() {
 		return shown
 	}
 	var escaped []byte
 	at := 0
 	for _, colour := range colours.FindAllStringIndex(all, -1) {
-		escaped = append(append(escaped, encode.Lines(all[at:colour[0]])...), all[colour[0]:colour[1]]...)
+		escaped = append(append(escaped, encode.EscapeLines(all[at:colour[0]])...), all[colour[0]:colour[1]]...)
 		at = colour[1]
 	}
-	return string(escaped) + encode.Lines(all[at:])
+	return string(escaped) + encode.EscapeLines(all[at:])
 }
 
 // RawWriter returns the writer underneath one of the factory's output streams, which escapes nothing. It returns any

@@ -46,10 +46,10 @@ func TestStreamsEscapeControlCharacters(t *testing.T) {
 			if out != want {
 				t.Errorf("%q in pieces of %d: %q", text, n, out)
 			}
-			if errOut != encode.Lines(text) {
+			if errOut != encode.EscapeLines(text) {
 				t.Errorf("%q in pieces of %d on standard error: %q", text, n, errOut)
 			}
-			if out, _ := writeInPieces(t, text, n, ColourNever); out != encode.Lines(text) {
+			if out, _ := writeInPieces(t, text, n, ColourNever); out != encode.EscapeLines(text) {
 				t.Errorf("%q in pieces of %d without colours: %q", text, n, out)
 			}
 		}
@@ -78,14 +78,14 @@ func FuzzGuard(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string, n uint8) {
 		whole, errWhole := writeInPieces(t, text, len(text)+1, ColourNever)
 		pieces, _ := writeInPieces(t, text, int(n)+1, ColourNever)
-		if whole != encode.Lines(text) || errWhole != whole || pieces != whole {
+		if whole != encode.EscapeLines(text) || errWhole != whole || pieces != whole {
 			t.Errorf("%q: %q, %q, in pieces %q", text, whole, errWhole, pieces)
 		}
 		var out bytes.Buffer
 		w := &escapingWriter{out: &out, coloured: func() bool { return true }}
 		_, _ = w.Write([]byte(text))
 		_ = w.Flush()
-		if left := colours.ReplaceAllString(out.String(), ""); encode.Lines(left) != left {
+		if left := colours.ReplaceAllString(out.String(), ""); encode.EscapeLines(left) != left {
 			t.Errorf("%q: %q", text, left)
 		}
 	})

@@ -63,8 +63,8 @@ func (s rawSelector) ApplyToList(options *client.ListOptions) {
 	options.Raw = &metav1.ListOptions{LabelSelector: string(s)}
 }
 
-// Around returns a client for the manifest's namespace, or for the client's own if the manifest has none.
-func (c *Client) Around(manifest *unstructured.Unstructured) *Client {
+// InNamespaceOf returns a client for the manifest's namespace, or for the client's own if the manifest has none.
+func (c *Client) InNamespaceOf(manifest *unstructured.Unstructured) *Client {
 	return c.In(cmp.Or(manifest.GetNamespace(), c.Namespace))
 }
 

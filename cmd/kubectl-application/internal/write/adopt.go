@@ -48,7 +48,7 @@ func (w *Writer) adopt(ctx context.Context, application *unstructured.Unstructur
 			return err
 		}
 	}
-	adopted, err := await(ctx, w.client.Around(application), application, deadline)
+	adopted, err := await(ctx, w.client.InNamespaceOf(application), application, deadline)
 	if err != nil {
 		return err
 	}

@@ -92,8 +92,8 @@ func TestKeepReportsAConflictIfTheServerDropsTheChange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if change := changes[0]; !change.IsEmpty() || len(change.Kept.Left) != 1 || !(&claims.Plan{Changes: changes}).LeavesConflicts() {
-		t.Errorf("the conflict counts as ended: steps %v, left %v", change.Kept.Steps, change.Kept.Left)
+	if change := changes[0]; !change.IsEmpty() || len(change.Kept.Unresolved) != 1 || !(&claims.Plan{Changes: changes}).LeavesConflicts() {
+		t.Errorf("the conflict counts as ended: steps %v, left %v", change.Kept.Steps, change.Kept.Unresolved)
 	}
 }
 
@@ -105,7 +105,7 @@ func TestInterruptedKeepStillGivesFieldsBack(t *testing.T) {
 		interrupt()
 		return server.Update(kube.PluginManager, func(content map[string]any) { content["spec"].(map[string]any)["image"] = "theirs" })
 	})
-	change, err := claims.Keep(s, childtest.Select(childtest.Image), spec.How{})
+	change, err := claims.Keep(s, childtest.Select(childtest.Image), spec.KeepOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -140,7 +140,7 @@ func (w *Writer) rewrite(
 
 // reread returns the current version of an object.
 func (w *Writer) reread(ctx context.Context, object *unstructured.Unstructured) (*unstructured.Unstructured, error) {
-	return w.client.Around(object).Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.GetName()})
+	return w.client.InNamespaceOf(object).Read(ctx, kube.Reference{Kind: object.GroupVersionKind(), Name: object.GetName()})
 }
 
 // nameOf returns TYPE/NAME for messages.

@@ -58,7 +58,7 @@ func (f *Flags) Require() error {
 
 // Selection checks the flags, and returns the fields that they select.
 func (f *Flags) Selection() (*children.Selection, error) {
-	selection := &children.Selection{Object: f.Object, Manager: f.Manager, Former: f.All && f.Manager != ""}
+	selection := &children.Selection{Object: f.Object, Manager: f.Manager, AllClaims: f.All && f.Manager != ""}
 	switch {
 	case len(f.Fields) == 0:
 		return selection, nil

@@ -104,7 +104,7 @@ func (o *options) show(ctx context.Context, c *kube.Client, args []string) error
 	return nil
 }
 
-func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []conflicts.Contested, err error) {
+func (o *options) find(ctx context.Context, c *kube.Client, args []string) (found []conflicts.Report, err error) {
 	if o.manager != "" {
 		return o.ofFiles(ctx, c)
 	}
@@ -115,7 +115,7 @@ func (o *options) find(ctx context.Context, c *kube.Client, args []string) (foun
 	err = state.Err(states...)
 	for _, s := range states {
 		o.warn(s)
-		one, settleErr := conflicts.Settle(o.Factory.Target(s.App.Namespace), s)
+		one, settleErr := conflicts.WithResolutions(o.Factory.Target(s.App.Namespace), s)
 		found, err = append(found, one), errors.Join(err, settleErr)
 	}
 	return found, err
@@ -127,7 +127,7 @@ func (o *options) warn(s *state.State) {
 		fmt.Fprintf(o.Factory.ErrOut, "Warning: in namespace %s, %v\n", s.App.Namespace, s.Invalid)
 	}
 	for _, child := range s.Children {
-		if hindrance := child.Hindrance(); hindrance != "" && child.Intent != nil {
+		if hindrance := child.SkipReason(); hindrance != "" && child.Intent != nil {
 			fmt.Fprintf(o.Factory.ErrOut, "Warning: %s in namespace %s %s\n", child.Reference(), s.App.Namespace, hindrance)
 		}
 	}

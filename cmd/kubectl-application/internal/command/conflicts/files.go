@@ -17,7 +17,7 @@ import (
 
 // ofFiles predicts the conflicts of applying the manifests. If one object cannot be checked, it continues with the
 // rest.
-func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflicts.Contested, failed error) {
+func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflicts.Report, failed error) {
 	objects, err := o.input.All(o.Factory.In)
 	if err != nil {
 		return nil, err

@@ -54,7 +54,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 	p, controlled := &manifestview.Printer{Out: f.Out}, s.Controlled()
 	for _, child := range controlled {
 		child, _ := conversion.WithoutScale(child.Live, autoscalers)
-		if err := p.Manifest(conversion.Plain(s.App, withoutDefaults(ctx, f, create, child)), conversion.Selected(child)); err != nil {
+		if err := p.Manifest(conversion.Plain(s.App, withoutDefaults(ctx, f, create, child)), conversion.SelectorNote(child)); err != nil {
 			return err
 		}
 	}

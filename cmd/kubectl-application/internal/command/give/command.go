@@ -87,7 +87,7 @@ func (o *options) run(ctx context.Context, name string) error {
 		return err
 	}
 	plan := func(_ context.Context, _ *kube.Client, s *state.State) ([]*claims.Change, error) {
-		return claims.ReleaseAll(s, selection, recipient)
+		return claims.GiveAll(s, selection, recipient)
 	}
 	view := claimview.Printer{Factory: o.factory, Redact: o.redact}
 	return write.New(o.factory, c, o.WriteOptions).Claims(claims.Request{Selection: selection, Changes: plan}, view).Run(ctx, name)

@@ -82,7 +82,7 @@ func (o *options) autoscalers(ctx context.Context, c *kube.Client) importing.Aut
 		if c == nil {
 			return nil
 		}
-		scoped := c.Around(deployment)
+		scoped := c.InNamespaceOf(deployment)
 		if _, known := listed[scoped.Namespace]; !known {
 			listed[scoped.Namespace] = o.factory.Autoscalers(ctx, scoped)
 		}

@@ -47,7 +47,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 		if err != nil {
 			t.Fatalf("%q as %s: %v", text, output, err)
 		}
-		if shown := encode.Lines(out + errOut); shown != out+errOut {
+		if shown := encode.EscapeLines(out + errOut); shown != out+errOut {
 			t.Errorf("%q as %s: the output has unprintable characters:\n%s", text, output, shown)
 		}
 		var values []any
@@ -94,7 +94,7 @@ func TestOwnersOutputIsEscaped(t *testing.T) {
 	for _, text := range hostileTexts {
 		for _, flag := range []string{"--manager=", "--field=."} {
 			_, _, err := run(t, hostile(t, "plain"), "--filename=-", flag+text)
-			if err == nil || !encode.IsText(err.Error()) {
+			if err == nil || !encode.IsPrintable(err.Error()) {
 				t.Errorf("%s%q: got %v, want a printable error", flag, text, err)
 			}
 		}

@@ -22,7 +22,7 @@ func TestQuestionWarnsOfAutoscaler(t *testing.T) {
 	if err := (&decisions{options: o}).ask(t.Context(), childtest.StateOf(t, childtest.Scaled(t, managedfields.Autoscaler.Name))); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(prompts.String(), "\n"+words.Rescales+"\n[k]eep") {
+	if !strings.Contains(prompts.String(), "\n"+words.AutoscalerWarning+"\n[k]eep") {
 		t.Errorf("resolve does not warn:\n%s", prompts.String())
 	}
 }

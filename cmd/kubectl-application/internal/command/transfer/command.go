@@ -117,7 +117,7 @@ func (o *options) preview(c *kube.Client, transfer *claims.Transfer, manifests [
 	if transfer.ManagedFields == nil {
 		return nil
 	}
-	n := slices.IndexFunc(manifests, func(object manifest.Object) bool { return transfer.IsOf(object.Unstructured) })
+	n := slices.IndexFunc(manifests, func(object manifest.Object) bool { return transfer.MatchesManifest(object.Unstructured) })
 	if n < 0 {
 		view.WarnWithoutManifest(transfer)
 		return nil

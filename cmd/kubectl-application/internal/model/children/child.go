@@ -46,7 +46,7 @@ type Child struct {
 
 // New builds the intent for one child of an Application. Live is nil if no object has the child's name.
 func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unstructured) (*Child, error) {
-	intent, err := Wanted(app, object)
+	intent, err := DesiredIntent(app, object)
 	if err == nil && intent != nil {
 		intent, err = intent.YieldDefaults(asObject(live))
 	}
@@ -59,8 +59,8 @@ func New(app *v1alpha1.Application, object appobject.ID, live *unstructured.Unst
 	return &Child{Object: object, App: app, Intent: intent, Live: live}, nil
 }
 
-// Wanted returns the operator's intent for a child, or nil if the spec does not ask for that child.
-func Wanted(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
+// DesiredIntent returns the operator's intent for a child, or nil if the spec does not ask for that child.
+func DesiredIntent(app *v1alpha1.Application, object appobject.ID) (*ownership.Intent, error) {
 	if !slices.Contains(Objects, object) {
 		return nil, fmt.Errorf("%s is not a child of an Application", object)
 	}
@@ -95,7 +95,7 @@ func (c *Child) Plan() (*plan.Plan, error) {
 func (c *Child) WithoutScalerClaim() *Child {
 	if c.Live != nil && desired.HasRetiredScaler(c.App) {
 		if entries, isClaimed := record.WithoutScalerClaim(c.Intent, c.Live); isClaimed {
-			return c.WithRecord(entries)
+			return c.WithManagedFields(entries)
 		}
 	}
 	return c
@@ -129,8 +129,8 @@ func (c *Child) IsDesired(path fieldpath.Path) bool {
 	return managedfields.Holds(c.Intent.Fields(), path)
 }
 
-// WithRecord returns a copy of the child whose live object has the given managedFields.
-func (c *Child) WithRecord(entries []metav1.ManagedFieldsEntry) *Child {
+// WithManagedFields returns a copy of the child whose live object has the given managedFields.
+func (c *Child) WithManagedFields(entries []metav1.ManagedFieldsEntry) *Child {
 	other := *c
 	other.Live = c.Live.DeepCopy()
 	other.Live.SetManagedFields(entries)
@@ -150,9 +150,9 @@ func (c *Child) Reference() string {
 	return string(c.Object) + "/" + c.Object.Name(c.App)
 }
 
-// Hindrance returns the reason why the operator does not write to the live object. It is empty if the operator may
+// SkipReason returns the reason why the operator does not write to the live object. It is empty if the operator may
 // write to it, or if it does not exist.
-func (c *Child) Hindrance() string {
+func (c *Child) SkipReason() string {
 	if c.Live == nil {
 		return ""
 	}
@@ -214,8 +214,8 @@ func (c *Child) LiveAt(path fieldpath.Path) any {
 	return ownership.ValueAt(c.Live.Object, path)
 }
 
-// WantedAt returns the desired value at a path, or nil.
-func (c *Child) WantedAt(path fieldpath.Path) any {
+// DesiredAt returns the desired value at a path, or nil.
+func (c *Child) DesiredAt(path fieldpath.Path) any {
 	if value, exists := c.Intent.Value(path); exists {
 		return value
 	}

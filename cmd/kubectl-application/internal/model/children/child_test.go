@@ -12,7 +12,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/appobject"
 )
 
-func TestHindrance(t *testing.T) {
+func TestSkipReason(t *testing.T) {
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{Name: "web", Namespace: "shop", UID: "u-1"}, Spec: v1alpha1.ApplicationSpec{Image: "x"}}
 	ours := metav1.OwnerReference{APIVersion: v1alpha1.SchemeGroupVersion.String(), Kind: v1alpha1.Kind, Name: "web", UID: "u-1", Controller: new(true)}
 	earlier, foreign := ours, ours
@@ -58,15 +58,15 @@ func TestHindrance(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := child.Hindrance(); (tc.want == "") != (got == "") || !strings.HasPrefix(got, tc.want) {
+		if got := child.SkipReason(); (tc.want == "") != (got == "") || !strings.HasPrefix(got, tc.want) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
 	absent, err := New(app, appobject.Service, nil)
-	if err != nil || absent.Hindrance() != "" || absent.Intent != nil {
+	if err != nil || absent.SkipReason() != "" || absent.Intent != nil {
 		t.Errorf("a child that is neither live nor desired: got %+v, %v", absent, err)
 	}
-	if _, err := Wanted(app, appobject.Status); err == nil {
+	if _, err := DesiredIntent(app, appobject.Status); err == nil {
 		t.Error("the status is accepted as a child")
 	}
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // IsManaged reports whether the child exists, the spec asks for it, and the operator may apply to it.
-func (c *Child) IsManaged() bool { return c.Intent != nil && c.Live != nil && c.Hindrance() == "" }
+func (c *Child) IsManaged() bool { return c.Intent != nil && c.Live != nil && c.SkipReason() == "" }
 
 // Target returns the intent without the fields that conflict, and without those that would be yielded along with them.
 func (c *Child) Target() (*ownership.Intent, error) {

@@ -11,7 +11,7 @@ import (
 func Configurations(app *v1alpha1.Application) ([]*unstructured.Unstructured, error) {
 	var all []*unstructured.Unstructured
 	for _, object := range Objects {
-		intent, err := Wanted(app, object)
+		intent, err := DesiredIntent(app, object)
 		if err != nil {
 			return nil, err
 		}

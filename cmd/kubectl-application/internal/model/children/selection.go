@@ -18,8 +18,8 @@ type Selection struct {
 	Fields map[appobject.ID][]string
 	// Manager, if set, limits the selection to the fields that this manager owns.
 	Manager string
-	// Former is set if Manager must lose all its claims in the children's specs, whether or not they conflict.
-	Former bool
+	// AllClaims is set if Manager must lose all its claims in the children's specs, whether or not they conflict.
+	AllClaims bool
 }
 
 // Includes reports whether the selection can contain fields of an object.
@@ -29,7 +29,7 @@ func (s *Selection) Includes(object appobject.ID) bool {
 
 // Conflicts returns the selected conflicts of a child, grouped by field.
 func (s *Selection) Conflicts(child *Child) ([]ownership.FieldConflict, error) {
-	if child.Intent == nil || child.Live == nil || child.Hindrance() != "" || !s.Includes(child.Object) {
+	if child.Intent == nil || child.Live == nil || child.SkipReason() != "" || !s.Includes(child.Object) {
 		return nil, nil
 	}
 	plan, err := child.Plan()

@@ -69,10 +69,10 @@ type FieldChange struct {
 	From []managedfields.Manager
 	// To is the manager that gains a claim, or nil.
 	To *managedfields.Manager
-	// Live is the current value, which the patch does not change. Wanted is the desired value, or nil.
-	Live, Wanted any
-	// Beside is set if the field is not in the spec, so that it keeps its value but has no owner after the change.
-	Beside bool
+	// Live is the current value, which the patch does not change. Desired is the desired value, or nil.
+	Live, Desired any
+	// OutsideSpec is set if the field is not in the spec, so that it keeps its value but has no owner after the change.
+	OutsideSpec bool
 }
 
 // SameAs reports whether another change has the same effect, so that the user's confirmation also covers it.
@@ -81,8 +81,8 @@ func (c *Change) SameAs(other *Change) bool {
 		return reflect.DeepEqual(c.Kept.Steps, other.Kept.Steps)
 	}
 	return slices.EqualFunc(c.Fields, other.Fields, func(a, b FieldChange) bool {
-		return a.Path.Equals(b.Path) && a.Beside == b.Beside && slices.Equal(a.From, b.From) && reflect.DeepEqual(a.To, b.To) &&
-			reflect.DeepEqual(a.Live, b.Live) && reflect.DeepEqual(a.Wanted, b.Wanted)
+		return a.Path.Equals(b.Path) && a.OutsideSpec == b.OutsideSpec && slices.Equal(a.From, b.From) && reflect.DeepEqual(a.To, b.To) &&
+			reflect.DeepEqual(a.Live, b.Live) && reflect.DeepEqual(a.Desired, b.Desired)
 	})
 }
 
@@ -105,7 +105,7 @@ func beginRewrite(child *children.Child) (*ownership.Rewrite, error) {
 	case child.Live == nil:
 		return nil, refuse("there is no %s yet, so nobody owns a field of it", child.Reference())
 	}
-	if skipReason := child.Hindrance(); skipReason != "" {
+	if skipReason := child.SkipReason(); skipReason != "" {
 		return nil, refuse("%s %s", child.Reference(), skipReason)
 	}
 	rewrite, err := ownership.NewRewrite(child.Live)
@@ -134,7 +134,7 @@ func finishRewrite(verb Verb, child *children.Child, rewrite *ownership.Rewrite,
 		return nil, refuse("%s would be left without any recorded owner, which the API server does not accept. "+
 			"Write the desired value to the object instead, for instance with kubectl edit: the operator then shares the field", child.Reference())
 	}
-	change.ManagedFields, change.After = entries, child.WithRecord(entries)
+	change.ManagedFields, change.After = entries, child.WithManagedFields(entries)
 	return change, nil
 }
 

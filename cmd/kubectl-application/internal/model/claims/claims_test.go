@@ -145,11 +145,11 @@ func TestTakeAndGiveFieldsOfPartialDeployment(t *testing.T) {
 	expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(with)), "[]")
 	expectEqual(t, "image after the take", valueAndOwners(t, w, proxy+".image"), `ours: "application-operator" (Apply)`)
 
-	if _, err := Release(w.Child(with), []string{proxy + ".args"}, nil); err == nil ||
+	if _, err := Give(w.Child(with), []string{proxy + ".args"}, nil); err == nil ||
 		!strings.Contains(err.Error(), "and then remove .spec.deployment"+proxy+".args from the Application") {
 		t.Errorf("give without a recipient: got %v", err)
 	}
-	sendTo(t, w)(Release(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
+	sendTo(t, w)(Give(w.Child(with), []string{proxy + ".args"}, &Recipient{Name: "injector"}))
 	expectEqual(t, "args after the give", valueAndOwners(t, w, proxy+".args"), `[ours]: "application-operator" (Apply) and "injector" (Apply)`)
 	expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(without)), "[]")
 	expectEqual(t, "args after they left the spec", valueAndOwners(t, w, proxy+".args"), `[ours]: "injector" (Apply)`)
@@ -223,7 +223,7 @@ func TestGive(t *testing.T) {
 	helm := &Recipient{Name: "helm"}
 	t.Run("shares a desired field, which stays with the recipient when it leaves the spec", func(t *testing.T) {
 		w := childtest.New(t)
-		change := sendTo(t, w)(Release(w.Child(ourSpec), []string{variable}, helm))
+		change := sendTo(t, w)(Give(w.Child(ourSpec), []string{variable}, helm))
 		expectEqual(t, "manager that gains a claim", words.Managers([]managedfields.Manager{*change.Fields[0].To}), `"helm" (Apply)`)
 		expectEqual(t, "variable after the give", valueAndOwners(t, w, variable), `ours: "application-operator" (Apply) and "helm" (Apply)`)
 		expectEqual(t, "conflicts", fmt.Sprint(w.Reconcile(ourSpec)), "[]")
@@ -235,17 +235,17 @@ func TestGive(t *testing.T) {
 		w := childtest.New(t).Update("autoscaler", func(d map[string]any) {
 			d["metadata"].(map[string]any)["annotations"] = map[string]any{"a": "b"}
 		})
-		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "autoscaler"}))
+		sendTo(t, w)(Give(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "autoscaler"}))
 		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "autoscaler" (Update)`)
 	})
 	t.Run("creates an entry with the requested operation", func(t *testing.T) {
 		w := childtest.New(t)
-		sendTo(t, w)(Release(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "x", Operation: metav1.ManagedFieldsOperationUpdate}))
+		sendTo(t, w)(Give(w.Child(ourSpec), []string{replicas}, &Recipient{Name: "x", Operation: metav1.ManagedFieldsOperationUpdate}))
 		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "application-operator" (Apply) and "x" (Update)`)
 	})
 	t.Run("drops the operator's claim at once on a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
-		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas, variable}, nil))
+		sendTo(t, w)(Give(w.Child("{image: ours}"), []string{replicas, variable}, nil))
 		expectEqual(t, "replicas", valueAndOwners(t, w, replicas), "3: nobody")
 		w.Reconcile("{image: ours}")
 		expectEqual(t, "replicas after the apply", valueAndOwners(t, w, replicas), "3: nobody")
@@ -253,19 +253,19 @@ func TestGive(t *testing.T) {
 	})
 	t.Run("makes the recipient the only owner of a field that has left the spec", func(t *testing.T) {
 		w := childtest.New(t)
-		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
+		sendTo(t, w)(Give(w.Child("{image: ours}"), []string{replicas}, helm))
 		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `3: "helm" (Apply)`)
 	})
 	t.Run("gives away the replica count that the hand-over manager owns", func(t *testing.T) {
 		w := childtest.New(t)
 		w.Reconcile("{image: ours}")
 		w.Overwrite(v1alpha1.FieldManagerHandover, "spec: {replicas: 5}")
-		sendTo(t, w)(Release(w.Child("{image: ours}"), []string{replicas}, helm))
+		sendTo(t, w)(Give(w.Child("{image: ours}"), []string{replicas}, helm))
 		expectEqual(t, "replicas after the give", valueAndOwners(t, w, replicas), `5: "helm" (Apply)`)
 	})
 	t.Run("changes nothing if the recipient already shares the field", func(t *testing.T) {
 		w := childtest.New(t).Overwrite("helm", "spec: {replicas: 3}")
-		change, err := Release(w.Child(ourSpec), []string{replicas}, helm)
+		change, err := Give(w.Child(ourSpec), []string{replicas}, helm)
 		if err != nil || !change.IsEmpty() {
 			t.Errorf("got %v, %v", change, err)
 		}
@@ -277,7 +277,7 @@ func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 		return func(c *children.Child) (*Change, error) { return Take(c, childtest.Select(fields...)) }
 	}
 	give := func(to *Recipient, fields ...string) func(*children.Child) (*Change, error) {
-		return func(c *children.Child) (*Change, error) { return Release(c, fields, to) }
+		return func(c *children.Child) (*Change, error) { return Give(c, fields, to) }
 	}
 	for name, tc := range map[string]struct {
 		change func(*children.Child)
@@ -352,12 +352,12 @@ func FuzzTransfer(f *testing.F) {
 			return // objects from the API server are always valid JSON
 		}
 		once.Do(func() { base = childtest.New(t).Overwrite("gitops", theirs).Child(ourSpec) })
-		child := base.WithRecord(append(base.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
+		child := base.WithManagedFields(append(base.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
 			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
 			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
 		}))
 		taken, takeErr := Take(child, childtest.Select([]string{path}...))
-		given, giveErr := Release(child, []string{path}, &Recipient{Name: to})
+		given, giveErr := Give(child, []string{path}, &Recipient{Name: to})
 		for change, err := range map[*Change]error{taken: takeErr, given: giveErr} {
 			if err != nil {
 				continue

@@ -80,7 +80,7 @@ func (c *Change) Leftovers() []fieldpath.Path {
 	}
 	dropped := fieldpath.NewSet()
 	for i := range c.Fields {
-		if field := &c.Fields[i]; field.Beside && slices.ContainsFunc(field.From, managedfields.Manager.IsOneTime) {
+		if field := &c.Fields[i]; field.OutsideSpec && slices.ContainsFunc(field.From, managedfields.Manager.IsOneTime) {
 			dropped.Insert(field.Path)
 		}
 	}

@@ -26,14 +26,14 @@ type Recipient struct {
 	Operation metav1.ManagedFieldsOperationType
 }
 
-// ReleaseAll calls Release for each object that has fields in the selection.
-func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
+// GiveAll calls Give for each object that has fields in the selection.
+func GiveAll(s *state.State, selection *children.Selection, to *Recipient) (changes []*Change, err error) {
 	for object, fields := range selection.Fields {
 		child, err := s.Child(object)
 		if err != nil {
 			return nil, err
 		}
-		change, err := Release(child, fields, to)
+		change, err := Give(child, fields, to)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (c
 	return changes, nil
 }
 
-// Release plans the command give, which passes fields of the operator to another manager without changing their values.
+// Give plans the command give, which passes fields of the operator to another manager without changing their values.
 //
 // A field that is still in the spec needs a recipient, because the operator would claim it again at once. The two
 // managers then share the field until it leaves the spec, and the operator's next apply releases it.
@@ -51,7 +51,7 @@ func ReleaseAll(s *state.State, selection *children.Selection, to *Recipient) (c
 // that claim at once, to the recipient if there is one.
 //
 // A request that cannot be met returns a *RefusalError.
-func Release(child *children.Child, fields []string, to *Recipient) (*Change, error) {
+func Give(child *children.Child, fields []string, to *Recipient) (*Change, error) {
 	rewrite, err := beginRewrite(child)
 	if err != nil {
 		return nil, err
@@ -75,7 +75,7 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 			return nil, refuse("the operator does not own %s of %s, so there is nothing to release: %s",
 				words.Path(path), child.Reference(), ownedBy(managed, path))
 		}
-		change := FieldChange{Path: path, Live: child.LiveAt(path), Wanted: child.WantedAt(path)}
+		change := FieldChange{Path: path, Live: child.LiveAt(path), Desired: child.DesiredAt(path)}
 		isDesired := child.Intent.Fields().Has(path)
 		claim := claimOn(path, owned)
 		switch {
@@ -94,7 +94,7 @@ func Release(child *children.Child, fields []string, to *Recipient) (*Change, er
 		}
 		changes = append(changes, change)
 	}
-	return finishRewrite(VerbRelease, child, rewrite, changes)
+	return finishRewrite(VerbGive, child, rewrite, changes)
 }
 
 // claimOn returns the paths that a manager must own to keep a field alive: the field, and each enclosing list item with

@@ -18,8 +18,8 @@ import (
 )
 
 // Keep plans the patch that copies the live values of the selected fields into the spec.
-func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change, error) {
-	kept, err := spec.Keep(s.Application, s.Children, selection, how)
+func Keep(s *state.State, selection *children.Selection, options spec.KeepOptions) (*Change, error) {
+	kept, err := spec.Keep(s.Application, s.Children, selection, options)
 	if err != nil {
 		return nil, err
 	}
@@ -28,7 +28,7 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 		return nil, err
 	}
 	for _, c := range ofStatus {
-		kept.Left = append(kept.Left, spec.Left{Object: c.Object, Field: c.Field})
+		kept.Unresolved = append(kept.Unresolved, spec.Unresolved{Object: c.Object, Field: c.Field})
 	}
 	application := &children.Child{Object: appobject.Application, App: s.App, Live: s.Application}
 	return &Change{Verb: VerbKeep, Child: application, After: application, Kept: kept}, nil
@@ -37,7 +37,9 @@ func Keep(s *state.State, selection *children.Selection, how spec.How) (*Change,
 // KeepAll plans a keep together with the changes that move the claims on the kept fields. The result starts with the
 // earlier changes, which are sent first.
 func KeepAll(ctx context.Context, c *kube.Client, s *state.State, selection *children.Selection, unset bool, earlier ...*Change) ([]*Change, error) {
-	kept, err := Keep(s, selection, spec.How{Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c)})
+	kept, err := Keep(s, selection, spec.KeepOptions{
+		Unset: unset, DryRunEdit: dryRunEdit(ctx, c, s.Application), DryRunApply: dryRunApply(ctx, c),
+	})
 	if err != nil {
 		return nil, err
 	}

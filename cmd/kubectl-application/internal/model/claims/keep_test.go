@@ -54,7 +54,7 @@ func TestUnsetNeverLosesLiveValue(t *testing.T) {
 				t.Fatal(err)
 			}
 			s := &state.State{App: child.App, Application: &unstructured.Unstructured{Object: content}, Children: []*children.Child{child}}
-			change, err := Keep(s, childtest.Select(tc.field), spec.How{Unset: true})
+			change, err := Keep(s, childtest.Select(tc.field), spec.KeepOptions{Unset: true})
 			switch {
 			case tc.lost != "":
 				if err == nil || !strings.HasPrefix(err.Error(), "only the operator owns "+tc.lost+" of deployment/web") {

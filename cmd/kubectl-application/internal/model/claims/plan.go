@@ -65,5 +65,5 @@ func (p *Plan) OnlyFollowsKeep() bool {
 
 // LeavesConflicts reports whether a field that should be kept cannot be copied into the spec.
 func (p *Plan) LeavesConflicts() bool {
-	return slices.ContainsFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && len(c.Kept.Left) > 0 })
+	return slices.ContainsFunc(p.Changes, func(c *Change) bool { return c.Kept != nil && len(c.Kept.Unresolved) > 0 })
 }

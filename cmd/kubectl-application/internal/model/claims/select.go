@@ -93,7 +93,7 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 			if err != nil {
 				return err
 			}
-			if child.LiveAt(path) == nil && child.WantedAt(path) == nil {
+			if child.LiveAt(path) == nil && child.DesiredAt(path) == nil {
 				return refuse("%s has no field %s, and the Application wants none%s",
 					child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
 			}

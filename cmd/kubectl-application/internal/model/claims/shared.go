@@ -42,9 +42,9 @@ func (m *claimMove) plan(child *children.Child) (*Change, error) {
 	if err != nil {
 		return nil, err
 	}
-	change := &Change{Verb: VerbTake, Child: child, ManagedFields: entries, After: child.WithRecord(entries), move: m}
+	change := &Change{Verb: VerbTake, Child: child, ManagedFields: entries, After: child.WithManagedFields(entries), move: m}
 	fieldsOf(claims.AllFields()).Iterate(func(path fieldpath.Path) {
-		field := FieldChange{Path: path.Copy(), Beside: !child.IsDesired(path)}
+		field := FieldChange{Path: path.Copy(), OutsideSpec: !child.IsDesired(path)}
 		for _, claim := range claims {
 			if managedfields.Holds(claim.Fields, path) {
 				field.From = append(field.From, claim.Manager)
@@ -178,8 +178,8 @@ func (c *Change) Replan(ctx context.Context, client *kube.Client, application *u
 	return c.move.plan(child)
 }
 
-// Losers returns the sorted managers that lose a claim in any of the changes.
-func Losers(changes ...*Change) (managers []managedfields.Manager) {
+// ManagersLosingClaims returns the sorted managers that lose a claim in any of the changes.
+func ManagersLosingClaims(changes ...*Change) (managers []managedfields.Manager) {
 	for _, change := range changes {
 		for i := range change.Fields {
 			managers = append(managers, change.Fields[i].From...)

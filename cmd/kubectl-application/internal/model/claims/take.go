@@ -18,7 +18,7 @@ import (
 const maxRounds = 10
 
 // Take plans the patch after which the operator's next apply has no conflict on the selected fields. Other managers
-// lose their claims on conflicting fields, and on named fields that they share. If selection.Former is set, the
+// lose their claims on conflicting fields, and on named fields that they share. If selection.AllClaims is set, the
 // selected manager loses all its claims in the child's spec. The change is empty if there is nothing to take. A request
 // that cannot be met returns a *RefusalError.
 func Take(child *children.Child, selection *children.Selection) (*Change, error) {
@@ -34,14 +34,14 @@ func Take(child *children.Child, selection *children.Selection) (*Change, error)
 		}
 		t.takeDesired(path)
 	}
-	if selection.Former {
+	if selection.AllClaims {
 		t.takeDesired(nil)
 		t.changes = slices.DeleteFunc(t.changes, func(c FieldChange) bool { return len(c.From) == 0 })
 	}
 	if err := t.takeConflicts(selection); err != nil {
 		return nil, err
 	}
-	if selection.Former {
+	if selection.AllClaims {
 		t.takeRemaining()
 		if err := t.takeConflicts(selection); err != nil {
 			return nil, err
@@ -97,7 +97,7 @@ func (t *taker) after() (*children.Child, error) {
 		t.rewrite.Add(t.dropped, operator, t.version(), now())
 		entries, err = t.rewrite.Entries()
 	}
-	return t.child.WithRecord(entries), err
+	return t.child.WithManagedFields(entries), err
 }
 
 func (t *taker) version() string { return t.child.Object.GroupVersionKind().GroupVersion().String() }
@@ -138,7 +138,7 @@ func (t *taker) takeRemaining() {
 				from = append(from, entry.Manager)
 			}
 		}
-		t.changes = append(t.changes, FieldChange{Path: path, From: slices.Compact(from), Live: t.child.LiveAt(path), Beside: true})
+		t.changes = append(t.changes, FieldChange{Path: path, From: slices.Compact(from), Live: t.child.LiveAt(path), OutsideSpec: true})
 	}
 	var items []fieldpath.Path
 	owned.Leaves().Iterate(func(path fieldpath.Path) {
@@ -201,10 +201,10 @@ func (t *taker) note(path fieldpath.Path, from []managedfields.Manager) {
 	at := slices.IndexFunc(t.changes, func(c FieldChange) bool { return c.Path.Equals(path) })
 	if at < 0 {
 		at = len(t.changes)
-		t.changes = append(t.changes, FieldChange{Path: path, Live: t.child.LiveAt(path), Wanted: t.child.WantedAt(path)})
+		t.changes = append(t.changes, FieldChange{Path: path, Live: t.child.LiveAt(path), Desired: t.child.DesiredAt(path)})
 	}
 	change := &t.changes[at]
-	change.Beside = false
+	change.OutsideSpec = false
 	if len(change.From) == 0 {
 		change.From = from
 	}
@@ -262,9 +262,9 @@ func TakeAll(s *state.State, selection *children.Selection) ([]*Change, error) {
 	return changes, err
 }
 
-// isFormer reports whether selection.Former is set, and the selected manager has claims on a child that the operator
+// isFormer reports whether selection.AllClaims is set, and the selected manager has claims on a child that the operator
 // manages.
 func isFormer(child *children.Child, selection *children.Selection) bool {
-	return selection.Former && child.Intent != nil && child.Live != nil && child.Hindrance() == "" &&
+	return selection.AllClaims && child.Intent != nil && child.Live != nil && child.SkipReason() == "" &&
 		slices.ContainsFunc(entriesOf(child), func(entry managedfields.Entry) bool { return entry.Name == selection.Manager && isOther(entry.Manager) })
 }

@@ -116,8 +116,8 @@ func (t *Transfer) SameAs(other *Transfer) bool { return t.fields.Equals(other.f
 // Fields returns the sorted paths of the transferred fields. The key fields of a list item are listed as the item.
 func (t *Transfer) Fields() []string { return t.paths(func(fieldpath.Path) bool { return true }) }
 
-// IsOf reports whether a manifest, which may omit its namespace, describes the object of the transfer.
-func (t *Transfer) IsOf(manifest *unstructured.Unstructured) bool {
+// MatchesManifest reports whether a manifest, which may omit its namespace, describes the object of the transfer.
+func (t *Transfer) MatchesManifest(manifest *unstructured.Unstructured) bool {
 	return manifest.GroupVersionKind().GroupKind() == t.Live.GroupVersionKind().GroupKind() && manifest.GetName() == t.Live.GetName() &&
 		conversion.SameNamespace(manifest, t.Live)
 }

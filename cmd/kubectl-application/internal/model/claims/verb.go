@@ -17,9 +17,9 @@ type Verb struct {
 
 // The kinds of changes.
 var (
-	VerbTake    = Verb{Action: "Take", Reason: "FieldTaken", past: "took"}
-	VerbRelease = Verb{Action: "Release", Reason: "FieldReleased", past: "released"}
-	VerbKeep    = Verb{Action: "Keep", Reason: "FieldKept", past: "changed"}
+	VerbTake = Verb{Action: "Take", Reason: "FieldTaken", past: "took"}
+	VerbGive = Verb{Action: "Release", Reason: "FieldReleased", past: "released"}
+	VerbKeep = Verb{Action: "Keep", Reason: "FieldKept", past: "changed"}
 )
 
 // Describe returns the note of the change's Event, as a sentence without a subject. It contains no field values,

@@ -102,7 +102,7 @@ func TestUnmanagedChildHasNoConflicts(t *testing.T) {
 	} {
 		child := conflictstest.Child(t, "image", conflictstest.Scenarios["image"])
 		change(child)
-		if found := conflictstest.Settle(t, conflictstest.Application(t, conflictstest.Spec), child); len(found.Conflicts) > 0 {
+		if found := conflictstest.ConflictsOf(t, conflictstest.Application(t, conflictstest.Spec), child); len(found.Conflicts) > 0 {
 			t.Errorf("a child that is %s has conflicts: %v", name, found)
 		}
 	}

@@ -31,20 +31,20 @@ type Conflict struct {
 	Field  string                  `json:"field"`
 	// Excludes is set if the conflict is indirect: it is the desired field that is incompatible with Field.
 	Excludes string `json:"excludes,omitempty"`
-	// Wanted is the desired value, of Excludes if that is set and otherwise of Field. It is unknown for fields of the
+	// Desired is the desired value, of Excludes if that is set and otherwise of Field. It is unknown for fields of the
 	// Application's status.
-	Wanted any `json:"wanted,omitempty"`
+	Desired any `json:"wanted,omitempty"`
 	// Live is the current value, or nil if the field is not set.
 	Live   any     `json:"live,omitempty"`
 	Owners []Owner `json:"owners"`
-	// Redacted is set if Wanted and Live are hidden.
+	// Redacted is set if Desired and Live are hidden.
 	Redacted bool `json:"redacted,omitempty"`
 	// APIVersion, Leftover and Estimate are set only for manifests, which have no Application. Leftover is set if the
 	// field would stay although the manifest no longer has it. Estimate is set if no dry run has confirmed the result.
 	APIVersion string `json:"apiVersion,omitempty"`
 	Leftover   bool   `json:"leftover,omitempty"`
 	Estimate   bool   `json:"estimate,omitempty"`
-	// Resolutions are the ways to end the conflict. Settle and OfForecast set them, but Of does not.
+	// Resolutions are the ways to end the conflict. WithResolutions and OfForecast set them, but Of does not.
 	Resolutions []Resolution `json:"resolutions,omitempty"`
 
 	// Object and Path are the parsed forms of Kind and Field.
@@ -60,7 +60,7 @@ type Conflict struct {
 // isRejection reports whether the API server rejects a desired field because of this field. Only the operator's status
 // message names the desired field.
 func (c *Conflict) isRejection() bool {
-	return c.Object.IsChild() && c.Excludes == "" && c.Wanted == nil && c.Live != nil
+	return c.Object.IsChild() && c.Excludes == "" && c.Desired == nil && c.Live != nil
 }
 
 // Owner is a manager that owns a conflicting field.
@@ -115,9 +115,9 @@ func describe(child *children.Child, managed managedfields.Entries, field owners
 		isFirm:      slices.ContainsFunc(field.Conflicts, ownership.Conflict.IsFirm),
 		isRepeated:  first.IsRepeated(),
 	}
-	conflict.Live, conflict.Wanted = child.LiveAt(conflict.Path), child.WantedAt(conflict.Path)
+	conflict.Live, conflict.Desired = child.LiveAt(conflict.Path), child.DesiredAt(conflict.Path)
 	if conflict.Excludes != "" {
-		conflict.Wanted = child.WantedAt(conflict.against)
+		conflict.Desired = child.DesiredAt(conflict.against)
 	}
 	for _, c := range field.Conflicts {
 		conflict.Owners = append(conflict.Owners, newOwner(c, cmp.Or(timeOf(managed, c), reportedSince(child.App, conflict.Kind, c))))

@@ -17,7 +17,7 @@ import (
 
 // OfForecast describes the conflicts and leftovers of an apply by manager, with one command for each of their owners.
 // The reference names the object in those commands. The values of a Secret are always hidden.
-func OfForecast(target shell.Target, reference, manager string, f *forecast.Forecast) (all Contested) {
+func OfForecast(target shell.Target, reference, manager string, f *forecast.Forecast) (all Report) {
 	managed := managedfields.Recorded(f.Live)
 	command := func(from string, fields ...string) string {
 		return target.Kubectl(append([]string{"application", "transfer", reference, "--from=" + from, "--to=" + manager}, fields...)...)
@@ -29,9 +29,13 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 		path := field.Conflicts[0].Path
 		conflict := Conflict{
 			Namespace: f.Live.GetNamespace(), APIVersion: f.Live.GetAPIVersion(), Kind: f.Live.GetKind(), Name: f.Live.GetName(), Field: field.Field, Path: path,
-			Wanted: ownership.ValueAt(applied, path), Live: ownership.ValueAt(f.Live.Object, path), Leftover: n >= len(conflicts), Estimate: f.Estimate,
+			Desired: ownership.ValueAt(applied, path), Live: ownership.ValueAt(f.Live.Object, path),
+			Leftover: n >= len(conflicts), Estimate: f.Estimate,
 		}
-		resolution := Resolution{Outcome: GetWanted, Description: fmt.Sprintf("Transfer the field to %q, whose next apply then decides its value", manager)}
+		resolution := Resolution{
+			Outcome:     UseDesired,
+			Description: fmt.Sprintf("Transfer the field to %q, whose next apply then decides its value", manager),
+		}
 		for _, owner := range field.Conflicts {
 			conflict.Owners = append(conflict.Owners, newOwner(owner, timeOf(managed, owner)))
 			if owner.Owner().IsAutoscaler() { // after a transfer, removing the count from the manifest would scale to one
@@ -63,7 +67,7 @@ func OfForecast(target shell.Target, reference, manager string, f *forecast.Fore
 }
 
 // forecastNotes implements Notes for the predicted apply of a manifest.
-func (c Contested) forecastNotes() (notes []string) {
+func (c Report) forecastNotes() (notes []string) {
 	conflicts, isScaled := 0, false
 	for i := range c.Conflicts {
 		if !c.Conflicts[i].Leftover {

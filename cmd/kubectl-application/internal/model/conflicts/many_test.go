@@ -25,7 +25,7 @@ func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
 		return "env: [" + strings.Join(all, ", ") + "]"
 	}
 	s := conflictstest.Scenario{Spec: "spec: {image: a, " + variables("ours") + "}", Others: func(t *testing.T, server *fieldserver.Server) {
-		conflictstest.Forced(t, server, "helm", "spec: {template: {spec: {containers: [{name: app, "+variables("theirs")+"}]}}}")
+		conflictstest.ForceApply(t, server, "helm", "spec: {template: {spec: {containers: [{name: app, "+variables("theirs")+"}]}}}")
 	}}
 	child := conflictstest.Child(t, "", s)
 	for rejected, tc := range map[string]struct{ dryRuns, left int }{
@@ -35,15 +35,15 @@ func TestKeepOfManyFieldsNeedsFewDryRuns(t *testing.T) {
 	} {
 		dryRuns := 0
 		kept, err := spec.Keep(conflictstest.Application(t, s.Spec), []*children.Child{child}, &children.Selection{},
-			spec.How{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
+			spec.KeepOptions{DryRunEdit: func(edited *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 				dryRuns++
 				if strings.Contains(fmt.Sprint(edited.Object), rejected) {
 					return nil, errors.New("rejected")
 				}
 				return edited, nil
 			}})
-		if err != nil || len(kept.Left) != tc.left || len(kept.Steps) < n-tc.left || dryRuns > tc.dryRuns {
-			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", rejected, err, dryRuns, len(kept.Steps), kept.Left)
+		if err != nil || len(kept.Unresolved) != tc.left || len(kept.Steps) < n-tc.left || dryRuns > tc.dryRuns {
+			t.Errorf("rejecting %s: %v, %d dry runs, %d steps, unresolved: %v", rejected, err, dryRuns, len(kept.Steps), kept.Unresolved)
 		}
 	}
 }

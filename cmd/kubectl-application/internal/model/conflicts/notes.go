@@ -8,9 +8,9 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// Contested holds the conflicts of one Application or object, and the commands that end them, as pairs of title and
+// Report holds the conflicts of one Application or object, and the commands that end them, as pairs of title and
 // command.
-type Contested struct {
+type Report struct {
 	Conflicts []Conflict
 	Commands  [][2]string
 
@@ -18,7 +18,7 @@ type Contested struct {
 }
 
 // Notes returns sentences that explain which updates the conflicts block, and whether the owners will write again.
-func (c Contested) Notes() []string {
+func (c Report) Notes() []string {
 	if len(c.Conflicts) > 0 && c.Conflicts[0].Application == "" {
 		return c.forecastNotes()
 	}

@@ -16,7 +16,7 @@ func (c *Conflict) Redact() {
 	}
 	if !redact.Hides(c.Path) && !redact.Hides(c.against) {
 		// The value may be a map or list that contains secret fields.
-		c.Wanted, c.Live = redact.Value(c.Path, c.Wanted), redact.Value(c.Path, c.Live)
+		c.Desired, c.Live = redact.Value(c.Path, c.Desired), redact.Value(c.Path, c.Live)
 		return
 	}
 	c.hide()
@@ -24,8 +24,8 @@ func (c *Conflict) Redact() {
 
 func (c *Conflict) hide() {
 	c.Redacted = true
-	if c.Wanted != nil {
-		c.Wanted = redact.Hidden
+	if c.Desired != nil {
+		c.Desired = redact.Hidden
 	}
 	if c.Live != nil {
 		c.Live = redact.Hidden

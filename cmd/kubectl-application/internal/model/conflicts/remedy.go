@@ -22,8 +22,8 @@ type Outcome string
 
 // A conflict ends with either the live value or the desired value.
 const (
-	KeepLive  Outcome = "KeepLive"
-	GetWanted Outcome = "GetWanted"
+	KeepLive   Outcome = "KeepLive"
+	UseDesired Outcome = "GetWanted"
 )
 
 // Resolution is one way to end a conflict.
@@ -36,37 +36,37 @@ type Resolution struct {
 	Commands []string `json:"commands,omitempty"`
 }
 
-// Settle returns the conflicts of an Application with their resolutions, and the commands that end all of them at once.
-// It changes nothing.
-func Settle(target shell.Target, s *state.State) (Contested, error) {
+// WithResolutions returns the conflicts of an Application with their resolutions, and the commands that end all of them
+// at once. It changes nothing.
+func WithResolutions(target shell.Target, s *state.State) (Report, error) {
 	conflicts, err := Of(s)
 	if err != nil || len(conflicts) == 0 {
-		return Contested{}, err
+		return Report{}, err
 	}
 	r, err := newRemedies(s)
 	if err != nil {
-		return Contested{}, err
+		return Report{}, err
 	}
 	r.resolve(target, conflicts)
-	return Contested{Conflicts: conflicts, Commands: r.commands(target, s.App.Name, conflicts)}, nil
+	return Report{Conflicts: conflicts, Commands: r.commands(target, s.App.Name, conflicts)}, nil
 }
 
 // remedies holds the results of trial runs of "keep", which decide the resolutions that can be offered.
 type remedies struct {
 	// left and leftUnset are the conflicting fields that "keep" and "keep --unset", respectively, cannot resolve.
-	left, leftUnset []spec.Left
+	left, leftUnset []spec.Unresolved
 }
 
 func newRemedies(s *state.State) (*remedies, error) {
-	kept, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.How{})
+	kept, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.KeepOptions{})
 	if err != nil {
 		return nil, err
 	}
-	unset, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.How{Unset: true})
+	unset, err := spec.Keep(s.Application, s.Children, &children.Selection{}, spec.KeepOptions{Unset: true})
 	if err != nil {
 		return nil, err
 	}
-	return &remedies{left: kept.Left, leftUnset: unset.Left}, nil
+	return &remedies{left: kept.Unresolved, leftUnset: unset.Unresolved}, nil
 }
 
 // resolve sets the Resolutions of each conflict.
@@ -77,7 +77,7 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 			args := append([]string{"application", verb[0], c.Application, "--object=" + string(c.Object), "--field=" + c.Field}, verb[1:]...)
 			c.Resolutions = append(c.Resolutions, Resolution{Outcome: outcome, Description: description, Commands: []string{target.Kubectl(args...)}})
 		}
-		if field := (spec.Left{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
+		if field := (spec.Unresolved{Object: c.Object, Field: c.Field}); c.Object.IsChild() {
 			if !slices.Contains(r.left, field) && !c.isRepeated {
 				add(KeepLive, "Set the spec to the live value", "keep")
 			}
@@ -89,7 +89,7 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 		if c.isRejection() {
 			effect = "removes it"
 		}
-		add(GetWanted, "Take the field from "+c.owners()+": the operator "+effect, "take")
+		add(UseDesired, "Take the field from "+c.owners()+": the operator "+effect, "take")
 		if c.canYield() {
 			c.Resolutions = append(c.Resolutions, Resolution{
 				Outcome: KeepLive, Description: "If " + c.owners() + " keeps writing the field, yield it", Commands: []string{YieldCommand(target, c.Application)},
@@ -97,7 +97,7 @@ func (r *remedies) resolve(target shell.Target, conflicts []Conflict) {
 		}
 		for _, owner := range c.Owners {
 			if advice := owner.Advice(); advice != "" {
-				c.Resolutions = append(c.Resolutions, Resolution{Outcome: GetWanted, Description: advice})
+				c.Resolutions = append(c.Resolutions, Resolution{Outcome: UseDesired, Description: advice})
 			}
 		}
 	}
@@ -108,7 +108,7 @@ func (c *Conflict) owners() string {
 	names := make([]string, 0, len(c.Owners))
 	for _, owner := range c.Owners {
 		if owner.Identity() == managedfields.ScaledToZero {
-			names = append(names, words.Scaler)
+			names = append(names, words.ScaledToZeroOwner)
 			continue
 		}
 		names = append(names, fmt.Sprintf("%q", owner.Manager))
@@ -126,7 +126,7 @@ func (o Owner) Identity() managedfields.Manager {
 func (o Owner) Advice() string {
 	switch manager := o.Identity(); {
 	case manager == managedfields.Autoscaler:
-		return words.Rescales
+		return words.AutoscalerWarning
 	case manager == record.Kept:
 		return fmt.Sprintf("%q protects a kept value from a GitOps tool that has reset the spec: put the value into Git, or take the field", o.Manager)
 	case record.MayKeepWriting(manager) && o.Subresource != record.Status.Subresource:
@@ -185,7 +185,7 @@ func (r *remedies) commands(target shell.Target, name string, conflicts []Confli
 	return all
 }
 
-func fieldsOf(left []spec.Left) string {
+func fieldsOf(left []spec.Unresolved) string {
 	fields := make([]string, 0, len(left))
 	for _, l := range left[:min(len(left), maxFieldsInTitle)] {
 		fields = append(fields, l.Field)

@@ -54,7 +54,7 @@ func printed(t *testing.T, result *Result) *v1alpha1.Application {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if shown := encode.Lines(string(document)); shown != string(document) {
+	if shown := encode.EscapeLines(string(document)); shown != string(document) {
 		t.Errorf("the document has invisible characters:\n%s", shown)
 	}
 	app := &v1alpha1.Application{}

@@ -56,9 +56,9 @@ func isOperatorLabel(app *v1alpha1.Application, kind, label, value string) bool 
 	return marks[label] != "" && marks[label] == value && (!exists || !source.Held)
 }
 
-// Selected returns a note if the operator's label must stay on the pods because the Deployment's selector contains it.
-// Otherwise it returns "".
-func Selected(child *unstructured.Unstructured) string {
+// SelectorNote returns a note if the operator's label must stay on the pods because the Deployment's selector contains
+// it. Otherwise it returns "".
+func SelectorNote(child *unstructured.Unstructured) string {
 	owner, exists, _ := unstructured.NestedString(child.Object, "spec", "selector", "matchLabels", v1alpha1.LabelOwner)
 	if !exists {
 		return ""

@@ -30,7 +30,7 @@ func TestExportAndImportRoundTrip(t *testing.T) {
 			var plain []*unstructured.Unstructured
 			printed := ""
 			for _, object := range []appobject.ID{appobject.Deployment, appobject.Service} {
-				intent, err := children.Wanted(app, object)
+				intent, err := children.DesiredIntent(app, object)
 				if err != nil {
 					t.Fatal(err)
 				}

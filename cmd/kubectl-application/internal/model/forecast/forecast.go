@@ -37,7 +37,7 @@ type Forecast struct {
 
 // Of returns the forecast for a manifest, or nil if the apply would create its object.
 func Of(ctx context.Context, c *kube.Client, manifest *unstructured.Unstructured, manager string) (*Forecast, error) {
-	c = c.Around(manifest)
+	c = c.InNamespaceOf(manifest)
 	live, err := c.Read(ctx, kube.Reference{Kind: manifest.GroupVersionKind(), Name: manifest.GetName()})
 	if apierrors.IsNotFound(err) || meta.IsNoMatchError(err) {
 		return nil, nil

@@ -87,7 +87,7 @@ func (s *Source) trackerNotes() []conversion.Note {
 func (s *Source) labelNotes(app *v1alpha1.Application) []conversion.Note {
 	var notes []conversion.Note
 	for n, object := range []*unstructured.Unstructured{s.deployment, s.service} {
-		intent, err := children.Wanted(app, children.Objects[n])
+		intent, err := children.DesiredIntent(app, children.Objects[n])
 		if err != nil || intent == nil { // the conversion has validated the spec
 			continue
 		}

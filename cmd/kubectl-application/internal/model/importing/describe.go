@@ -25,7 +25,7 @@ func (p *Plan) detail(line string) { p.details.WriteString(printable.Text(line) 
 
 // refuse records why the operator would not adopt a child.
 func (p *Plan) refuse(child *children.Child) {
-	cause := strings.TrimPrefix(child.Hindrance(), "has the annotation "+v1alpha1.AnnotationAdopt+" but ")
+	cause := strings.TrimPrefix(child.SkipReason(), "has the annotation "+v1alpha1.AnnotationAdopt+" but ")
 	p.Refusal = fmt.Errorf("%s %s", child.Reference(), cause)
 }
 
@@ -37,7 +37,7 @@ func (p *Plan) describe(outcome *prediction.Outcome) error {
 		p.Changes = true
 		p.detail(name + " does not exist: it would be created.")
 		return nil
-	case outcome.Child.Hindrance() != "":
+	case outcome.Child.SkipReason() != "":
 		p.refuse(outcome.Child)
 		return nil
 	}

@@ -80,7 +80,7 @@ func (pl *Planner) Plan(ctx context.Context, s *Source) *Plan {
 
 func (pl *Planner) prepare(ctx context.Context, p *Plan) error {
 	if pl.Client != nil {
-		p.Client = pl.Client.Around(p.deployment)
+		p.Client = pl.Client.InNamespaceOf(p.deployment)
 		if pl.Adopt || pl.All {
 			if err := pl.resume(ctx, p); err != nil {
 				return err
@@ -174,7 +174,7 @@ func (pl *Planner) resume(ctx context.Context, p *Plan) error {
 		case child.Live == nil:
 		case !takeover.IsAdopted(child) && !hasConsent(child):
 			err = p.preview(ctx, application, child.Object)
-		case child.Hindrance() != "":
+		case child.SkipReason() != "":
 			p.refuse(child)
 		default:
 			err = p.addLive(ctx, child, child.Live)

@@ -48,20 +48,20 @@ type Outcome struct {
 	Before, After *unstructured.Unstructured
 	// Conflicts lists the desired fields that other managers own with different values.
 	Conflicts []ownership.Conflict
-	// GivenUp lists the fields that the operator would release.
-	GivenUp []GivenUp
+	// Released lists the fields that the operator would release.
+	Released []ReleasedField
 
 	// plan is nil unless the operator may apply to the child.
 	plan *plan.Plan
 }
 
-// GivenUp is a field that the operator owns and would release, because it has left the spec.
-type GivenUp struct {
+// ReleasedField is a field that the operator owns and would release, because it has left the spec.
+type ReleasedField struct {
 	Field string
 	// Path is the parsed form of Field.
 	Path fieldpath.Path
-	// Then describes the effect on the field's value, such as "is removed".
-	Then string
+	// Effect describes the effect on the field's value, such as "is removed".
+	Effect string
 }
 
 // Differs reports whether the live child differs from its desired state, including in yielded fields.
@@ -106,7 +106,7 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 // since it was read.
 func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned bool) (*Outcome, error) {
 	outcome := &Outcome{Child: child, Before: child.Live, After: child.Live}
-	skipReason := child.Hindrance()
+	skipReason := child.SkipReason()
 	switch {
 	case child.Intent == nil && (child.Live == nil || !metav1.IsControlledBy(child.Live, child.App)):
 		return nil, nil
@@ -144,8 +144,8 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 		outcome.Effect = Created
 		return outcome, nil
 	}
-	outcome.GivenUp, err = releasedFields(outcome, plan, handedOver)
-	if err == nil && len(outcome.GivenUp) == 0 {
+	outcome.Released, err = releasedFields(outcome, plan, handedOver)
+	if err == nil && len(outcome.Released) == 0 {
 		err = outcome.detectNoOp(plan)
 	}
 	return outcome, err
@@ -251,8 +251,8 @@ func explainRejection(err error) error {
 }
 
 // releasedFields returns the fields that the operator would release, each with the effect on its value.
-func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set) ([]GivenUp, error) {
-	var all []GivenUp
+func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set) ([]ReleasedField, error) {
+	var all []ReleasedField
 	var failure error
 	managed, _ := managedfields.Parse(outcome.Child.Live.GetManagedFields())
 	plan.Difference.Extra.Leaves().Iterate(func(path fieldpath.Path) {
@@ -261,7 +261,7 @@ func releasedFields(outcome *Outcome, plan *plan.Plan, handedOver *fieldpath.Set
 		}
 		then, err := effectOfRelease(outcome, path, managed, handedOver)
 		failure = errors.Join(failure, err)
-		all = append(all, GivenUp{Field: path.String(), Path: path.Copy(), Then: then})
+		all = append(all, ReleasedField{Field: path.String(), Path: path.Copy(), Effect: then})
 	})
 	return all, failure
 }

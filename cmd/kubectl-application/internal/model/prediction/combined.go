@@ -76,5 +76,5 @@ func (s *combinedStep) withEarlierClaims(child *children.Child, claimed *fieldpa
 	if err != nil {
 		return nil, err
 	}
-	return child.WithRecord(entries), nil
+	return child.WithManagedFields(entries), nil
 }

@@ -118,7 +118,7 @@ func object(t *testing.T, text string) *unstructured.Unstructured {
 
 func apply(t *testing.T, server *fieldserver.Server, object appobject.ID, app *v1alpha1.Application) {
 	t.Helper()
-	intent, err := children.Wanted(app, object)
+	intent, err := children.DesiredIntent(app, object)
 	if err == nil {
 		err = server.ApplyObject(v1alpha1.FieldManager, intent.Object())
 	}

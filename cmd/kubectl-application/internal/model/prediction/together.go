@@ -89,7 +89,7 @@ func holdBack(app *v1alpha1.Application, all []candidate) error {
 			return err
 		case wait != "":
 			states[i].Stuck = true
-			o.Effect, o.Reason, o.After, o.GivenUp = LeftAlone, "it "+wait, o.Before, nil
+			o.Effect, o.Reason, o.After, o.Released = LeftAlone, "it "+wait, o.Before, nil
 		case one.err != nil:
 			fail(i)
 		case !states[i].Stuck:

@@ -22,7 +22,7 @@ func (p *Plan) findClaims() error {
 	removed := p.child.Intent.Fields().Difference(after.Intent.Fields())
 	p.after, p.changed = after, removed.Union(fieldpath.NewSet())
 	for path := range p.child.Intent.Fields().Leaves().All() {
-		if !reflect.DeepEqual(p.child.WantedAt(path), after.WantedAt(path)) && !ownership.IsKey(path) && after.Intent.Fields().Has(path) {
+		if !reflect.DeepEqual(p.child.DesiredAt(path), after.DesiredAt(path)) && !ownership.IsKey(path) && after.Intent.Fields().Has(path) {
 			p.changed = p.changed.Union(fieldpath.NewSet(path.Copy()))
 		}
 	}
@@ -72,7 +72,7 @@ func (p *Plan) Conflicts(claimsDropped bool) ([]Conflict, error) {
 		if err != nil {
 			return nil, err
 		}
-		after = after.WithRecord(entries)
+		after = after.WithManagedFields(entries)
 	}
 	apply, err := after.Plan()
 	if err != nil {

@@ -47,7 +47,7 @@ func stateOf(t *testing.T, spec, applied, foreign string) (*state.State, *childr
 	}
 	app, err := kube.AsApplication(application(applied))
 	must(t, err)
-	intent, err := children.Wanted(app, appobject.Deployment)
+	intent, err := children.DesiredIntent(app, appobject.Deployment)
 	must(t, err)
 	encoded, err := intent.Object().MarshalJSON()
 	must(t, err)

@@ -27,8 +27,8 @@ func observe(s *state.State) observation {
 	conflicts := map[string][]ownership.Conflict{}
 	isNameTaken := len(s.Unreadable) > 0
 	for _, child := range s.Children {
-		isNameTaken = isNameTaken || child.Hindrance() != ""
-		if child.Intent == nil || s.HasUnknownFields || child.Hindrance() != "" {
+		isNameTaken = isNameTaken || child.SkipReason() != ""
+		if child.Intent == nil || s.HasUnknownFields || child.SkipReason() != "" {
 			continue
 		}
 		if plan, err := child.Plan(); err == nil {

@@ -17,8 +17,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/words"
 )
 
-// How holds the options of Keep.
-type How struct {
+// KeepOptions holds the options of Keep.
+type KeepOptions struct {
 	// Unset removes the fields from the spec, which leaves them to their owners. By default the spec gets the live
 	// values.
 	Unset bool
@@ -32,26 +32,28 @@ type How struct {
 // Kept is the result of Keep: the edit of the spec, and the conflicts that remain.
 type Kept struct {
 	Edit
-	// Left lists the conflicting fields that no edit of the spec can resolve.
-	Left []Left
+	// Unresolved lists the conflicting fields that no edit of the spec can resolve.
+	Unresolved []Unresolved
 
 	checks int
 }
 
-// Left identifies a conflicting field that Keep could not resolve.
-type Left struct {
+// Unresolved identifies a conflicting field that Keep could not resolve.
+type Unresolved struct {
 	Object appobject.ID
 	Field  string
 }
 
 // Keep returns the edit of the spec that ends the selected conflicts and preserves their live values. It accepts a step
 // only if the operator's own planning code confirms that the step ends the conflict.
-func Keep(application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, how How) (*Kept, error) {
+func Keep(
+	application *unstructured.Unstructured, all []*children.Child, selection *children.Selection, options KeepOptions,
+) (*Kept, error) {
 	k := &Kept{Edit: Edit{Edited: application}}
 	for _, child := range all {
 		withDryRun := *child
-		withDryRun.DryRunApply = how.DryRunApply
-		if err := k.keep(&withDryRun, selection, how); err != nil {
+		withDryRun.DryRunApply = options.DryRunApply
+		if err := k.keep(&withDryRun, selection, options); err != nil {
 			return nil, err
 		}
 	}
@@ -59,10 +61,10 @@ func Keep(application *unstructured.Unstructured, all []*children.Child, selecti
 }
 
 // maxChecks limits how many candidate edits Keep checks, because each check plans a child again and may send dry runs.
-// Conflicts that remain at the limit are reported in Kept.Left.
+// Conflicts that remain at the limit are reported in Kept.Unresolved.
 const maxChecks = 100
 
-func (k *Kept) keep(child *children.Child, selection *children.Selection, how How) error {
+func (k *Kept) keep(child *children.Child, selection *children.Selection, options KeepOptions) error {
 	var seen []string
 	for isFirst := true; ; isFirst = false {
 		var err error
@@ -74,19 +76,19 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, how Ho
 			return err
 		}
 		conflicting = slices.DeleteFunc(conflicting, func(c ownership.FieldConflict) bool { return slices.Contains(seen, c.Field) })
-		if isFirst && k.resolveBatch(child, conflicting, how) {
+		if isFirst && k.resolveBatch(child, conflicting, options) {
 			continue
 		}
 		resolved := false
 		for _, field := range conflicting {
 			seen = append(seen, field.Field)
-			if resolved = k.resolveOne(child, field, how); resolved {
+			if resolved = k.resolveOne(child, field, options); resolved {
 				break // plan again, because the edit may have ended other conflicts too
 			}
-			k.Left = append(k.Left, Left{child.Object, field.Field})
+			k.Unresolved = append(k.Unresolved, Unresolved{child.Object, field.Field})
 		}
 		if !resolved {
-			return k.unsetShared(child, selection, how)
+			return k.unsetShared(child, selection, options)
 		}
 	}
 }
@@ -94,13 +96,13 @@ func (k *Kept) keep(child *children.Child, selection *children.Selection, how Ho
 // resolveBatch tries to end several conflicts with one edit, made of the best candidate for each field, because
 // checking it costs no more than checking one field. If that fails, it tries each half. It reports whether any conflict
 // was ended.
-func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, how How) bool {
+func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConflict, options KeepOptions) bool {
 	if len(fields) < 2 {
 		return false
 	}
 	all, tried := &Edit{Edited: k.Edited}, make([]string, 0, len(fields))
 	for _, field := range fields {
-		for edit := range (&conflict{application: all.Edited, child: child, field: field}).candidates(how) {
+		for edit := range (&conflict{application: all.Edited, child: child, field: field}).candidates(options) {
 			all = &Edit{Edited: edit.Edited, Steps: append(all.Steps, edit.Steps...)}
 			tried = append(tried, field.Field)
 			break
@@ -109,19 +111,19 @@ func (k *Kept) resolveBatch(child *children.Child, fields []ownership.FieldConfl
 	if len(tried) == 0 {
 		return false
 	}
-	if k.endsConflicts(child, all, how, tried...) {
+	if k.endsConflicts(child, all, options, tried...) {
 		k.add(all)
 		return true
 	}
 	half := len(fields) / 2
-	first := k.resolveBatch(child, fields[:half], how)
-	return k.resolveBatch(child, fields[half:], how) || first
+	first := k.resolveBatch(child, fields[:half], options)
+	return k.resolveBatch(child, fields[half:], options) || first
 }
 
 // resolveOne applies the first candidate edit that ends a field's conflict, and reports whether there was one.
-func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, how How) bool {
-	for edit := range (&conflict{application: k.Edited, child: child, field: field}).candidates(how) {
-		if k.endsConflicts(child, edit, how, field.Field) {
+func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, options KeepOptions) bool {
+	for edit := range (&conflict{application: k.Edited, child: child, field: field}).candidates(options) {
+		if k.endsConflicts(child, edit, options, field.Field) {
 			k.add(edit)
 			return true
 		}
@@ -131,17 +133,17 @@ func (k *Kept) resolveOne(child *children.Child, field ownership.FieldConflict, 
 
 // endsConflicts reports whether an edit ends the conflicts on the fields. It also checks the Application that the API
 // server would store, because an older CustomResourceDefinition or a policy may drop the change.
-func (k *Kept) endsConflicts(child *children.Child, edit *Edit, how How, fields ...string) bool {
+func (k *Kept) endsConflicts(child *children.Child, edit *Edit, options KeepOptions, fields ...string) bool {
 	if k.checks++; k.checks > maxChecks {
 		return false
 	}
 	if !isResolved(child, edit.Edited, fields) {
 		return false
 	}
-	if how.DryRunEdit == nil {
+	if options.DryRunEdit == nil {
 		return true
 	}
-	stored, err := how.DryRunEdit(edit.Edited)
+	stored, err := options.DryRunEdit(edit.Edited)
 	return err == nil && isResolved(child, stored, fields)
 }
 
@@ -159,10 +161,10 @@ func (k *Kept) add(edit *Edit) {
 	k.Edited, k.Steps = edit.Edited, append(k.Steps, edit.Steps...)
 }
 
-// unsetShared implements How.Unset for named fields that do not conflict: it removes them from the spec too. It fails
-// if that would remove or reset a live value.
-func (k *Kept) unsetShared(child *children.Child, selection *children.Selection, how How) error {
-	if !how.Unset || child.Intent == nil {
+// unsetShared implements KeepOptions.Unset for named fields that do not conflict: it removes them from the spec too. It
+// fails if that would remove or reset a live value.
+func (k *Kept) unsetShared(child *children.Child, selection *children.Selection, options KeepOptions) error {
+	if !options.Unset || child.Intent == nil {
 		return nil
 	}
 	for _, text := range selection.Fields[child.Object] {
@@ -232,11 +234,11 @@ type conflict struct {
 }
 
 // candidates returns the edits that may end the conflict, the best first.
-func (c *conflict) candidates(how How) iter.Seq[*Edit] {
+func (c *conflict) candidates(options KeepOptions) iter.Seq[*Edit] {
 	return func(yield func(*Edit) bool) {
 		c.path, c.against = c.field.Conflicts[0].Path, c.field.Conflicts[0].AgainstPath
 		all := []func() []*Edit{c.copyLiveValue, c.removeFromSpec}
-		if how.Unset {
+		if options.Unset {
 			all = all[1:]
 		} else if c.field.Conflicts[0].Owner() == managedfields.Autoscaler {
 			slices.Reverse(all) // prefer unsetting, because the autoscaler will change the count again

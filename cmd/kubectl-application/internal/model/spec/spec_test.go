@@ -148,7 +148,7 @@ func desiredValue(t *testing.T, application *unstructured.Unstructured, object a
 	if err != nil {
 		t.Fatal(err)
 	}
-	intent, err := children.Wanted(app, object)
+	intent, err := children.DesiredIntent(app, object)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -83,7 +83,7 @@ func readLive(ctx context.Context, c *kube.Client, application *unstructured.Uns
 // isDispensable reports whether a failed read can be ignored: the spec does not ask for the child, and the user may not
 // read its kind.
 func isDispensable(err error, app *v1alpha1.Application, object appobject.ID) bool {
-	intent, invalid := children.Wanted(app, object)
+	intent, invalid := children.DesiredIntent(app, object)
 	return apierrors.IsForbidden(err) && intent == nil && invalid == nil
 }
 

@@ -90,14 +90,14 @@ func isOfService(c conflicts.Conflict) bool { return c.Object == appobject.Servi
 // resume.
 func isPausedBySpec(s *state.State) bool {
 	return slices.ContainsFunc(s.Children, func(child *children.Child) bool {
-		return child.Object == appobject.Deployment && child.Intent != nil && child.WantedAt(fieldpath.MakePathOrDie("spec", "paused")) == true
+		return child.Object == appobject.Deployment && child.Intent != nil && child.DesiredAt(fieldpath.MakePathOrDie("spec", "paused")) == true
 	})
 }
 
 // skippedChild returns the first desired child whose live object the operator may not write to, or nil.
 func skippedChild(s *state.State) *children.Child {
 	for _, child := range s.Children {
-		if child.Intent != nil && child.Hindrance() != "" {
+		if child.Intent != nil && child.SkipReason() != "" {
 			return child
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// Trouble is one reason why pods do not run, with the number of affected pods and the name of the first.
-type Trouble struct {
+// PodProblem is one reason why pods do not run, with the number of affected pods and the name of the first.
+type PodProblem struct {
 	Reason  string `json:"reason"`
 	Message string `json:"message,omitempty"`
 	Count   int    `json:"count"`
@@ -21,18 +21,18 @@ type Trouble struct {
 
 // podProblems groups the pods that are failing by reason. A pod that is still being created counts as failing if it has
 // a warning in events, which is keyed by pod name.
-func podProblems(pods []corev1.Pod, events map[string]string) []Trouble {
-	var all []Trouble
+func podProblems(pods []corev1.Pod, events map[string]string) []PodProblem {
+	var all []PodProblem
 	pods = slices.SortedFunc(slices.Values(pods), func(a, b corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range pods {
 		f := state.OfPod(&pods[i])
 		if hasEnded(&pods[i]) || !f.Failing && events[pods[i].Name] == "" {
 			continue
 		}
-		at := slices.IndexFunc(all, func(t Trouble) bool { return t.Reason == f.Reason })
+		at := slices.IndexFunc(all, func(t PodProblem) bool { return t.Reason == f.Reason })
 		if at < 0 {
 			at = len(all)
-			all = append(all, Trouble{Reason: f.Reason, Message: cmp.Or(f.Message, events[pods[i].Name]), Pod: pods[i].Name})
+			all = append(all, PodProblem{Reason: f.Reason, Message: cmp.Or(f.Message, events[pods[i].Name]), Pod: pods[i].Name})
 			if c := f.Container; c != nil && (c.LastTerminationState.Terminated != nil || c.State.Terminated != nil) {
 				all[at].Container = c.Name
 			}

@@ -35,8 +35,8 @@ type Report struct {
 	// Ready is the number of ready and desired pods, such as 2/3.
 	Ready string `json:"ready,omitempty"`
 	// Rollout is the Deployment's state from state.OfDeployment. Pods lists the reasons why its pods do not run.
-	Rollout string    `json:"rollout,omitempty"`
-	Pods    []Trouble `json:"pods,omitempty"`
+	Rollout string       `json:"rollout,omitempty"`
+	Pods    []PodProblem `json:"pods,omitempty"`
 	// Synced, Message and Since are the reason, the message and the last transition time of the condition Synced.
 	Synced  string       `json:"synced"`
 	Message string       `json:"message,omitempty"`
@@ -173,7 +173,7 @@ func (r *Report) isBehind(child *children.Child, deployment *appsv1.Deployment) 
 	switch {
 	case child.Intent == nil:
 		return false
-	case child.Live == nil || child.Hindrance() != "":
+	case child.Live == nil || child.SkipReason() != "":
 		return true
 	case r.Synced != v1alpha1.ReasonSynced, r.hasUnknownFields:
 		return false // the difference may come from other managers, a policy or unknown spec fields

@@ -57,7 +57,7 @@ func PlanRestored(ctx context.Context, c *kube.Client, s *state.State, isNamed b
 func (r *Restored) add(child *children.Child) error {
 	consenting := *child
 	consenting.Live = WithConsent(child.Live, child.App)
-	if skipReason := consenting.Hindrance(); skipReason != "" {
+	if skipReason := consenting.SkipReason(); skipReason != "" {
 		return fmt.Errorf("%s %s", child.Reference(), skipReason)
 	}
 	difference, err := child.Intent.Compare(child.Live)

@@ -24,9 +24,9 @@ import (
 // Row is one line of the tree, with the rows below it.
 type Row struct {
 	Name, Ready, Status string
-	// Contested is the number of conflicting fields. It is empty for objects that the operator does not apply, such as
+	// Conflicts is the number of conflicting fields. It is empty for objects that the operator does not apply, such as
 	// pods.
-	Contested string
+	Conflicts string
 	Created   time.Time
 	// Severity rates the status.
 	Severity state.Severity
@@ -44,7 +44,7 @@ func Of(found *state.State, conflicting []conflicts.Conflict) Row {
 		Ready:     conditionStatus(app, v1alpha1.ConditionReady),
 		Status:    applicationStatus(app),
 		Severity:  state.SeverityOf(state.OfSynced(app)),
-		Contested: strconv.Itoa(len(conflicting)),
+		Conflicts: strconv.Itoa(len(conflicting)),
 		Created:   app.CreationTimestamp.Time,
 		Children:  slices.Concat(deploymentRow(found, conflicting), serviceRow(found, conflicting), observedRows(found, conflicting)),
 	}
@@ -86,7 +86,7 @@ func deploymentRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 		Ready:     fmt.Sprintf("%d/%d", deployment.Status.ReadyReplicas, ptr.Deref(deployment.Spec.Replicas, 1)),
 		Status:    markForeign(found.App, deployment, state.OfDeployment(deployment)),
 		Severity:  state.SeverityOf(state.OfDeployment(deployment)),
-		Contested: countConflicts(conflicting, "Deployment"),
+		Conflicts: countConflicts(conflicting, "Deployment"),
 		Created:   deployment.CreationTimestamp.Time,
 		Children:  replicaSetRows(found),
 	}}
@@ -100,7 +100,7 @@ func serviceRow(found *state.State, conflicting []conflicts.Conflict) []Row {
 	row := Row{
 		Name:      "Service/" + service.Name,
 		Status:    markForeign(found.App, service, serviceStatus(service)),
-		Contested: countConflicts(conflicting, "Service"),
+		Conflicts: countConflicts(conflicting, "Service"),
 		Created:   service.CreationTimestamp.Time,
 	}
 	if found.Endpoints != nil {
@@ -129,7 +129,7 @@ func observedRows(found *state.State, conflicting []conflicts.Conflict) (rows []
 		o, kind := child.Observe(found.Deployment), child.Live.GetKind()
 		row := Row{
 			Name: kind + "/" + child.Live.GetName(), Status: o.Summary,
-			Contested: countConflicts(conflicting, kind), Created: child.Live.GetCreationTimestamp().Time,
+			Conflicts: countConflicts(conflicting, kind), Created: child.Live.GetCreationTimestamp().Time,
 		}
 		if o.Warning != "" {
 			problem, _, _ := strings.Cut(o.Warning, ":")
@@ -156,7 +156,7 @@ func serviceStatus(service *corev1.Service) string {
 // nil.
 func absentRow(found *state.State, conflicting []conflicts.Conflict, object appobject.ID, isDesired bool) []Row {
 	kind := object.GroupVersionKind().Kind
-	r := Row{Name: kind + "/" + object.Name(found.App), Contested: countConflicts(conflicting, kind)}
+	r := Row{Name: kind + "/" + object.Name(found.App), Conflicts: countConflicts(conflicting, kind)}
 	switch {
 	case found.Unreadable[object] != nil:
 		r.Status = "not readable"

@@ -20,7 +20,7 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-// collector is the entry of Loss.Waits for children whose Application no longer exists.
+// collector is the entry of Loss.WaitsFor for children whose Application no longer exists.
 const collector = "garbage collector"
 
 // Find returns the Loss of each Application in the client's namespace, or in all namespaces if that is empty. It may
@@ -69,7 +69,7 @@ func abandonedChildren(ctx context.Context, c *kube.Client, existing []*state.St
 			}
 			key := client.ObjectKey{Namespace: child.Namespace, Name: owner.Name}
 			l := found[key]
-			l.Namespace, l.Name, l.Waits = key.Namespace, key.Name, []string{collector}
+			l.Namespace, l.Name, l.WaitsFor = key.Namespace, key.Name, []string{collector}
 			l.Children = append(l.Children, string(object)+"/"+child.Name)
 			found[key] = l
 		}

@@ -16,9 +16,9 @@ type Loss struct {
 	// Children are references such as deployment/web.
 	Children []string
 	Kept     bool
-	// Waits lists the finalizers of the Application, or the garbage collector if the Application is gone. Only the
+	// WaitsFor lists the finalizers of the Application, or the garbage collector if the Application is gone. Only the
 	// operator removes the operator's finalizer.
-	Waits []string
+	WaitsFor []string
 }
 
 // Fate says whether the children would be kept or deleted. It is empty if there are none.
@@ -33,12 +33,12 @@ func (l Loss) Fate() string {
 }
 
 // Exists reports whether the Application still exists, and not only its children.
-func (l Loss) Exists() bool { return !slices.Contains(l.Waits, collector) }
+func (l Loss) Exists() bool { return !slices.Contains(l.WaitsFor, collector) }
 
 // lossOf returns the effect of deleting an Application. It checks the finalizers, because deletionPolicy has no effect
 // until the operator has set its finalizer.
 func lossOf(s *state.State) Loss {
-	l := Loss{Namespace: s.App.Namespace, Name: s.App.Name, Waits: s.App.Finalizers}
+	l := Loss{Namespace: s.App.Namespace, Name: s.App.Name, WaitsFor: s.App.Finalizers}
 	for _, child := range s.Controlled() {
 		l.Children = append(l.Children, child.Reference())
 	}

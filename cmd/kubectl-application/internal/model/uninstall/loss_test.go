@@ -72,7 +72,7 @@ func TestTerminatingApplicationWaitsForItsFinalizers(t *testing.T) {
 	l := lossOf(application(t, "web", uid, func(app *v1alpha1.Application) {
 		app.DeletionTimestamp, app.Finalizers = &now, []string{metav1.FinalizerOrphanDependents, "example.com/backup"}
 	}))
-	if !l.Kept || strings.Join(l.Waits, ", ") != "orphan, example.com/backup" {
+	if !l.Kept || strings.Join(l.WaitsFor, ", ") != "orphan, example.com/backup" {
 		t.Errorf("%+v", l)
 	}
 }

@@ -46,7 +46,7 @@ var jsonString = regexp.MustCompile(`"(?:[^"\\]|\\.)*":?`)
 // NeedsQuotes reports whether the YAML encoder would write a string unsafely. The encoder escapes only some unprintable
 // characters. It also leaves "<<" unquoted, which is then read as a merge key:
 // https://github.com/go-yaml/yaml/issues/245
-func NeedsQuotes(s string) bool { return s == "<<" || Lines(s) != s }
+func NeedsQuotes(s string) bool { return s == "<<" || EscapeLines(s) != s }
 
 // YAML returns content as YAML, with unprintable characters escaped.
 func YAML(content any) ([]byte, error) {

@@ -40,7 +40,7 @@ func FuzzEncode(f *testing.F) {
 
 func check(t *testing.T, content any, document []byte, decode func([]byte, any) error) {
 	t.Helper()
-	if shown := Lines(string(document)); shown != string(document) {
+	if shown := EscapeLines(string(document)); shown != string(document) {
 		t.Errorf("the document has unprintable characters: %s", shown)
 	}
 	var got map[string]any

@@ -26,7 +26,7 @@ func EscapeYAML(document string) string {
 }
 
 func escapeJSON(document string, escapeSupplementary func(rune) string) string {
-	if Lines(document) == document {
+	if EscapeLines(document) == document {
 		return document
 	}
 	var b strings.Builder
@@ -43,8 +43,8 @@ func escapeJSON(document string, escapeSupplementary func(rune) string) string {
 	return b.String()
 }
 
-// Lines escapes unprintable characters like printable.Text, but keeps line feeds and tabs.
-func Lines(s string) string {
+// EscapeLines escapes unprintable characters like printable.Text, but keeps line feeds and tabs.
+func EscapeLines(s string) string {
 	var b strings.Builder
 	for {
 		end := strings.IndexAny(s, "\n\t")
@@ -56,5 +56,5 @@ func Lines(s string) string {
 	}
 }
 
-// IsText reports whether s has only printable characters, so that printable.Text leaves it unchanged.
-func IsText(s string) bool { return printable.Text(s) == s }
+// IsPrintable reports whether s has only printable characters, so that printable.Text leaves it unchanged.
+func IsPrintable(s string) bool { return printable.Text(s) == s }

@@ -22,7 +22,7 @@ func FuzzEscape(f *testing.F) {
 			t.Fatal(err)
 		}
 		for as, document := range map[string]string{"JSON": EscapeJSON(string(encoded)), "YAML": EscapeYAML(string(encoded))} {
-			if Lines(document) != document {
+			if EscapeLines(document) != document {
 				t.Errorf("the %s has unprintable characters: %q", as, document)
 			}
 			var got []string

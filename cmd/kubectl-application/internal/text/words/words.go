@@ -15,11 +15,11 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/text/encode"
 )
 
-// Scaler describes the pseudo-manager managedfields.ScaledToZero in messages.
-const Scaler = "no recorded owner (left by a scale to zero)"
+// ScaledToZeroOwner describes the pseudo-manager managedfields.ScaledToZero in messages.
+const ScaledToZeroOwner = "no recorded owner (left by a scale to zero)"
 
-// Rescales is the warning for a user who takes the replica count from managedfields.Autoscaler.
-const Rescales = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
+// AutoscalerWarning is the warning for a user who takes the replica count from managedfields.Autoscaler.
+const AutoscalerWarning = `A HorizontalPodAutoscaler sets the number of replicas, and will do so again: delete it first, or keep the live value, ` +
 	`which removes replicas from the spec`
 
 // Managers formats a list of managers, for example: "kubectl" (Update, subresource scale) and "helm" (Apply). The names
@@ -28,7 +28,7 @@ func Managers(managers []managedfields.Manager) string {
 	names := make([]string, 0, len(managers))
 	for _, m := range managers {
 		if m == managedfields.ScaledToZero {
-			names = append(names, Scaler)
+			names = append(names, ScaledToZeroOwner)
 			continue
 		}
 		how := printable.Text(string(m.Operation))

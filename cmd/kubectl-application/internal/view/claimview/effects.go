@@ -40,8 +40,8 @@ func (p Printer) previewUnblocked(unblocked claims.Unblocked) {
 	out, child := p.Factory.Out, unblocked.Child
 	fmt.Fprintf(out, "The operator then also applies these changes of %s, which the conflict has blocked:\n", child.Reference())
 	for _, path := range unblocked.Fields[:min(len(unblocked.Fields), maxShown)] {
-		then := p.value(path, child.WantedAt(path))
-		if p.hides(path) && child.WantedAt(path) != nil {
+		then := p.value(path, child.DesiredAt(path))
+		if p.hides(path) && child.DesiredAt(path) != nil {
 			then = "another"
 		}
 		fmt.Fprintf(out, "  %s: %s -> %s\n", words.Path(path), p.value(path, child.LiveAt(path)), then)
@@ -82,7 +82,7 @@ func (Printer) Summary(plan *claims.Plan) string {
 		for i := range change.Fields {
 			field := &change.Fields[i]
 			count++
-			if !field.Beside && !reflect.DeepEqual(field.Live, field.Wanted) {
+			if !field.OutsideSpec && !reflect.DeepEqual(field.Live, field.Desired) {
 				values = append(values, words.Path(field.Path))
 			}
 		}
@@ -97,5 +97,5 @@ func (Printer) Summary(plan *claims.Plan) string {
 	if len(values) > 0 {
 		effect = "the operator then applies " + strings.Join(values, ", ")
 	}
-	return fmt.Sprintf("take %s from %s; %s", words.Count(count, "field"), words.Managers(claims.Losers(plan.Changes...)), effect)
+	return fmt.Sprintf("take %s from %s; %s", words.Count(count, "field"), words.Managers(claims.ManagersLosingClaims(plan.Changes...)), effect)
 }

@@ -58,7 +58,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 		printer.PreviewChange(plan, change)
 		printer.next(plan, change)
 		out.WriteString(change.Describe() + "\n")
-		if shown := encode.Lines(out.String()); shown != out.String() {
+		if shown := encode.EscapeLines(out.String()); shown != out.String() {
 			t.Errorf("%q: the output has unprintable characters:\n%s", text, shown)
 		}
 	}
@@ -72,20 +72,20 @@ func expectEscapedOutput(t *testing.T, text string) {
 	}
 	// Make the operator share the field, and keep it in the spec, so that give prints a follow-up command.
 	w.Reconcile(strings.Replace(spec, "ours", "theirs", 2))
-	release, err := claims.Release(w.Child(spec), []string{".spec.template.spec.containers[name=\"app\"].image"}, &claims.Recipient{Name: "new"})
+	give, err := claims.Give(w.Child(spec), []string{".spec.template.spec.containers[name=\"app\"].image"}, &claims.Recipient{Name: "new"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	show("context"+text, release)
+	show("context"+text, give)
 	for _, field := range []string{attributes + ".no" + text, attributes, "." + text, text, attributes + "." + key} {
 		for _, invalid := range []func() (*claims.Change, error){
 			func() (*claims.Change, error) { return claims.Take(child, childtest.Select([]string{field}...)) },
-			func() (*claims.Change, error) { return claims.Release(child, []string{field}, nil) },
+			func() (*claims.Change, error) { return claims.Give(child, []string{field}, nil) },
 			func() (*claims.Change, error) {
-				return claims.Release(child, []string{field}, &claims.Recipient{Name: text})
+				return claims.Give(child, []string{field}, &claims.Recipient{Name: text})
 			},
 		} {
-			if _, err := invalid(); errors.As(err, new(*claims.RefusalError)) && !encode.IsText(err.Error()) {
+			if _, err := invalid(); errors.As(err, new(*claims.RefusalError)) && !encode.IsPrintable(err.Error()) {
 				t.Errorf("the error for %q has unprintable characters: %q", field, err)
 			}
 		}

@@ -36,7 +36,7 @@ func (p Printer) NextSteps(plan *claims.Plan) {
 		fmt.Fprintf(out, "%s:\n  %s\n", when, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+v1alpha1.FieldManagerKept))
 	}
 	var commands []string
-	for _, manager := range claims.Losers(failed...) {
+	for _, manager := range claims.ManagersLosingClaims(failed...) {
 		commands = append(commands, target.Kubectl("application", "take", app.Name, "--shared", "--manager="+manager.Name))
 	}
 	for n, command := range slices.Compact(commands) {
@@ -52,7 +52,7 @@ func (p Printer) next(plan *claims.Plan, change *claims.Change) {
 	if change.Kept != nil && !change.IsEmpty() {
 		fmt.Fprintln(p.Factory.Out, "If the Application comes from a file or from Git, change its spec there, too.")
 	}
-	if change.Verb != claims.VerbRelease {
+	if change.Verb != claims.VerbGive {
 		return
 	}
 	for i := range change.Fields {

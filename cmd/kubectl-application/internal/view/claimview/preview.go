@@ -37,7 +37,7 @@ func (p Printer) PreviewChange(plan *claims.Plan, change *claims.Change) {
 	var b strings.Builder
 	var fields, beside []claims.FieldChange
 	for _, field := range change.Fields {
-		if field.Beside {
+		if field.OutsideSpec {
 			beside = append(beside, field)
 		} else {
 			fields = append(fields, field)
@@ -63,8 +63,8 @@ func (p Printer) PreviewChange(plan *claims.Plan, change *claims.Change) {
 func (p Printer) previewMove(change *claims.Change, to managedfields.Manager) {
 	out := p.Factory.Out
 	fmt.Fprintf(out, "These fields of %s in namespace %s go from %s to %s. No value changes:\n", change.Child.Reference(), change.Child.App.Namespace,
-		words.Managers(claims.Losers(change)), words.Managers([]managedfields.Manager{to}))
-	fields := slices.DeleteFunc(slices.Clone(change.Fields), func(f claims.FieldChange) bool { return f.Beside })
+		words.Managers(claims.ManagersLosingClaims(change)), words.Managers([]managedfields.Manager{to}))
+	fields := slices.DeleteFunc(slices.Clone(change.Fields), func(f claims.FieldChange) bool { return f.OutsideSpec })
 	if len(fields) == 0 {
 		fields = change.Fields
 	}
@@ -82,7 +82,7 @@ func (p Printer) previewKept(b *strings.Builder, change *claims.Change) {
 		fmt.Fprintf(b, "%s of %s in namespace %s\n  value: %s -> %s\n",
 			words.Path(step.Path), change.Child.Reference(), change.Child.App.Namespace, before, after)
 	}
-	for _, left := range change.Kept.Left {
+	for _, left := range change.Kept.Unresolved {
 		command := p.Factory.Target(change.Child.App.Namespace).Kubectl(
 			"application", "take", change.Child.App.Name, "--object="+string(left.Object), "--field="+left.Field)
 		fmt.Fprintf(b, "%s of the %s still conflicts, because its live value cannot be copied into the spec. Edit the spec if it can express the value, or restore the spec's value:\n  %s\n",
@@ -102,8 +102,8 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 		if after == nobody {
 			after = words.Managers([]managedfields.Manager{record.Operator}) + ", by its next apply"
 		}
-		if !reflect.DeepEqual(field.Live, field.Wanted) {
-			then = p.value(field.Path, field.Wanted) + ", by its next apply"
+		if !reflect.DeepEqual(field.Live, field.Desired) {
+			then = p.value(field.Path, field.Desired) + ", by its next apply"
 			if p.hides(field.Path) {
 				then = "another, by its next apply"
 			}
@@ -111,7 +111,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 	}
 	fmt.Fprintf(b, "  owner: %s\n  value: %s\n", describeChange(before, after), describeChange(live, then))
 	if change.Verb == claims.VerbTake && slices.Contains(field.From, managedfields.Autoscaler) {
-		fmt.Fprintf(b, "  %s\n", words.Rescales)
+		fmt.Fprintf(b, "  %s\n", words.AutoscalerWarning)
 	}
 }
 

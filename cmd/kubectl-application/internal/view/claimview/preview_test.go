@@ -48,12 +48,12 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 	}
 	former := func(manager string) func(*children.Child) (*claims.Change, error) {
 		return func(c *children.Child) (*claims.Change, error) {
-			return claims.Take(c, &children.Selection{Manager: manager, Former: true})
+			return claims.Take(c, &children.Selection{Manager: manager, AllClaims: true})
 		}
 	}
-	release := func(to string, fields ...string) func(*children.Child) (*claims.Change, error) {
+	give := func(to string, fields ...string) func(*children.Child) (*claims.Change, error) {
 		return func(c *children.Child) (*claims.Change, error) {
-			return claims.Release(c, fields, &claims.Recipient{Name: to})
+			return claims.Give(c, fields, &claims.Recipient{Name: to})
 		}
 	}
 	const paused, yielding = "{paused: true, " + ourSpecRest, "{conflictPolicy: Yield, " + ourSpecRest
@@ -62,21 +62,21 @@ func TestPreviewsMatchGoldenFiles(t *testing.T) {
 		plan   func(*children.Child) (*claims.Change, error)
 		redact bool
 	}{
-		"take-one":                  {spec: ourSpec, plan: take(image)},
-		"take-all":                  {spec: ourSpec, plan: take(image, replicas, variable)},
-		"take-all-redacted":         {spec: ourSpec, plan: take(image, replicas, variable), redact: true},
-		"take-one-yielding":         {spec: yielding, plan: take(image)},
-		"take-paused":               {spec: paused, plan: take(image)},
-		"take-some":                 {spec: ourSpec, plan: take(image, app+".args", ".metadata.labels.app")},
-		"take-nothing":              {spec: ourSpec, plan: take(app + ".args")},
-		"take-shared":               {spec: "{image: theirs, replicas: 7}", plan: take(image)},
-		"take-former":               {spec: ourSpec, plan: former("helm")},
-		"take-former-unwanted":      {spec: ourSpec, plan: former("mesh")},
-		"release-args":              {spec: ourSpec, plan: release("new", app+".args")},
-		"release-required":          {spec: ourSpec, plan: release("new", ".metadata.labels.app")},
-		"release-required-yielding": {spec: yielding, plan: release("new", ".metadata.labels.app")},
-		"release-unwanted":          {spec: "{image: ours, paused: true}", plan: release("new", app+".args")},
-		"release-shared":            {spec: ourSpec, plan: release("sharer", app+".args")},
+		"take-one":               {spec: ourSpec, plan: take(image)},
+		"take-all":               {spec: ourSpec, plan: take(image, replicas, variable)},
+		"take-all-redacted":      {spec: ourSpec, plan: take(image, replicas, variable), redact: true},
+		"take-one-yielding":      {spec: yielding, plan: take(image)},
+		"take-paused":            {spec: paused, plan: take(image)},
+		"take-some":              {spec: ourSpec, plan: take(image, app+".args", ".metadata.labels.app")},
+		"take-nothing":           {spec: ourSpec, plan: take(app + ".args")},
+		"take-shared":            {spec: "{image: theirs, replicas: 7}", plan: take(image)},
+		"take-former":            {spec: ourSpec, plan: former("helm")},
+		"take-former-unwanted":   {spec: ourSpec, plan: former("mesh")},
+		"give-args":              {spec: ourSpec, plan: give("new", app+".args")},
+		"give-required":          {spec: ourSpec, plan: give("new", ".metadata.labels.app")},
+		"give-required-yielding": {spec: yielding, plan: give("new", ".metadata.labels.app")},
+		"give-unwanted":          {spec: "{image: ours, paused: true}", plan: give("new", app+".args")},
+		"give-shared":            {spec: ourSpec, plan: give("sharer", app+".args")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := childtest.New(t).
@@ -122,7 +122,7 @@ func TestTakeWarnsOfAutoscaler(t *testing.T) {
 		}
 		var out bytes.Buffer
 		printerTo(&out, false).Preview(planOf(t, change))
-		if strings.Contains(out.String(), "value: 20 -> 3, by its next apply\n  "+words.Rescales+"\n") != wantsWarning {
+		if strings.Contains(out.String(), "value: 20 -> 3, by its next apply\n  "+words.AutoscalerWarning+"\n") != wantsWarning {
 			t.Errorf("%s: want a warning: %t, got:\n%s", manager, wantsWarning, out.String())
 		}
 	}
@@ -141,7 +141,7 @@ func TestKeepLeavesAStatusConflictAndSuggestsTake(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	change, err := claims.Keep(&state.State{App: app, Application: &unstructured.Unstructured{Object: content}}, &children.Selection{}, spec.How{})
+	change, err := claims.Keep(&state.State{App: app, Application: &unstructured.Unstructured{Object: content}}, &children.Selection{}, spec.KeepOptions{})
 	if err != nil {
 		t.Fatal(err)
 	}

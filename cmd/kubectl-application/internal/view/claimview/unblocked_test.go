@@ -55,7 +55,7 @@ func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
 				changes = append(changes, taken)
 			}
 			if tc.keep != nil {
-				kept, err := claims.Keep(s, tc.keep, spec.How{})
+				kept, err := claims.Keep(s, tc.keep, spec.KeepOptions{})
 				if err != nil {
 					t.Fatal(err)
 				}

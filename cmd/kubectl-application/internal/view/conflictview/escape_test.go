@@ -26,7 +26,7 @@ func attributeConflict(key, ours, theirs, manager string) conflictstest.Scenario
 	indented := "    " + strings.ReplaceAll(config(ours), "\n", "\n    ")
 	return conflictstest.Scenario{
 		Spec:   "\nspec:\n  image: nginx:1.29\n  deployment:\n" + indented,
-		Others: func(t *testing.T, s *fieldserver.Server) { conflictstest.Forced(t, s, manager, config(theirs)) },
+		Others: func(t *testing.T, s *fieldserver.Server) { conflictstest.ForceApply(t, s, manager, config(theirs)) },
 	}
 }
 
@@ -114,7 +114,7 @@ func TestConflictOutputIsEscaped(t *testing.T) {
 	found.Conflicts[0].Owners[0].Subresource = odd
 	for _, format := range []string{Wide, Table, JSON, YAML} {
 		printed := render(t, found, format)
-		if shown := encode.Lines(printed); shown != printed || !strings.Contains(printed, `\u202e`) {
+		if shown := encode.EscapeLines(printed); shown != printed || !strings.Contains(printed, `\u202e`) {
 			t.Errorf("%s: the output has unprintable characters:\n%s", format, shown)
 		}
 	}
@@ -138,7 +138,7 @@ func FuzzPrinted(f *testing.F) {
 		found := conflictstest.Find(t, "", attributeConflict(key, ours, theirs, manager))
 		for _, format := range []string{Wide, Table, JSON, YAML} {
 			printed := render(t, found, format)
-			if shown := encode.Lines(printed); shown != printed {
+			if shown := encode.EscapeLines(printed); shown != printed {
 				t.Errorf("%s: the output has unprintable characters:\n%s", format, shown)
 			}
 			if format == Wide && len(found.Conflicts) > 0 {

@@ -44,7 +44,7 @@ type Printer struct {
 }
 
 // Print prints one table or document for all the given Applications or objects.
-func (p *Printer) Print(found []conflicts.Contested) error {
+func (p *Printer) Print(found []conflicts.Report) error {
 	var all []conflicts.Conflict
 	for _, one := range found {
 		all = append(all, one.Conflicts...)
@@ -110,7 +110,7 @@ func Rows(all []conflicts.Conflict, now time.Time, from Column) [][]table.Cell {
 }
 
 // remedies describes the effect of the conflicts of one Application, and the commands that end them.
-func remedies(c conflicts.Contested) string {
+func remedies(c conflicts.Report) string {
 	var b strings.Builder
 	for _, note := range c.Notes() {
 		b.WriteString("\n" + printable.Text(note))

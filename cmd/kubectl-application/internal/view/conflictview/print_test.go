@@ -45,7 +45,7 @@ func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	there.Conflicts[0].Namespace = "den"
 	var b bytes.Buffer
 	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Moment}
-	if err := p.Print([]conflicts.Contested{here, there}); err != nil {
+	if err := p.Print([]conflicts.Report{here, there}); err != nil {
 		t.Fatal(err)
 	}
 	for _, namespace := range []string{"shop", "den"} {
@@ -61,7 +61,7 @@ func TestRedactHidesValuesInEveryFormat(t *testing.T) {
 	}
 }
 
-func expectRedacted(t *testing.T, found conflicts.Contested) {
+func expectRedacted(t *testing.T, found conflicts.Report) {
 	t.Helper()
 	conflicts.Redact(found.Conflicts)
 	for _, format := range []string{Wide, Table, JSON, YAML} {
@@ -87,7 +87,7 @@ status:
 		{Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1",
 			FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`), Time: &metav1.Time{Time: fieldserver.Moment}},
 	})
-	found := conflictstest.Settle(t, object)
+	found := conflictstest.ConflictsOf(t, object)
 	golden.Check(t, "status.wide", render(t, found, Wide))
 	golden.Check(t, "status.json", render(t, found, JSON))
 }
@@ -108,12 +108,12 @@ func FuzzFind(f *testing.F) {
 		if !json.Valid([]byte(fields)) {
 			return // objects arrive as JSON, so their fields are always valid JSON
 		}
-		child := scaled.WithRecord(scaled.Live.GetManagedFields())
+		child := scaled.WithManagedFields(scaled.Live.GetManagedFields())
 		child.Live.SetManagedFields(append(child.Live.GetManagedFields(), metav1.ManagedFieldsEntry{
 			Manager: manager, Operation: metav1.ManagedFieldsOperationType(operation), Subresource: subresource,
 			APIVersion: version, FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(fields),
 		}))
-		found, err := conflicts.Settle(shell.Target{Namespace: child.App.Namespace},
+		found, err := conflicts.WithResolutions(shell.Target{Namespace: child.App.Namespace},
 			&state.State{App: child.App, Application: conflictstest.Application(t, conflictstest.Spec), Children: []*children.Child{child}})
 		if err != nil {
 			return
@@ -126,11 +126,11 @@ func FuzzFind(f *testing.F) {
 	})
 }
 
-func render(t *testing.T, found conflicts.Contested, format string) string {
+func render(t *testing.T, found conflicts.Report, format string) string {
 	t.Helper()
 	var b bytes.Buffer
 	p := &Printer{Out: &b, Format: format, Namespaces: format == Table, Now: fieldserver.Moment.Add(3 * time.Minute)}
-	if err := p.Print([]conflicts.Contested{found}); err != nil {
+	if err := p.Print([]conflicts.Report{found}); err != nil {
 		t.Fatal(err)
 	}
 	return b.String()

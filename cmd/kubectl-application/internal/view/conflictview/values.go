@@ -36,10 +36,10 @@ func formatDesired(c *conflicts.Conflict) string {
 	if c.Kind == v1alpha1.Kind && c.Application != "" {
 		return "<the operator's>"
 	}
-	if c.Wanted == nil && c.Live == nil {
+	if c.Desired == nil && c.Live == nil {
 		return "<unknown>"
 	}
-	return formatValue(c.Wanted)
+	return formatValue(c.Desired)
 }
 
 // maxValue is the number of characters of a value that a table shows.
@@ -90,7 +90,7 @@ func age(o conflicts.Owner, now time.Time) string {
 
 // quoteIfAmbiguous quotes text that is empty or has unprintable characters or outer spaces.
 func quoteIfAmbiguous(text string) string {
-	if text == "" || strings.TrimSpace(text) != text || !encode.IsText(text) {
+	if text == "" || strings.TrimSpace(text) != text || !encode.IsPrintable(text) {
 		return fmt.Sprintf("%q", text)
 	}
 	return text

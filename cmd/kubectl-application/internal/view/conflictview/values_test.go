@@ -12,7 +12,7 @@ func TestLongValuesAreCutAroundTheirDifference(t *testing.T) {
 	for i := range same {
 		same[i] = "--the-same"
 	}
-	c := conflicts.Conflict{Kind: "Deployment", Wanted: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
+	c := conflicts.Conflict{Kind: "Deployment", Desired: append(same[:30:30], "--quiet"), Live: append(same[:30:30], "--loud")}
 	desired, live := Values(&c)
 	if !strings.Contains(desired, "--quiet") || !strings.Contains(live, "--loud") {
 		t.Errorf("the difference is cut off: desired %s, live %s", desired, live)

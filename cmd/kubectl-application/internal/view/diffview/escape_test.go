@@ -53,7 +53,7 @@ func hostile(t *testing.T, text string) *report {
 	after.SetAnnotations(map[string]string{"note" + text: text})
 	return &report{Outcome: &prediction.Outcome{
 		Child: child, Effect: prediction.Changed, Reason: "it says " + text, Before: before, After: after, Conflicts: plan.Conflicts,
-		GivenUp: []prediction.GivenUp{{Field: "field" + text, Then: "goes" + text}},
+		Released: []prediction.ReleasedField{{Field: "field" + text, Effect: "goes" + text}},
 	}}
 }
 
@@ -68,7 +68,7 @@ func expectEscapedOutput(t *testing.T, text string) {
 	text = strings.ToValidUTF8(text, "?")
 	outcome := hostile(t, text)
 	shown := show(t, outcome, false)
-	if visible := encode.Lines(shown); visible != shown {
+	if visible := encode.EscapeLines(shown); visible != shown {
 		t.Errorf("%q: the output has unprintable characters:\n%s", text, visible)
 	}
 	if comments := outcome.comments(shell.Target{}, false); strings.Count(comments, "\n") != 4 || strings.Count(comments, "\n#") != 3 {
@@ -120,7 +120,7 @@ func TestExternalProgramWritesDirectlyToTheTerminal(t *testing.T) {
 	if err := d.write(t.Context(), "deployment/web", before, after); err != nil {
 		t.Fatal(err)
 	}
-	if drawn, text, _ := strings.Cut(out.String(), "\x1b[2J"); drawn != "" || !strings.Contains(text, `\u202e`) || encode.Lines(text) != text {
+	if drawn, text, _ := strings.Cut(out.String(), "\x1b[2J"); drawn != "" || !strings.Contains(text, `\u202e`) || encode.EscapeLines(text) != text {
 		t.Errorf("%q", out.String())
 	}
 }

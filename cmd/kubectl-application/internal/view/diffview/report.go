@@ -45,8 +45,8 @@ func (o *report) comments(target shell.Target, hide bool) string {
 		command := target.Kubectl("application", "conflicts", o.Child.App.Name)
 		comment(&b, "#   %s: %s", when, command)
 	}
-	for _, field := range o.GivenUp {
-		comment(&b, "#   given up: %s %s%s", field.Field, field.Then, o.value(field.Path, hide))
+	for _, field := range o.Released {
+		comment(&b, "#   given up: %s %s%s", field.Field, field.Effect, o.value(field.Path, hide))
 	}
 	return b.String()
 }
@@ -70,7 +70,7 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 		return ""
 	}
 	return fmt.Sprintf(" is %s, wanted %s",
-		redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.WantedAt(path), "absent"))
+		redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.DesiredAt(path), "absent"))
 }
 
 // value describes the value that a field will have after the operator releases it. It returns "" if the field will be

@@ -18,13 +18,13 @@ import (
 type Application struct {
 	*status.Report
 
-	ConflictDetails conflicts.Contested
+	ConflictDetails conflicts.Report
 	Tree            tree.Row
 }
 
 // Of builds the page's data for an Application. If redact is set, the values of environment variables are hidden.
 func Of(target shell.Target, s *state.State, redact bool) (Application, error) {
-	details, err := conflicts.Settle(target, s)
+	details, err := conflicts.WithResolutions(target, s)
 	if redact {
 		conflicts.Redact(details.Conflicts)
 	}

@@ -11,7 +11,7 @@ import (
 func TestPageEscapesUnprintableCharacters(t *testing.T) {
 	for _, odd := range []string{"\u202eevil", "\u009b31m\u0085", "a\u2028b\ufeff\u200b", "del\x7f", "\U000e0041", "\x1b[2J"} {
 		source := render(t, hostile(odd))
-		if shown := encode.Lines(source); shown != source {
+		if shown := encode.EscapeLines(source); shown != source {
 			t.Errorf("%q: the page has unprintable characters:\n%s", odd, shown)
 		}
 		if heading := text(all(parse(t, source), "h1")[0]); !strings.Contains(heading, printable.Text(odd)) {

@@ -59,14 +59,14 @@ func application(name, kind, field, manager, subresource string) page.Applicatio
 		Report: &status.Report{
 			Name: name, Namespace: "shop", Image: name, Phase: "Running", Ready: "4/4",
 			Rollout: state.Available, Synced: "FieldConflict", Since: &metav1.Time{Time: now},
-			LiveImage: name, Waiting: name, Message: name, Pods: []status.Trouble{{Reason: name, Message: name}},
+			LiveImage: name, Waiting: name, Message: name, Pods: []status.PodProblem{{Reason: name, Message: name}},
 			Next:   &status.Next{Why: name, Command: name},
 			Events: []status.Event{{Last: metav1.Time{Time: now}, Type: "Warning", Reason: name, Object: name, Message: name}},
 		},
-		ConflictDetails: conflicts.Contested{
+		ConflictDetails: conflicts.Report{
 			Conflicts: []conflicts.Conflict{{
 				Namespace: "shop", Kind: kind, Name: "web",
-				Field: field, Path: fieldpath.MakePathOrDie("spec", "replicas"), Wanted: int64(3), Live: int64(4),
+				Field: field, Path: fieldpath.MakePathOrDie("spec", "replicas"), Desired: int64(3), Live: int64(4),
 				Owners: []conflicts.Owner{{Manager: manager, Operation: metav1.ManagedFieldsOperationUpdate,
 					Subresource: subresource, Since: &metav1.Time{Time: now.Add(-time.Hour)}}},
 			}},

@@ -72,7 +72,7 @@ func Write(out io.Writer, page Page) error {
 	if err := parsed.Execute(&b, newView(page)); err != nil {
 		return err
 	}
-	_, err := io.WriteString(out, encode.Lines(b.String()))
+	_, err := io.WriteString(out, encode.EscapeLines(b.String()))
 	return err
 }
 

@@ -140,7 +140,7 @@ func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the Application wants 3") {
 		t.Errorf("the conflicting line is not marked: %s", text(marked))
 	}
-	p.Applications[0].ConflictDetails, p.Applications[0].InSync = conflicts.Contested{}, true
+	p.Applications[0].ConflictDetails, p.Applications[0].InSync = conflicts.Report{}, true
 	p.Applications[0].Waiting = "The rollout is paused"
 	if source := render(t, p); !strings.Contains(source, "No conflicts.") || !strings.Contains(source, "<p>The rollout is paused</p>") {
 		t.Error("the page does not report the absence of conflicts, or the reason for waiting")

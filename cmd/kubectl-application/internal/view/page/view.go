@@ -60,17 +60,17 @@ func clock(t, now time.Time) string {
 func (v view) Taken() string { return v.Now.Format("2 January 2006, 15:04 MST") }
 
 // row is a row in the table of conflicts: one owner of one conflicting field.
-type row struct{ Field, Object, Wanted, Live, Owner, Since, Anchor string }
+type row struct{ Field, Object, Desired, Live, Owner, Since, Anchor string }
 
 // Rows returns the table of conflicts, with a row for each owner of each field.
-func (v view) Rows(of conflicts.Contested) []row {
+func (v view) Rows(of conflicts.Report) []row {
 	var rows []row
 	for i := range of.Conflicts {
 		c := &of.Conflicts[i]
 		desired, live := conflictview.Values(c)
 		for _, owner := range c.Owners {
 			r := row{
-				Field: c.Field, Object: c.Reference(), Wanted: desired, Live: live,
+				Field: c.Field, Object: c.Reference(), Desired: desired, Live: live,
 				Owner: conflictview.Owner(owner), Anchor: v.anchors[fieldOf(c)],
 			}
 			if owner.Since != nil {
@@ -104,7 +104,7 @@ type TreeRow struct {
 }
 
 // HasConflicts reports whether any field of the row's object conflicts.
-func (l TreeRow) HasConflicts() bool { return l.Contested != "" && l.Contested != "0" }
+func (l TreeRow) HasConflicts() bool { return l.Conflicts != "" && l.Conflicts != "0" }
 
 // TreeRows returns all descendants of the Application, in depth-first order.
 func (a Application) TreeRows() []TreeRow { return appendTreeRows(nil, a.Tree.Children, 0) }

@@ -36,7 +36,7 @@ func TestStatusOutputMatchesGoldenFiles(t *testing.T) {
 		s.Deployment, s.Unreadable = nil, map[appobject.ID]error{appobject.Deployment: errors.New("forbidden")}
 	}), nil)
 	broken := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.Waiting("ImagePullBackOff", false)), nil)
-	broken.Pods = append(broken.Pods, status.Trouble{Reason: "CrashLoopBackOff", Message: "it says more", Count: 1})
+	broken.Pods = append(broken.Pods, status.PodProblem{Reason: "CrashLoopBackOff", Message: "it says more", Count: 1})
 	unseen := status.New(shell.Target{Namespace: "shop"}, statustest.State(func(s *state.State) { s.App.Generation++ }), nil)
 	paused := status.New(shell.Target{Namespace: "shop"}, statustest.State(statustest.PausedRollout), nil)
 	for name, write := range map[string]func(*bytes.Buffer) error{
@@ -73,7 +73,7 @@ func TestStatusOutputIsEscaped(t *testing.T) {
 		r.Name, r.Image, r.LiveImage, r.Phase, r.Ready, r.Rollout = odd, odd, odd, v1alpha1.ApplicationPhase(odd), odd, odd
 		r.Events = []status.Event{{Reason: odd, Object: odd, Message: odd}}
 		r.Waiting = odd
-		r.Pods = []status.Trouble{{Reason: odd, Message: odd}}
+		r.Pods = []status.PodProblem{{Reason: odd, Message: odd}}
 		var out bytes.Buffer
 		for _, write := range []func() error{
 			func() error { return writeOne(&out, cli.Terminal{}, r, statustest.Now) },
@@ -85,7 +85,7 @@ func TestStatusOutputIsEscaped(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if shown := encode.Lines(out.String()); shown != out.String() {
+		if shown := encode.EscapeLines(out.String()); shown != out.String() {
 			t.Errorf("%q: the output has unprintable characters:\n%s", odd, shown)
 		}
 	}

@@ -22,9 +22,9 @@ func Print(out io.Writer, terminal cli.Terminal, now time.Time, roots ...tree.Ro
 // flatten appends a row and its descendants to lines. Lead is the prefix of the row's own name, and indent is the
 // prefix of its children's branches.
 func flatten(lines [][]table.Cell, now time.Time, r tree.Row, lead, indent string) [][]table.Cell {
-	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Contested, table.Age(now, r.Created))
+	cells := table.Row(lead+r.Name, r.Ready, r.Status, r.Conflicts, table.Age(now, r.Created))
 	cells[2].Colour = table.Colour(r.Severity)
-	if r.Contested != "" && r.Contested != "0" {
+	if r.Conflicts != "" && r.Conflicts != "0" {
 		cells[3].Colour = cli.Red
 	}
 	lines = append(lines, cells)

@@ -26,7 +26,7 @@ func Print(out io.Writer, terminal cli.Terminal, target shell.Target, losses []u
 	}
 	rows := [][]table.Cell{table.Row("NAMESPACE", "APPLICATION", "CHILDREN", "WOULD BE", "WAITS FOR")}
 	for _, l := range losses {
-		rows = append(rows, table.Row(l.Namespace, l.Name, strings.Join(l.Children, ", "), l.Fate(), strings.Join(l.Waits, ", ")))
+		rows = append(rows, table.Row(l.Namespace, l.Name, strings.Join(l.Children, ", "), l.Fate(), strings.Join(l.WaitsFor, ", ")))
 	}
 	if err := table.Write(out, terminal, rows...); err != nil {
 		return err

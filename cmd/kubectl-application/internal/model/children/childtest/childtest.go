@@ -65,7 +65,7 @@ func New(t *testing.T) *World {
 // response disagrees with the predicted conflicts.
 func (w *World) Reconcile(spec string) []ownership.Conflict {
 	w.t.Helper()
-	intent, err := children.Wanted(w.Application(spec), appobject.Deployment)
+	intent, err := children.DesiredIntent(w.Application(spec), appobject.Deployment)
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -166,5 +166,5 @@ func Scaled(t *testing.T, manager string) *children.Child {
 			entries[i].Operation, entries[i].Subresource = managedfields.Autoscaler.Operation, managedfields.Autoscaler.Subresource
 		}
 	}
-	return child.WithRecord(entries)
+	return child.WithManagedFields(entries)
 }

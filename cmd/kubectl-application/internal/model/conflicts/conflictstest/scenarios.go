@@ -70,7 +70,7 @@ var Scenarios = map[string]Scenario{
 		if err := s.ApplyObject(v1alpha1.FieldManager, before.Intent.Object()); err != nil {
 			t.Fatal(err)
 		}
-		Forced(t, s, "tuner", app+"tty: true"+end)
+		ForceApply(t, s, "tuner", app+"tty: true"+end)
 	}},
 	"env": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
 		update(t, s, "kubectl-edit", func(d map[string]any) {
@@ -81,11 +81,11 @@ var Scenarios = map[string]Scenario{
 		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["env"].([]any)[0].(map[string]any)["value"] = "x" })
 	}},
 	"many": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		Forced(t, s, "helm", app+`image: "nginx:1.31", args: [--verbose, --trace-everything-that-there-is-to-trace], resources: {limits: {cpu: 2000m}}`+end)
-		Forced(t, s, "git\nops", app+`image: "nginx:1.31", livenessProbe: {httpGet: {path: /healthz, port: 9090}, periodSeconds: 7}`+end)
+		ForceApply(t, s, "helm", app+`image: "nginx:1.31", args: [--verbose, --trace-everything-that-there-is-to-trace], resources: {limits: {cpu: 2000m}}`+end)
+		ForceApply(t, s, "git\nops", app+`image: "nginx:1.31", livenessProbe: {httpGet: {path: /healthz, port: 9090}, periodSeconds: 7}`+end)
 	}},
 	"identity": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		Forced(t, s, "labeller", "spec: {template: {metadata: {labels: {owner: me}}}}")
+		ForceApply(t, s, "labeller", "spec: {template: {metadata: {labels: {owner: me}}}}")
 	}},
 	"service-type": {Object: appobject.Service, Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
 		update(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "NodePort" })
@@ -94,7 +94,7 @@ var Scenarios = map[string]Scenario{
 		update(t, s, "kubectl-patch", func(d map[string]any) { d["spec"].(map[string]any)["type"] = "ExternalName" })
 	}},
 	"partial": {Spec: partialSpec, Others: func(t *testing.T, s *fieldserver.Server) {
-		Forced(t, s, "sidecar-injector", `spec: {template: {spec: {containers: [{name: proxy, image: "envoy:2", env: [{name: TOKEN, value: their-secret}]}]}}}`)
+		ForceApply(t, s, "sidecar-injector", `spec: {template: {spec: {containers: [{name: proxy, image: "envoy:2", env: [{name: TOKEN, value: their-secret}]}]}}}`)
 	}},
 	"source-for-value": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
 		update(t, s, "kubectl-edit", func(d map[string]any) {
@@ -139,7 +139,7 @@ var Scenarios = map[string]Scenario{
 		})
 	}},
 	"whole-map": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
-		Forced(t, s, "blank", "spec: {template: {spec: {containers: [{name: app, env: null}]}}}")
+		ForceApply(t, s, "blank", "spec: {template: {spec: {containers: [{name: app, env: null}]}}}")
 	}},
 	"wiped": {Spec: Spec, Others: func(t *testing.T, s *fieldserver.Server) {
 		update(t, s, "kubectl-set", func(d map[string]any) { container(d)["image"] = "nginx:1.30" })
@@ -147,19 +147,19 @@ var Scenarios = map[string]Scenario{
 }
 
 // Find returns the conflicts of a scenario.
-func Find(t *testing.T, name string, s Scenario) conflicts.Contested {
+func Find(t *testing.T, name string, s Scenario) conflicts.Report {
 	t.Helper()
-	return Settle(t, Application(t, s.Spec), Child(t, name, s))
+	return ConflictsOf(t, Application(t, s.Spec), Child(t, name, s))
 }
 
-// Settle returns the conflicts of an Application with these children.
-func Settle(t *testing.T, application *unstructured.Unstructured, all ...*children.Child) conflicts.Contested {
+// ConflictsOf returns the conflicts of an Application with these children.
+func ConflictsOf(t *testing.T, application *unstructured.Unstructured, all ...*children.Child) conflicts.Report {
 	t.Helper()
 	app, err := kube.AsApplication(application)
 	if err != nil {
 		t.Fatal(err)
 	}
-	found, err := conflicts.Settle(shell.Target{Namespace: app.Namespace}, &state.State{App: app, Application: application, Children: all})
+	found, err := conflicts.WithResolutions(shell.Target{Namespace: app.Namespace}, &state.State{App: app, Application: application, Children: all})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -177,7 +177,7 @@ func Child(t *testing.T, name string, s Scenario) *children.Child {
 	if err != nil {
 		t.Fatal(err)
 	}
-	intent, err := children.Wanted(app, s.Object)
+	intent, err := children.DesiredIntent(app, s.Object)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -233,8 +233,8 @@ func update(t *testing.T, s *fieldserver.Server, manager string, change func(map
 	}
 }
 
-// Forced applies a configuration with force.
-func Forced(t *testing.T, s *fieldserver.Server, manager, config string) {
+// ForceApply applies a configuration with force.
+func ForceApply(t *testing.T, s *fieldserver.Server, manager, config string) {
 	t.Helper()
 	if err := s.ForceApply(manager, config); err != nil {
 		t.Fatal(err)

@@ -63,8 +63,8 @@ func Waiting(reason string, ended bool) func(*state.State) {
 // Conflicts returns n sample conflicts. The maximum is 2.
 func Conflicts(n int) []conflicts.Conflict {
 	return []conflicts.Conflict{
-		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Wanted: int64(3), Live: int64(5), Owners: []conflicts.Owner{{Manager: "kubectl", Operation: "Update", Subresource: "scale"}}},
-		{Kind: "Deployment", Name: "web", Field: `.spec.template.spec.containers[name="app"].image`, Wanted: "nginx:1.29", Live: "nginx:1.30", Owners: []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update", Since: &metav1.Time{Time: Now.Add(-time.Minute)}}}},
+		{Kind: "Deployment", Name: "web", Field: ".spec.replicas", Desired: int64(3), Live: int64(5), Owners: []conflicts.Owner{{Manager: "kubectl", Operation: "Update", Subresource: "scale"}}},
+		{Kind: "Deployment", Name: "web", Field: `.spec.template.spec.containers[name="app"].image`, Desired: "nginx:1.29", Live: "nginx:1.30", Owners: []conflicts.Owner{{Manager: "kubectl-set", Operation: "Update", Since: &metav1.Time{Time: Now.Add(-time.Minute)}}}},
 	}[:n]
 }
 
