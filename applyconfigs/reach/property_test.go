@@ -94,7 +94,7 @@ func (m *model) edit(state portedits.State, isFirst bool) {
 	}
 	service := m.servers[desired.ServiceID]
 	m.must(service.Apply("other", foreign))
-	m.must(service.ForceApply("patcher", "{metadata: {name: web}, spec: {type: "+map[bool]string{true: "NodePort", false: "ClusterIP"}[state.Contested]+"}}"))
+	m.must(service.ForceApply("patcher", "{metadata: {name: web}, spec: {type: "+map[bool]string{true: "NodePort", false: "ClusterIP"}[state.Conflicting]+"}}"))
 	m.reconcile()
 }
 

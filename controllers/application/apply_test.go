@@ -121,9 +121,9 @@ func TestHandOverRejectedWith409(t *testing.T) {
 		response error
 		reason   string
 	}{
-		"a stale resourceVersion is not reported": {response: fixture.Answered(409, metav1.StatusReasonConflict, "the object has been modified")},
+		"a stale resourceVersion is not reported": {response: fixture.StatusError(409, metav1.StatusReasonConflict, "the object has been modified")},
 		"a new field conflict is not reported":    {response: fixture.FieldConflict()},
-		"a webhook's denial is reported":          {response: fixture.Answered(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
+		"a webhook's denial is reported":          {response: fixture.StatusError(409, metav1.StatusReasonConflict, `admission webhook "locks.example.com" denied the request: locked`), reason: v1alpha1.ReasonForbidden},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, s, _ := newReconciler(t)

@@ -129,10 +129,10 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 		response error
 		quiet    int // the number of attempts before the error is returned
 	}{
-		{"apply status", fixture.Answered(404, metav1.StatusReasonNotFound, "no such page"), 2},
+		{"apply status", fixture.StatusError(404, metav1.StatusReasonNotFound, "no such page"), 2},
 		{"apply status", fixture.StaleVersion(), 2},
 		{"apply status", deniedAs(409), 0},
-		{"apply Application", fixture.Answered(404, metav1.StatusReasonNotFound, "no such page"), 2},
+		{"apply Application", fixture.StatusError(404, metav1.StatusReasonNotFound, "no such page"), 2},
 	} {
 		r, s, _ := newReconciler(t)
 		app := orphaningApp()
@@ -183,12 +183,12 @@ func TestRejectedFinalizerDoesNotUseBudgetOfChildren(t *testing.T) {
 
 // deniedAs returns a webhook's denial with the given status code.
 func deniedAs(code int32) error {
-	return fixture.Answered(code, metav1.StatusReasonConflict, `admission webhook "freeze.example.com" denied the request: no`)
+	return fixture.StatusError(code, metav1.StatusReasonConflict, `admission webhook "freeze.example.com" denied the request: no`)
 }
 
 // No child is applied after the apply of the finalizer shows that the Application was deleted or replaced.
 func TestNoChildIsAppliedIfFinalizerFindsApplicationGone(t *testing.T) {
-	for name, response := range map[string]error{"gone": fixture.Answered(404, metav1.StatusReasonNotFound, "gone"),
+	for name, response := range map[string]error{"gone": fixture.StatusError(404, metav1.StatusReasonNotFound, "gone"),
 		"replaced": fixture.UIDMismatch()} {
 		r, s, _ := newReconciler(t)
 		app := orphaningApp()
@@ -263,7 +263,7 @@ func TestBlockedDeletionNamesTheObject(t *testing.T) {
 		app := orphaningApp()
 		app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 		s.store(app, fixture.Deployment(), fixture.Service())
-		s.fails[request] = fixture.Answered(403, "", `admission webhook "freeze.example.com" denied the request: no`)
+		s.fails[request] = fixture.StatusError(403, "", `admission webhook "freeze.example.com" denied the request: no`)
 		if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 			t.Errorf("%s: retry in %s, %v", request, next, err)
 		}
@@ -278,7 +278,7 @@ func TestFinalizeOfApplicationThatIsGone(t *testing.T) {
 	app := orphaningApp()
 	app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
 	s.store(app, fixture.Deployment(), fixture.Service())
-	s.fails["patch Application"] = fixture.Answered(404, metav1.StatusReasonNotFound, "gone")
+	s.fails["patch Application"] = fixture.StatusError(404, metav1.StatusReasonNotFound, "gone")
 	if next, err := reconcileOnce(t, r); next == 0 || err != nil {
 		t.Errorf("retry in %s, %v: want a retry, because the 404 may come from a proxy", next, err)
 	}
@@ -306,8 +306,8 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 		{"a webhook denies the finalizer with a 409", deniedAs(409), nil, true, nil, true},
 		{"the finalizer is denied, and the status loses a race", fixture.DeniedByRBAC(), fixture.UIDMismatch(), true, nil, false},
 		{"the finalizer and the status are both denied", fixture.DeniedByRBAC(), fixture.OverQuota(), true, []error{fixture.DeniedByRBAC(), fixture.OverQuota()}, false},
-		{"the API server is unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), nil, false, []error{fixture.Answered(503, "ServiceUnavailable", "later")}, false},
-		{"managedFields name a dropped API version", fixture.Answered(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("a version that managedFields name was dropped")}, true},
+		{"the API server is unavailable", fixture.StatusError(503, "ServiceUnavailable", "later"), nil, false, []error{fixture.StatusError(503, "ServiceUnavailable", "later")}, false},
+		{"managedFields name a dropped API version", fixture.StatusError(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("a version that managedFields name was dropped")}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, events := newReconciler(t)

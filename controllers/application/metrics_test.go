@@ -34,7 +34,7 @@ func TestReconcileIsCounted(t *testing.T) {
 		{"a conflict and an exceeded quota", map[string]error{"apply Deployment": fixture.FieldConflict(), "apply Service": fixture.OverQuota()}, map[string]float64{
 			applies + "Deployment Conflict": 1, applies + "Service Rejected": 1,
 		}},
-		{"an unavailable API server and a terminating namespace", map[string]error{"apply Deployment": fixture.Answered(503, "ServiceUnavailable", "later"), "apply Service": fixture.NamespaceTerminating()}, map[string]float64{
+		{"an unavailable API server and a terminating namespace", map[string]error{"apply Deployment": fixture.StatusError(503, "ServiceUnavailable", "later"), "apply Service": fixture.NamespaceTerminating()}, map[string]float64{
 			applies + "Deployment Deferred": 1, applies + "Service Terminating": 1,
 		}},
 	} {

@@ -98,7 +98,7 @@ func TestDeletionOrphansChildren(t *testing.T) {
 // A 404 may come from a load balancer. If the operator trusted it and removed the finalizer, the child would be deleted
 // with the Application. The failure of one child does not delay the other.
 func TestOrphaningVerifiesNotFound(t *testing.T) {
-	for _, listed := range []error{nil, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting")} {
+	for _, listed := range []error{nil, fixture.StatusError(503, metav1.StatusReasonServiceUnavailable, "starting")} {
 		r, s, events := newReconciler(t)
 		app := orphaningApp()
 		app.DeletionTimestamp = &metav1.Time{Time: fixture.Start}
@@ -147,7 +147,7 @@ func TestLostChildIsReportedWhileNotSynced(t *testing.T) {
 func TestRejectedOrphaningBacksOff(t *testing.T) {
 	t.Run("a webhook denies the patch", func(t *testing.T) { expectOrphaningBacksOff(t, deniedAs(403)) })
 	t.Run("the API server is unavailable", func(t *testing.T) {
-		expectOrphaningBacksOff(t, fixture.Answered(503, metav1.StatusReasonServiceUnavailable, "starting"))
+		expectOrphaningBacksOff(t, fixture.StatusError(503, metav1.StatusReasonServiceUnavailable, "starting"))
 	})
 }
 

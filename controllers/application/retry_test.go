@@ -23,8 +23,8 @@ func TestRetryOfChild(t *testing.T) {
 		reportedFrom int // the number of consecutive failures at which the status reports the error
 	}{
 		{"stale resourceVersion", fixture.StaleVersion(), 3},
-		{"unavailable", fixture.Answered(503, "ServiceUnavailable", "later"), 3},
-		{"not found", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), 3},
+		{"unavailable", fixture.StatusError(503, "ServiceUnavailable", "later"), 3},
+		{"not found", fixture.StatusError(404, metav1.StatusReasonNotFound, "gone"), 3},
 		{"network timeout", fmt.Errorf("read tcp 10.0.0.7:40522: %w", context.DeadlineExceeded), 3},
 		{"invalid", fixture.Invalid(), 1},
 		{"forbidden", fixture.DeniedByRBAC(), 1},
@@ -131,7 +131,7 @@ func TestNewSpecResetsBackOff(t *testing.T) {
 	app := fixture.App()
 	app.Spec.Image = "registry.example/web:mended"
 	s.store(app)
-	s.fails["apply Deployment"] = fixture.Answered(503, "ServiceUnavailable", "later")
+	s.fails["apply Deployment"] = fixture.StatusError(503, "ServiceUnavailable", "later")
 	s.requests = nil
 	next, err := reconcileOnce(t, r)
 	if err != nil || next == 0 || next > r.Pacer.Min {

@@ -17,7 +17,7 @@ import (
 )
 
 func TestDroppedVersionIsReportedInEvent(t *testing.T) {
-	dropped := fixture.Answered(http.StatusInternalServerError, "",
+	dropped := fixture.StatusError(http.StatusInternalServerError, "",
 		"request to convert CR to an invalid group/version: application.mycompany.io/v1alpha0")
 	r, s, recorder := newReconciler(t)
 	app := fixture.App()
@@ -51,7 +51,7 @@ func TestDroppedVersionIsReportedInEvent(t *testing.T) {
 func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	r, s, recorder := newReconciler(t)
 	s.store(fixture.App())
-	s.fails["apply status"] = fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large")
+	s.fails["apply status"] = fixture.StatusError(http.StatusInternalServerError, "", "etcdserver: request is too large")
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("got %v, %v: want a retry, and no error", next, err)
 	}
@@ -70,7 +70,7 @@ func TestReclaimStatus(t *testing.T) {
 		returned error
 	}{
 		{"the patch is accepted", nil, nil},
-		{"the Application is deleted", fixture.Answered(404, metav1.StatusReasonNotFound, "gone"), nil},
+		{"the Application is deleted", fixture.StatusError(404, metav1.StatusReasonNotFound, "gone"), nil},
 		{"the Application changed after it was read", fixture.StaleVersion(), nil},
 		{"the patch fails", unexpected, unexpected},
 	} {

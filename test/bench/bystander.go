@@ -112,7 +112,7 @@ func (b *testbed) editsDuring(ctx context.Context, watching client.WithWatch, ar
 	var running errgroup.Group
 	for _, c := range contests.All {
 		for i := range appsPerContest {
-			running.Go(func() error { return c.Strike(fighting, arena, fmt.Sprintf("%s-%d", c.Prefix, i), pause) })
+			running.Go(func() error { return c.Run(fighting, arena, fmt.Sprintf("%s-%d", c.Prefix, i), pause) })
 		}
 	}
 	took, err := b.edits(ctx, watching)

@@ -102,7 +102,7 @@ func (l *load) populate(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if _, err := l.KeepApplications(ctx, terminating.namespace); err != nil {
+	if _, err := l.DenyApplicationDeletion(ctx, terminating.namespace); err != nil {
 		return err
 	}
 	if err := l.Client.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: terminating.namespace}}); err != nil {

@@ -177,7 +177,7 @@ func measure(ctx context.Context, p population) (u usage, err error) {
 			return err
 		}
 		if p.count > 0 && !p.foreign {
-			if err := b.AwaitEverythingSeen(ctx); err != nil {
+			if err := b.AwaitAllReconciled(ctx); err != nil {
 				return err
 			}
 		}

@@ -50,7 +50,7 @@ func TestBriefTruncatesLargeErrors(t *testing.T) {
 		"many short fields":             slices.Repeat([]metav1.StatusCause{{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: "no"}}, maxServerText),
 		"one field with a long message": {{Type: metav1.CauseTypeFieldValueInvalid, Field: "spec", Message: strings.Repeat("no", maxServerText)}},
 	} {
-		denied := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, "no")
+		denied := fixture.StatusError(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, "no")
 		denied.ErrStatus.Details = &metav1.StatusDetails{Causes: causes}
 		if size := len(fmt.Sprint(RejectedFields(Brief(denied)))); size > 4*maxServerText {
 			t.Errorf("%s: %d bytes are left", name, size)
@@ -73,7 +73,7 @@ func TestBriefAtTheLimit(t *testing.T) {
 		{message: 1, causes: []int{maxServerText + 1}, changed: true},
 		{message: 1, causes: []int{maxServerText, 2}, changed: true, incomplete: true},
 	} {
-		response := fixture.Answered(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
+		response := fixture.StatusError(http.StatusUnprocessableEntity, metav1.StatusReasonInvalid, strings.Repeat("m", c.message))
 		details := &metav1.StatusDetails{}
 		for n, size := range c.causes {
 			details.Causes = append(details.Causes,

@@ -39,9 +39,9 @@ var failureCases = []struct {
 		field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), "child-uid", "field is immutable")}), FailureTransient},
 	{"409, already exists", apierrors.NewAlreadyExists(fixture.Deployments, "web"), FailureTransient},
 	{"429", apierrors.NewTooManyRequestsError("slow down"), FailureTransient},
-	{"429, from a proxy", fixture.Answered(http.StatusTooManyRequests, "", "slow down"), FailureTransient},
+	{"429, from a proxy", fixture.StatusError(http.StatusTooManyRequests, "", "slow down"), FailureTransient},
 	{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), FailureTransient},
-	{"502, from a proxy", fixture.Answered(http.StatusBadGateway, "", "bad gateway"), FailureTransient},
+	{"502, from a proxy", fixture.StatusError(http.StatusBadGateway, "", "bad gateway"), FailureTransient},
 	{"504", apierrors.NewTimeoutError("etcd did not answer", 1), FailureTransient},
 	{"404, no namespace", apierrors.NewNotFound(fixture.Namespaces, "shop"), FailureTransient},
 	{"401", apierrors.NewUnauthorized("token expired"), FailureTransient},
@@ -54,25 +54,25 @@ var failureCases = []struct {
 	{"an unknown error", errors.New("surprise"), FailureTransient},
 
 	{"500, webhook", fixture.WebhookFailed(40522), FailureServer},
-	{"500, etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request timed out"), FailureServer},
+	{"500, etcd", fixture.StatusError(http.StatusInternalServerError, "", "etcdserver: request timed out"), FailureServer},
 	{"a panic of the operator", ErrPanicked, FailureServer},
 
 	{"422", fixture.Invalid(), FailureInvalid},
 	{"422, a value that looks like a policy's denial", invalidLabel("ValidatingAdmissionPolicy x"), FailureInvalid},
 	{"422, a value that looks like a webhook's denial", invalidLabel(`x "y" is forbidden: admission webhook "z" denied the request`), FailureInvalid},
-	{"500, too large for etcd", fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request is too large"), FailureInvalid},
-	{"500, too large for the etcd client", fixture.Answered(http.StatusInternalServerError, "",
+	{"500, too large for etcd", fixture.StatusError(http.StatusInternalServerError, "", "etcdserver: request is too large"), FailureInvalid},
+	{"500, too large for the etcd client", fixture.StatusError(http.StatusInternalServerError, "",
 		"rpc error: code = ResourceExhausted desc = trying to send message larger than max (2200000 vs. 2097152)"), FailureInvalid},
 	{"400", apierrors.NewBadRequest("Deployment in version v1 cannot be handled as a Deployment"), FailureInvalid},
 	{"413", apierrors.NewRequestEntityTooLargeError("limit is 3145728"), FailureInvalid},
-	{"500, typed patch", fixture.Untyped(), FailureInvalid},
+	{"500, typed patch", fixture.SchemaMismatch(), FailureInvalid},
 	{"a schema violation that the operator finds itself", fmt.Errorf("%w: Deployment: duplicate", ownership.ErrInvalid), FailureInvalid},
 
 	{"403, RBAC", fixture.DeniedByRBAC(), FailureForbidden},
 	{"403, quota", fixture.OverQuota(), FailureForbidden},
-	{"403, webhook", fixture.Answered(http.StatusForbidden, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
-	{"400, webhook", fixture.Answered(http.StatusBadRequest, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
-	{"400, a message that only mentions a webhook", fixture.Answered(http.StatusBadRequest, "", `admission webhook "check.example.com" is no name`), FailureInvalid},
+	{"403, webhook", fixture.StatusError(http.StatusForbidden, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
+	{"400, webhook", fixture.StatusError(http.StatusBadRequest, "", `admission webhook "check.example.com" denied the request: no`), FailureForbidden},
+	{"400, a message that only mentions a webhook", fixture.StatusError(http.StatusBadRequest, "", `admission webhook "check.example.com" is no name`), FailureInvalid},
 	{"422, admission policy", fixture.DeniedByAdmissionPolicy(), FailureForbidden},
 
 	{"403, namespace terminating", fixture.NamespaceTerminating(), FailureTerminating},
@@ -163,7 +163,7 @@ func TestIsLostRaceAndIsLocal(t *testing.T) {
 		{"409, stale resourceVersion", fixture.StaleVersion(), true, false},
 		{"404", apierrors.NewNotFound(fixture.Deployments, "web"), true, false},
 		{"503", apierrors.NewServiceUnavailable("the apiserver is shutting down"), false, false},
-		{"409, denied by a webhook", fixture.Answered(http.StatusConflict, metav1.StatusReasonConflict, `admission webhook "check.example.com" denied the request: no`), false, false},
+		{"409, denied by a webhook", fixture.StatusError(http.StatusConflict, metav1.StatusReasonConflict, `admission webhook "check.example.com" denied the request: no`), false, false},
 		{"a schema violation that the operator finds itself", fmt.Errorf("%w: duplicate", ownership.ErrInvalid), false, true},
 		{"a partial object that cannot be read", fmt.Errorf("reading: %w", &partial.InvalidError{}), false, true},
 	} {
@@ -195,7 +195,7 @@ func TestServerMessageOmitsWrapping(t *testing.T) {
 	if got, want := ServerMessage(fmt.Errorf("applying: %w", fixture.OverQuota())), fixture.OverQuota().Error(); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := ServerMessage(fixture.Answered(http.StatusInternalServerError, "", "")); got != fixture.Answered(http.StatusInternalServerError, "", "").Error() {
+	if got := ServerMessage(fixture.StatusError(http.StatusInternalServerError, "", "")); got != fixture.StatusError(http.StatusInternalServerError, "", "").Error() {
 		t.Errorf("a response without a message: %q", got)
 	}
 	if got := ServerMessage(errors.New("plain")); got != "plain" {

@@ -215,12 +215,12 @@ func TestEventIsNotRepeatedWhileLiveStatusDiffers(t *testing.T) {
 // A different failure causes an Event only with a new generation, because the API server may vary its wording at each retry.
 func TestNewFailureMessageNeedsNewGeneration(t *testing.T) {
 	s := newScenario(t)
-	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.Answered(422, "", "mistake A")
+	s.deployment.Outcome, s.deployment.Err = outcome.Rejected, fixture.StatusError(422, "", "mistake A")
 	s.step("a mistake", "Warning Invalid")
 	s.app.Generation++
 	s.step("another spec with the same mistake")
 	s.app.Generation++
-	s.deployment.Err = fixture.Answered(422, "", "mistake B")
+	s.deployment.Err = fixture.StatusError(422, "", "mistake B")
 	s.step("another mistake", "Warning Invalid")
 
 	s.deployment.Err = fixture.OverQuota()

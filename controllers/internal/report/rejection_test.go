@@ -18,12 +18,12 @@ func TestIsDroppedVersion(t *testing.T) {
 		err  error
 		want bool
 	}{
-		{fixture.Answered(http.StatusInternalServerError, "", to), true},
-		{fixture.Answered(http.StatusInternalServerError, "", from), true},
-		{fmt.Errorf("applying: %w", fixture.Answered(http.StatusInternalServerError, "", to)), true},
-		{fixture.Answered(http.StatusBadRequest, "", to), false},
-		{fixture.Answered(http.StatusInternalServerError, "", "etcdserver: request timed out"), false},
-		{fixture.Answered(http.StatusInternalServerError, "", "request to convert CR list failed"), false},
+		{fixture.StatusError(http.StatusInternalServerError, "", to), true},
+		{fixture.StatusError(http.StatusInternalServerError, "", from), true},
+		{fmt.Errorf("applying: %w", fixture.StatusError(http.StatusInternalServerError, "", to)), true},
+		{fixture.StatusError(http.StatusBadRequest, "", to), false},
+		{fixture.StatusError(http.StatusInternalServerError, "", "etcdserver: request timed out"), false},
+		{fixture.StatusError(http.StatusInternalServerError, "", "request to convert CR list failed"), false},
 		{errors.New(to), false},
 		{nil, false},
 	} {

@@ -64,8 +64,8 @@ func TestQuoteIsBounded(t *testing.T) {
 		causes[i].Message += fmt.Sprint(i)
 	}
 	rejected := &apierrors.StatusError{ErrStatus: metav1.Status{Code: 422, Message: long, Details: &metav1.StatusDetails{Causes: causes}}}
-	for _, err := range []error{rejected, fixture.Answered(500, "", long), errors.New(long),
-		fixture.Answered(403, "", `admission webhook "`+long+`" denied the request: no`)} {
+	for _, err := range []error{rejected, fixture.StatusError(500, "", long), errors.New(long),
+		fixture.StatusError(403, "", `admission webhook "`+long+`" denied the request: no`)} {
 		if got := len(cause(err) + quote(err, strings.Clone)); got > 2*maxCauses*(maxQuoted+10) {
 			t.Errorf("%d bytes", got)
 		}
@@ -77,13 +77,13 @@ func FuzzRejectionMessage(f *testing.F) {
 	f.Add(int32(422), "Invalid", "spec.template.spec.containers[0].image", "Required value")
 	f.Add(int32(422), "Invalid", strings.Repeat("f", 600), "ValidatingAdmissionPolicy '"+strings.Repeat("p", 600)+"' denied")
 	for _, err := range []error{fixture.OverQuota(), fixture.DeniedByRBAC(), fixture.WebhookFailed(1),
-		fixture.DeniedByAdmissionPolicy(), fixture.Untyped()} {
+		fixture.DeniedByAdmissionPolicy(), fixture.SchemaMismatch()} {
 		apiStatus := apierrors.APIStatus(nil)
 		errors.As(err, &apiStatus)
 		f.Add(apiStatus.Status().Code, string(apiStatus.Status().Reason), "", apiStatus.Status().Message)
 	}
 	f.Fuzz(func(t *testing.T, code int32, reason, rejected, message string) {
-		err := fixture.Answered(code, metav1.StatusReason(reason), message)
+		err := fixture.StatusError(code, metav1.StatusReason(reason), message)
 		err.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Field: rejected, Message: message}}}
 		if text := messageFor(err); text != printable.Line(text, 4*maxQuoted) {
 			t.Errorf("%q", text)

@@ -28,16 +28,16 @@ import (
 func TestRejectionMessage(t *testing.T) {
 	for want, err := range map[string]error{
 		`failed at webhook "check.example.com": Int`: fixture.WebhookFailed(40522),
-		`etcdserver: request timed out`:              fixture.Answered(500, "", "etcdserver: request timed out"),
+		`etcdserver: request timed out`:              fixture.StatusError(500, "", "etcdserver: request timed out"),
 		`containers[0].image: Invalid value`:         fixture.Invalid(),
 		`cannot be handled as a Deployment`:          apierrors.NewBadRequest("Deployment in version v1 cannot be handled as a Deployment"),
 		`limit is 3145728`:                           apierrors.NewRequestEntityTooLargeError("limit is 3145728"),
-		`duplicate entries for key`:                  fixture.Untyped(),
-		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, whose fields the operator knows: failed`: fixture.Answered(500, "",
+		`duplicate entries for key`:                  fixture.SchemaMismatch(),
+		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, whose fields the operator knows: failed`: fixture.StatusError(500, "",
 			"failed to create typed patch object (shop/web; apps/v1, Kind=Deployment): .spec.template.spec.containers[name=\"app\"].livenessProbe.grpc.mode: field not declared in schema"),
 		`forbidden without the right to patch deployments: `:                                                         fixture.DeniedByRBAC(),
 		`is forbidden by quota q for count/deployments.apps: deployments.apps "web" is forbidden: exceeded quota: q`: fixture.OverQuota(),
-		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.Answered(403, "", `admission webhook "check.example.com" denied the request: no`),
+		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.StatusError(403, "", `admission webhook "check.example.com" denied the request: no`),
 		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
 	} {
 		if message := messageFor(err); !strings.Contains(message, "Deployment web") || !strings.Contains(message, want) {

@@ -325,7 +325,7 @@ func TestConditionsFitTheirSchema(t *testing.T) {
 func TestMessageIsBounded(t *testing.T) {
 	app := fixture.App()
 	deployment, service := unchangedResults()
-	deployment.Outcome, deployment.Err = outcome.Rejected, fixture.Answered(422, "", strings.Repeat("x", 2*maxMessage))
+	deployment.Outcome, deployment.Err = outcome.Rejected, fixture.StatusError(422, "", strings.Repeat("x", 2*maxMessage))
 	app.Status = Derive(app, "", fixture.Start, deployment, service)
 	checkShape(t, app)
 }
@@ -338,7 +338,7 @@ func TestUnreadableDeploymentKeepsLastStatus(t *testing.T) {
 	app.Status.ServiceStatus = &corev1.ServiceStatus{LoadBalancer: corev1.LoadBalancerStatus{Ingress: []corev1.LoadBalancerIngress{{IP: "192.0.2.1"}}}}
 	unreadable := func(kind string) *outcome.Result {
 		result := &outcome.Result{Kind: kind, Name: "web", ReadFailed: true}
-		return result.Fail(fixture.Answered(403, "Forbidden", "cannot get"))
+		return result.Fail(fixture.StatusError(403, "Forbidden", "cannot get"))
 	}
 	status := Derive(app, "", fixture.Start, unreadable("Deployment"), unreadable("Service"))
 	available, synced := fixture.Condition(t, status, v1alpha1.ConditionAvailable), fixture.Condition(t, status, v1alpha1.ConditionSynced)

@@ -41,10 +41,10 @@ var outcomeCases = []outcomeCase{
 	{name: "terminating", result: outcome.Result{Outcome: outcome.Terminating, Message: "is being deleted"}, reason: v1alpha1.ReasonTerminating},
 	{name: "name taken", result: outcome.Result{Outcome: outcome.NameTaken, Message: "has another controller"}, reason: v1alpha1.ReasonResourceExists, stalled: true},
 	{name: "conflict", result: outcome.Result{Outcome: outcome.Conflict, Conflicts: []ownership.Conflict{replicasConflict}}, reason: v1alpha1.ReasonFieldConflict, stalled: true},
-	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(500, "", "webhook down")}, reason: v1alpha1.ReasonApplyFailed},
-	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid, stalled: true},
+	{name: "server failed", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.StatusError(500, "", "webhook down")}, reason: v1alpha1.ReasonApplyFailed},
+	{name: "invalid", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.StatusError(422, "", "no such field")}, reason: v1alpha1.ReasonInvalid, stalled: true},
 	{name: "invalid before any request", result: outcome.Result{Outcome: outcome.Rejected, Err: ownership.ErrInvalid}, reason: v1alpha1.ReasonInvalid, stalled: true},
-	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.Answered(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
+	{name: "forbidden", result: outcome.Result{Outcome: outcome.Rejected, Err: fixture.StatusError(403, "", "quota")}, reason: v1alpha1.ReasonForbidden},
 }
 
 // resultFor returns a copy of the case's result for a child of the given kind.

@@ -19,7 +19,7 @@ func (*operator) user() string               { return harness.OperatorUser }
 func (o *operator) stop() error              { return o.env.StopOperator() }
 func (*operator) notify(limit.Written) error { return nil }
 func (o *operator) start(ctx context.Context) error {
-	if err := o.env.Ship(ctx, true); err != nil {
+	if err := o.env.UseReleaseBuild(ctx, true); err != nil {
 		return err
 	}
 	return o.env.StartOperator(ctx, o.flags...)

@@ -150,7 +150,7 @@ func newTab(t *testing.T, browser context.Context) context.Context {
 	t.Helper()
 	tab, cancel := chromedp.NewContext(browser)
 	do(t, tab)
-	tab, stop := context.WithTimeout(tab, harness.Patience)
+	tab, stop := context.WithTimeout(tab, harness.Timeout)
 	messages := chromedp.Console(tab)
 	var console sync.WaitGroup
 	console.Go(func() {

@@ -41,7 +41,7 @@ var _ = Describe("A namespace that is being deleted", func() {
 		By("delaying the deletion with a finalizer, and protecting the Applications from being deleted")
 		anchor := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: s.name, Name: "anchor", Finalizers: []string{"test.example/anchor"}}}
 		Expect(env.Client.Create(ctx, anchor)).To(Succeed())
-		release, err := env.KeepApplications(ctx, s.name)
+		release, err := env.DenyApplicationDeletion(ctx, s.name)
 		Expect(err).NotTo(HaveOccurred())
 		DeferCleanup(release)
 		waitForQuiet(ctx)

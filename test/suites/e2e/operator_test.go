@@ -41,7 +41,7 @@ func restartOperator(ctx context.Context, flags ...string) {
 // expectEverythingSeen waits until an operator that has just been started has reconciled every Application.
 func expectEverythingSeen(ctx context.Context) {
 	GinkgoHelper()
-	Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
+	Expect(env.AwaitAllReconciled(ctx)).To(Succeed())
 }
 
 func expectNothingQueued(ctx context.Context) {

@@ -18,7 +18,7 @@ import (
 )
 
 // provedElsewhere lists the operator's permissions that this suite never uses. Other suites show that they are needed.
-var provedElsewhere = []harness.Right{
+var provedElsewhere = []harness.Permission{
 	// The admission plugin OwnerReferencesPermissionEnforcement requires these to set or remove an owner reference. The
 	// integration suite shows that the operator fails without each of them.
 	{Verb: "update", Resource: "applications.application.mycompany.io/finalizers"},
@@ -50,12 +50,12 @@ const unneeded = "unneeded rights"
 func expectLeastPrivilege(ctx context.Context) {
 	GinkgoHelper()
 	Expect(env.Denied(harness.OperatorUser, cluster.Mark{})).To(BeEmpty())
-	unused, err := env.UnusedRights(ctx, harness.OperatorUser, cluster.Mark{})
+	unused, err := env.UnusedPermissions(ctx, harness.OperatorUser, cluster.Mark{})
 	Expect(err).NotTo(HaveOccurred())
 	AddReportEntry(unneeded, lines(unused), ReportEntryVisibilityNever)
 }
 
-func lines(rights []harness.Right) string {
+func lines(rights []harness.Permission) string {
 	var all []string
 	for _, right := range rights {
 		all = append(all, right.String())
@@ -89,7 +89,7 @@ var _ = ReportAfterSuite("least privilege", func(report Report) {
 
 var _ = Describe("The shipped roles", func() {
 	It("deny the operator Secrets, ConfigMaps and other sensitive operations", func(ctx context.Context) {
-		for _, right := range []harness.Right{
+		for _, right := range []harness.Permission{
 			{Verb: "get", Resource: "secrets"}, {Verb: "list", Resource: "secrets"}, {Verb: "watch", Resource: "secrets"},
 			{Verb: "get", Resource: "configmaps"}, {Verb: "list", Resource: "configmaps"},
 			{Verb: "create", Resource: "pods"}, {Verb: "create", Resource: "pods/exec"}, {Verb: "get", Resource: "pods/log"},
@@ -126,7 +126,7 @@ var _ = Describe("The shipped roles", func() {
 			{"update", "/finalizers", noRole},
 		} {
 			for verb := range strings.FieldsSeq(granted.verbs) {
-				right := harness.Right{Verb: verb, Resource: v1alpha1.Resource + "." + v1alpha1.GroupName + granted.subresource}
+				right := harness.Permission{Verb: verb, Resource: v1alpha1.Resource + "." + v1alpha1.GroupName + granted.subresource}
 				for _, role := range []string{"view", "edit", "admin"} {
 					expected := strings.Contains(granted.to, role)
 					// Role aggregation takes effect with a delay.
@@ -139,7 +139,7 @@ var _ = Describe("The shipped roles", func() {
 })
 
 // may asks the API server's authorizer whether a user has a permission. An empty namespace means all namespaces.
-func may(ctx context.Context, user, namespace string, right harness.Right) (bool, error) {
+func may(ctx context.Context, user, namespace string, right harness.Permission) (bool, error) {
 	resource, subresource, _ := strings.Cut(right.Resource, "/")
 	resource, group, _ := strings.Cut(resource, ".")
 	review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

@@ -189,7 +189,7 @@ func catchUp(ctx context.Context) {
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(removeEverything, probe.Namespace())
 	Expect(probe.CatchUp(ctx)).To(Succeed())
-	Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
+	Expect(env.AwaitAllReconciled(ctx)).To(Succeed())
 }
 
 // syncedStates returns the distinct results of syncedOf for the Applications in the namespace, sorted.

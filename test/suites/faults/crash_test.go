@@ -58,7 +58,7 @@ func crash(ctx context.Context, k requestKind) {
 		if working = len(must(problemsOf(killed, pending)(ctx))) > 0; working {
 			writes = oneWrite(killed)
 		}
-		Expect(env.Ship(ctx, true)).To(Succeed())
+		Expect(env.UseReleaseBuild(ctx, true)).To(Succeed())
 		start(ctx, operatorFlags...)
 	}
 	AddReportEntry("restarts", count)
@@ -73,7 +73,7 @@ func crash(ctx context.Context, k requestKind) {
 func oneWrite(name string) *faultproxy.Rule {
 	proxy.Add(faultproxy.Match{Resource: "events"}, faultproxy.Pass())
 	return proxy.Add(faultproxy.Match{Verbs: []string{"create", "apply", "patch", "update", "delete"},
-		Namespace: namespace, Name: named(name), Stored: true},
+		Namespace: namespace, Name: named(name), ExcludeDryRuns: true},
 		faultproxy.InTurn(append([]faultproxy.Fault{faultproxy.Pass()}, slices.Repeat([]faultproxy.Fault{faultproxy.Hang(time.Minute)}, 20)...)...))
 }
 

@@ -56,12 +56,12 @@ var _ = Describe("Endless fights with other controllers", func() {
 		var running errgroup.Group
 		for _, c := range contests.All {
 			for _, name := range names[c.Name] {
-				running.Go(func() error { return c.Strike(fighting, arena, name, pause) })
+				running.Go(func() error { return c.Run(fighting, arena, name, pause) })
 			}
 		}
 		for _, c := range contests.All {
 			for _, name := range names[c.Name] {
-				Eventually(ctx, func(ctx context.Context) string { return reasonOf(application(ctx, name)) }).Should(Equal(c.Told), "%s: %s", c.Name, name)
+				Eventually(ctx, func(ctx context.Context) string { return reasonOf(application(ctx, name)) }).Should(Equal(c.SyncedReason), "%s: %s", c.Name, name)
 			}
 		}
 		edits := 0
@@ -82,11 +82,11 @@ var _ = Describe("Endless fights with other controllers", func() {
 				Expect(len(requests(mark, named, childWrites))).To(BeNumerically("<=", budget), "%s: children of %s", c.Name, name)
 				Expect(len(requests(mark, named, statusWrites))).To(BeNumerically("<=", budget), "%s: status of %s", c.Name, name)
 				restored := requests(mark, named, cluster.OnResource("deployments"), cluster.Writes())
-				if c.Told == v1alpha1.ReasonOrderContested {
+				if c.SyncedReason == v1alpha1.ReasonOrderContested {
 					Expect(len(restored)).To(BeNumerically("<", writeBurst), "%s: %s", c.Name, name)
 				}
-				if c.Told != v1alpha1.ReasonSynced {
-					Eventually(ctx, func(ctx context.Context) int { return countEvents(ctx, name, c.Told) }).Should(Equal(1), "Events: %s: %s", c.Name, name)
+				if c.SyncedReason != v1alpha1.ReasonSynced {
+					Eventually(ctx, func(ctx context.Context) int { return countEvents(ctx, name, c.SyncedReason) }).Should(Equal(1), "Events: %s: %s", c.Name, name)
 				}
 			}
 		}

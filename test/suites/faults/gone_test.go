@@ -45,7 +45,7 @@ func onlyLong(entries ...TableEntry) []TableEntry {
 // unaffected returns the named Applications for which the rule has not matched a request yet.
 func unaffected(names []string, rule *faultproxy.Rule) (rest []string) {
 	met := map[string]bool{}
-	for _, request := range rule.Met() {
+	for _, request := range rule.Requests() {
 		met[applicationIn(request.Name)] = true
 	}
 	for _, name := range names {

@@ -37,7 +37,7 @@ var _ = Describe("kubectl application import --adopt", func() {
 		for writes := range 7 {
 			name := fmt.Sprintf("app-dies-%d", writes)
 			createManually(ctx, name, "{}")
-			next := network.Add(faultproxy.Match{Verbs: []string{"apply", "patch"}, Stored: true},
+			next := network.Add(faultproxy.Match{Verbs: []string{"apply", "patch"}, ExcludeDryRuns: true},
 				faultproxy.InTurn(append(slices.Repeat([]faultproxy.Fault{faultproxy.Pass()}, writes), faultproxy.Hang(time.Minute))...))
 			command := adopt(ctx, name)
 			Expect(command.Start()).To(Succeed())
@@ -53,7 +53,7 @@ var _ = Describe("kubectl application import --adopt", func() {
 		By("losing the response to the creation of the Application")
 		const done = "app-done"
 		createManually(ctx, done, "{}")
-		network.Add(faultproxy.Match{Verbs: []string{"apply"}, Stored: true}, faultproxy.CutAfter())
+		network.Add(faultproxy.Match{Verbs: []string{"apply"}, ExcludeDryRuns: true}, faultproxy.CutAfter())
 		Expect(adopt(ctx, done).Run()).NotTo(Succeed())
 		network.Clear()
 		Eventually(ctx, unsettledProblems).Should(BeEmpty())

@@ -75,7 +75,7 @@ func listOld(ctx context.Context, resources ...string) cluster.Mark {
 	for _, resource := range resources {
 		watches := faultproxy.Match{Verbs: []string{"watch"}, Resource: resource}
 		proxy.Add(watches, faultproxy.Status(http.StatusForbidden))
-		lists[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list"}, Resource: resource}, faultproxy.Old(before.ResourceVersion))
+		lists[resource] = proxy.Add(faultproxy.Match{Verbs: []string{"list"}, Resource: resource}, faultproxy.StaleList(before.ResourceVersion))
 		proxy.CutOff(watches)
 	}
 	Eventually(func() []string { return unhitRules(lists) }).Should(BeEmpty())

@@ -84,7 +84,7 @@ var _ = Describe("A storm of random faults while several managers edit many Appl
 		}
 		Expect(env.StopOperator()).To(Succeed())
 		start(ctx, operatorFlags...)
-		Expect(env.AwaitEverythingSeen(ctx)).To(Succeed())
+		Expect(env.AwaitAllReconciled(ctx)).To(Succeed())
 		Expect(sent()).To(BeEmpty(), "a restart must cause no request for an Application")
 	})
 })

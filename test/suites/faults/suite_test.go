@@ -74,7 +74,7 @@ var _ = BeforeEach(func(ctx SpecContext) {
 	crashing := slices.Contains(CurrentSpecReport().Labels(), crashes)
 	if raceDetectorLost && !crashing || env.OperatorPid() == 0 { // a failed spec may have left no operator running
 		Expect(env.StopOperator()).To(Succeed())
-		Expect(env.Ship(ctx, shipped())).To(Succeed())
+		Expect(env.UseReleaseBuild(ctx, shipped())).To(Succeed())
 		start(ctx, operatorFlags...)
 		raceDetectorLost = false
 	}

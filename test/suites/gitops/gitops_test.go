@@ -45,7 +45,7 @@ var states = []struct {
 
 func TestGitOps(t *testing.T) {
 	g := NewWithT(t)
-	g.SetDefaultEventuallyTimeout(harness.Patience)
+	g.SetDefaultEventuallyTimeout(harness.Timeout)
 	ctx := t.Context()
 	env, err := harness.Start(ctx, harness.Options{Controllers: true, Shipped: true, Output: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -78,7 +78,7 @@ func TestGitOps(t *testing.T) {
 	for _, s := range states {
 		t.Run("Argo CD and Flux report the health and no diff in state "+s.name, func(t *testing.T) {
 			g := NewWithT(t)
-			g.SetDefaultEventuallyTimeout(harness.Patience)
+			g.SetDefaultEventuallyTimeout(harness.Timeout)
 			g.Eventually(func() string { return reason(live(ctx, g, env.Client, manifests[s.name]), "Synced") }).Should(Equal(s.synced))
 			g.Eventually(func() string { return health(t, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.argo))
 			g.Eventually(func() status.Status { return fluxStatus(g, live(ctx, g, env.Client, manifests[s.name])) }).Should(Equal(s.flux))
@@ -107,7 +107,7 @@ func TestGitOps(t *testing.T) {
 	}
 	t.Run("Flux detects and reverts a manual edit of the spec", func(t *testing.T) {
 		g := NewWithT(t)
-		g.SetDefaultEventuallyTimeout(harness.Patience)
+		g.SetDefaultEventuallyTimeout(harness.Timeout)
 		wanted := manifests["ready"]
 		image := func() (string, error) {
 			return env.Kubectl(ctx, "get", "deployment/ready", "--namespace="+namespace, "--output=jsonpath={.spec.template.spec.containers[0].image}")
@@ -122,7 +122,7 @@ func TestGitOps(t *testing.T) {
 	})
 	t.Run("Flux's status follows an Application through creation, edit and deletion", func(t *testing.T) {
 		g := NewWithT(t)
-		ctx, cancel := context.WithTimeout(ctx, harness.Patience)
+		ctx, cancel := context.WithTimeout(ctx, harness.Timeout)
 		defer cancel()
 		app := manifest(t, namespace, "life", "{image: a, replicas: 1, deletionPolicy: Orphan}")
 		watcher, err := client.NewWithWatch(env.Config(), client.Options{})
@@ -211,7 +211,7 @@ func reason(object *unstructured.Unstructured, conditionType string) string {
 // waitFor waits as Flux does for a Kustomization with spec.wait.
 func waitFor(flux *ssa.ResourceManager, object *unstructured.Unstructured) error {
 	options := ssa.DefaultWaitOptions()
-	options.Interval, options.Timeout, options.FailFast = 100*time.Millisecond, harness.Patience, true
+	options.Interval, options.Timeout, options.FailFast = 100*time.Millisecond, harness.Timeout, true
 	return flux.Wait([]*unstructured.Unstructured{object}, options)
 }
 

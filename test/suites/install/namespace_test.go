@@ -75,12 +75,12 @@ var _ = Describe("An operator for a single namespace", Ordered, func() {
 		}).WithContext(ctx).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
 		Expect(operator.Stop()).To(Succeed())
 		Expect(env.Denied(account, begin)).To(BeEmpty())
-		// UnusedRights must list a permission that this spec did not need, and none of those that it needed.
-		Expect(env.UnusedRights(ctx, account, begin)).To(And(
-			ContainElement(harness.Right{Verb: "delete", Resource: "services"}),
-			Not(ContainElement(harness.Right{Verb: "create", Resource: "services"})),
-			Not(ContainElement(harness.Right{Verb: "create", Resource: "deployments.apps"})),
-			Not(ContainElement(harness.Right{Verb: "patch", Resource: "applications.application.mycompany.io/status"})),
+		// UnusedPermissions must list a permission that this spec did not need, and none of those that it needed.
+		Expect(env.UnusedPermissions(ctx, account, begin)).To(And(
+			ContainElement(harness.Permission{Verb: "delete", Resource: "services"}),
+			Not(ContainElement(harness.Permission{Verb: "create", Resource: "services"})),
+			Not(ContainElement(harness.Permission{Verb: "create", Resource: "deployments.apps"})),
+			Not(ContainElement(harness.Permission{Verb: "patch", Resource: "applications.application.mycompany.io/status"})),
 			Not(ContainElement(HaveField("Resource", "leases.coordination.k8s.io")))))
 	})
 

@@ -154,14 +154,14 @@ func (r *run) deleteApplication(ctx context.Context) error {
 	if err := r.world.Client.Delete(ctx, app, client.PropagationPolicy("Background")); err != nil {
 		return err
 	}
-	for deadline := time.Now().Add(harness.Patience); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(harness.Timeout); time.Now().Before(deadline); {
 		alive, err := r.applicationExists(ctx, uid)
 		if err != nil || !alive {
 			return err
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
-	return &failure{invariant: noChildOutlivesApp, text: fmt.Sprintf("the Application is still there %s after it was deleted", harness.Patience)}
+	return &failure{invariant: noChildOutlivesApp, text: fmt.Sprintf("the Application is still there %s after it was deleted", harness.Timeout)}
 }
 
 // applicationExists reports whether the API server still has the Application with this UID.

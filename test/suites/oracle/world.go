@@ -97,7 +97,7 @@ func (w *world) restart(ctx context.Context, gracefully bool) error {
 			return err
 		}
 		// Wait for the initial reconciles, so that their requests can be distinguished from later ones.
-		return w.AwaitEverythingSeen(ctx)
+		return w.AwaitAllReconciled(ctx)
 	})
 }
 

@@ -35,8 +35,8 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 // the time. It is for specs that do not test the operator's concurrency.
 func withoutRaceDetector() {
 	BeforeEach(func(ctx SpecContext) {
-		Expect(env.Ship(ctx, true)).To(Succeed())
-		DeferCleanup(func(ctx SpecContext) { Expect(env.Ship(ctx, false)).To(Succeed()) })
+		Expect(env.UseReleaseBuild(ctx, true)).To(Succeed())
+		DeferCleanup(func(ctx SpecContext) { Expect(env.UseReleaseBuild(ctx, false)).To(Succeed()) })
 	})
 }
 

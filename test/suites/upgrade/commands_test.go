@@ -114,8 +114,8 @@ func newTerminal(ctx context.Context, files []txtar.File) terminal {
 }
 
 // prelude defines await, with which a sequence waits for the operator or checks a result: "await OBJECT JSONPATH VALUE".
-var prelude = `await() { kubectl wait "$1" --for=create --timeout=` + harness.Patience.String() + ` &&
-	kubectl wait "$1" --for="jsonpath={$2}=$3" --timeout=` + harness.Patience.String() + "; }\n"
+var prelude = `await() { kubectl wait "$1" --for=create --timeout=` + harness.Timeout.String() + ` &&
+	kubectl wait "$1" --for="jsonpath={$2}=$3" --timeout=` + harness.Timeout.String() + "; }\n"
 
 // expect runs a command, and checks its exit code.
 func (t terminal) expect(ctx context.Context, c command) {

@@ -46,7 +46,7 @@ var _ = Describe("After a downgrade to an operator without optional children", f
 			if older == "" {
 				finalizeAsOlderOperator(ctx, t.namespace)
 			}
-			t.expect(ctx, command{script: "kubectl wait appl/web --for=delete --timeout=" + harness.Patience.String()})
+			t.expect(ctx, command{script: "kubectl wait appl/web --for=delete --timeout=" + harness.Timeout.String()})
 		}
 		unowned := HaveField("GetOwnerReferences()", BeEmpty())
 		Eventually(existingChildren).WithContext(ctx).WithArguments(plain.namespace).Should(ConsistOf(BeAssignableToTypeOf(&appsv1.Deployment{})))

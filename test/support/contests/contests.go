@@ -30,8 +30,8 @@ type Contest struct {
 	Spec string
 	// Prefix is the name prefix of the Applications in this scenario.
 	Prefix string
-	// Told is the reason that the Synced condition eventually has.
-	Told string
+	// SyncedReason is the reason that the Synced condition eventually has.
+	SyncedReason string
 
 	disturb func(ctx context.Context, a *Arena, name string) error
 }
@@ -76,8 +76,8 @@ func (a *Arena) ServeFlipper(ctx context.Context) (*harness.Webhook, error) {
 	})
 }
 
-// Strike repeats the scenario's change to the named Deployment at the given interval, until ctx ends.
-func (c Contest) Strike(ctx context.Context, a *Arena, name string, pause time.Duration) error {
+// Run repeats the scenario's change to the named Deployment at the given interval, until ctx ends.
+func (c Contest) Run(ctx context.Context, a *Arena, name string, pause time.Duration) error {
 	ticker := time.NewTicker(pause)
 	defer ticker.Stop()
 	for {

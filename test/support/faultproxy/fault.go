@@ -123,8 +123,8 @@ func Slow(delay time.Duration) Fault {
 	}}
 }
 
-// Old serves list requests from the given resource version, like an API server that lags behind.
-func Old(resourceVersion string) Fault {
+// StaleList serves list requests from the given resource version, like an API server that lags behind.
+func StaleList(resourceVersion string) Fault {
 	return Fault{"old", func(e *exchange) {
 		query := e.http.URL.Query()
 		query.Set("resourceVersion", resourceVersion)

@@ -140,7 +140,7 @@ func TestConnectionFaultsApplyUntilCleared(t *testing.T) {
 				g.Expect(err).To(MatchError(ContainSubstring(c.err)))
 			}
 			g.Expect(api.methods()).To(Equal(c.served))
-			g.Expect(rule.Met()).To(ConsistOf(Request{
+			g.Expect(rule.Requests()).To(ConsistOf(Request{
 				Verb: "apply", Resource: "configmaps", Namespace: "shop", Name: "web", FieldManager: "operator",
 				Path: "/api/v1/namespaces/shop/configmaps/web",
 			}))
@@ -277,7 +277,7 @@ func TestNameIsReadFromAProtobufBody(t *testing.T) {
 	object := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Name: "web"}}
 	_, err := kubernetes.NewForConfigOrDie(config).CoreV1().ConfigMaps("shop").Create(t.Context(), object, metav1.CreateOptions{})
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(rule.Met()).To(ConsistOf(And(HaveField("Verb", "create"), HaveField("Name", "web"))))
+	g.Expect(rule.Requests()).To(ConsistOf(And(HaveField("Verb", "create"), HaveField("Name", "web"))))
 }
 
 func TestProxyBreaksTheConnectionIfTheServerIsUnreachable(t *testing.T) {

@@ -10,11 +10,10 @@ type Match struct {
 	// Verbs lists the matching values of Request.Verb.
 	Verbs []string
 	// Resource is the plural name with the subresource, if any: "deployments", "applications/status".
-	Resource     string
-	Namespace    string
-	FieldManager string
-	// Stored excludes dry runs.
-	Stored bool
+	Resource       string
+	Namespace      string
+	FieldManager   string
+	ExcludeDryRuns bool
 	// Name reports whether an object's name matches.
 	Name func(name string) bool
 }
@@ -25,7 +24,7 @@ func (m Match) Selects(r Request) bool {
 		(m.Resource == "" || m.Resource == r.resource()) &&
 		(m.Namespace == "" || m.Namespace == r.Namespace) &&
 		(m.FieldManager == "" || m.FieldManager == r.FieldManager) &&
-		(!m.Stored || !r.DryRun) &&
+		(!m.ExcludeDryRuns || !r.DryRun) &&
 		(m.Name == nil || m.Name(r.Name))
 }
 
@@ -49,8 +48,8 @@ func (r *Rule) Hits() int {
 	return len(r.hits)
 }
 
-// Met returns the requests that have matched the rule, in order of arrival.
-func (r *Rule) Met() []Request {
+// Requests returns the requests that have matched the rule, in order of arrival.
+func (r *Rule) Requests() []Request {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.Clone(r.hits)

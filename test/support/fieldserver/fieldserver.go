@@ -70,7 +70,7 @@ func (s *Server) Rewrite(entries []metav1.ManagedFieldsEntry) error {
 	return s.manager.Update(live, "rewriter")
 }
 
-// Live returns the object as a client would read it, with every managedFields timestamp set to Moment.
+// Live returns the object as a client would read it, with every managedFields timestamp set to Timestamp.
 func (s *Server) Live() (*unstructured.Unstructured, error) {
 	encoded, err := json.Marshal(s.manager.Live())
 	if err != nil {
@@ -82,14 +82,14 @@ func (s *Server) Live() (*unstructured.Unstructured, error) {
 	}
 	entries := live.GetManagedFields()
 	for i := range entries {
-		entries[i].Time = &metav1.Time{Time: Moment}
+		entries[i].Time = &metav1.Time{Time: Timestamp}
 	}
 	live.SetManagedFields(entries)
 	return live, nil
 }
 
-// Moment is the fixed timestamp of all managedFields entries that Live returns.
-var Moment = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
+// Timestamp is the fixed timestamp of all managedFields entries that Live returns.
+var Timestamp = time.Date(2026, time.March, 1, 12, 0, 0, 0, time.UTC)
 
 func (s *Server) parse(config string) (*unstructured.Unstructured, error) {
 	object := &unstructured.Unstructured{}

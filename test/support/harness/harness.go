@@ -75,7 +75,7 @@ func Start(ctx context.Context, o Options) (*Environment, error) {
 		return nil, err
 	}
 	e := &Environment{binaries: map[bool]string{o.Shipped: o.Binary}, output: o.Output, env: o.OperatorEnv}
-	if err := e.Ship(ctx, o.Shipped); err != nil {
+	if err := e.UseReleaseBuild(ctx, o.Shipped); err != nil {
 		return nil, err
 	}
 	options := cluster.Options{Controllers: o.Controllers, APIServerArgs: o.APIServerArgs, AuditPolicy: o.AuditPolicy}

@@ -15,9 +15,10 @@ import (
 	"mycompany.io/application-operator/apis/application/v1alpha1"
 )
 
-// KeepApplications installs an admission policy that denies the deletion of the Applications in a namespace, until
-// release is called. The namespace must contain an Application, which is used to detect that the policy is in effect.
-func (e *Environment) KeepApplications(ctx context.Context, namespace string) (release func(ctx context.Context) error, err error) {
+// DenyApplicationDeletion installs an admission policy that denies the deletion of the Applications in a namespace,
+// until release is called. The namespace must contain an Application, which is used to detect that the policy is in
+// effect.
+func (e *Environment) DenyApplicationDeletion(ctx context.Context, namespace string) (release func(ctx context.Context) error, err error) {
 	for _, manifest := range []string{`
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -47,7 +48,7 @@ spec:
 			client.IgnoreNotFound(e.Client.Delete(ctx, &admissionregistrationv1.ValidatingAdmissionPolicyBinding{ObjectMeta: meta})),
 			client.IgnoreNotFound(e.Client.Delete(ctx, &admissionregistrationv1.ValidatingAdmissionPolicy{ObjectMeta: meta})))
 	}
-	return release, wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
+	return release, wait.PollUntilContextTimeout(ctx, 100*time.Millisecond, Timeout, true, func(ctx context.Context) (bool, error) {
 		err := e.Client.DeleteAllOf(ctx, &v1alpha1.Application{}, client.InNamespace(namespace), client.DryRunAll)
 		if apierrors.IsInvalid(err) || apierrors.IsForbidden(err) {
 			return true, nil

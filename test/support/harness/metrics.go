@@ -70,14 +70,14 @@ func (e *Environment) Retries(ctx context.Context) (float64, error) {
 	return e.Metric(ctx, results+`"error"`, results+`"requeue_after"`)
 }
 
-// AwaitEverythingSeen waits until an operator that has just been started has reconciled every Application.
-func (e *Environment) AwaitEverythingSeen(ctx context.Context) error {
+// AwaitAllReconciled waits until an operator that has just been started has reconciled every Application.
+func (e *Environment) AwaitAllReconciled(ctx context.Context) error {
 	applications := &v1alpha1.ApplicationList{}
 	if err := e.Client.List(ctx, applications); err != nil {
 		return err
 	}
 	var last error // the metrics do not exist before the first reconcile
-	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, Patience, true, func(ctx context.Context) (seen bool, _ error) {
+	err := wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, Timeout, true, func(ctx context.Context) (seen bool, _ error) {
 		seen, last = e.everythingSeen(ctx, len(applications.Items))
 		return seen, nil
 	})

@@ -20,9 +20,9 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Ship selects the binary for later operator starts: the release build if shipped is set, and otherwise the build with
-// the race detector. The release build starts three times faster.
-func (e *Environment) Ship(ctx context.Context, shipped bool) error {
+// UseReleaseBuild selects the binary for later operator starts: the release build if shipped is set, and otherwise the
+// build with the race detector. The release build starts three times faster.
+func (e *Environment) UseReleaseBuild(ctx context.Context, shipped bool) error {
 	if e.binaries[shipped] == "" {
 		root, err := repositoryRoot()
 		if err != nil {
@@ -36,7 +36,7 @@ func (e *Environment) Ship(ctx context.Context, shipped bool) error {
 	return nil
 }
 
-// UseBinary selects the binary at path for later operator starts, until the next call of Ship.
+// UseBinary selects the binary at path for later operator starts, until the next call of UseReleaseBuild.
 func (e *Environment) UseBinary(path string) { e.binary = path }
 
 // StartOperator starts the operator with additional flags, and waits until it is ready.
@@ -116,7 +116,7 @@ func (e *Environment) awaitInstalled(ctx context.Context, user string, flags []s
 		}
 	}
 	var notReady error
-	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Timeout, true, func(ctx context.Context) (bool, error) {
 		notReady = e.Client.List(ctx, &v1alpha1.ApplicationList{}, client.Limit(1))
 		for _, namespace := range namespaces {
 			review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{User: user, ResourceAttributes: &authorizationv1.ResourceAttributes{
@@ -136,7 +136,7 @@ func (e *Environment) awaitInstalled(ctx context.Context, user string, flags []s
 
 // waitServing waits until a GET of the URL returns 200. It fails early if the operator exits.
 func waitServing(ctx context.Context, operator *cluster.Process, url string) error {
-	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, 50*time.Millisecond, Timeout, true, func(ctx context.Context) (bool, error) {
 		select {
 		case <-operator.Done():
 			return false, fmt.Errorf("the operator exited: %w", operator.Err())

@@ -2,6 +2,6 @@ package harness
 
 import "time"
 
-// Patience is the default timeout for waiting on a condition. It allows for two slow, shared cores; a passing test waits
+// Timeout is the default timeout for waiting on a condition. It allows for two slow, shared cores; a passing test waits
 // far less.
-const Patience = 3 * time.Minute
+const Timeout = 3 * time.Minute

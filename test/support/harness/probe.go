@@ -74,7 +74,7 @@ func (p *Probe) edit(ctx context.Context) (generation int64, err error) {
 // await waits until the status reports the generation and both children have their app label.
 func (p *Probe) await(ctx context.Context, generation int64) error {
 	var missing string
-	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Patience, true, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextTimeout(ctx, 10*time.Millisecond, Timeout, true, func(ctx context.Context) (bool, error) {
 		for _, child := range p.children() {
 			if err := p.env.Client.Get(ctx, client.ObjectKeyFromObject(child), child); client.IgnoreNotFound(err) != nil {
 				return false, err

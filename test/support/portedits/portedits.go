@@ -18,9 +18,9 @@ type State struct {
 	Version  string
 	Replicas int
 	Image    string
-	// Paused is set while another manager pauses the rollout. Contested is set while another manager has changed the
+	// Paused is set while another manager pauses the rollout. Conflicting is set while another manager has changed the
 	// Service's type, which causes a conflict.
-	Paused, Contested bool
+	Paused, Conflicting bool
 	// ForeignTarget is the target of the port Foreign, or empty if there is none.
 	ForeignTarget string
 }
@@ -68,11 +68,11 @@ func History(seed uint64, edits, minReplicas int) []State {
 		if s.Image = Good; sometimes(3) {
 			s.Image = Broken
 		}
-		if s.Paused, s.Contested = sometimes(4), sometimes(8); sometimes(6) {
+		if s.Paused, s.Conflicting = sometimes(4), sometimes(8); sometimes(6) {
 			s.ForeignTarget = ""
 		}
 		history = append(history, s)
 	}
-	s.Image, s.Paused, s.Contested, s.ForeignTarget = Good, false, false, ""
+	s.Image, s.Paused, s.Conflicting, s.ForeignTarget = Good, false, false, ""
 	return append(history, s)
 }

@@ -21,7 +21,7 @@ const PollingInterval = 50 * time.Millisecond
 func Run(t *testing.T, description string) {
 	RegisterFailHandler(Fail)
 	EnforceDefaultTimeoutsWhenUsingContexts()
-	SetDefaultEventuallyTimeout(harness.Patience)
+	SetDefaultEventuallyTimeout(harness.Timeout)
 	SetDefaultEventuallyPollingInterval(PollingInterval)
 	format.UseStringerRepresentation = true // prints each audit event as one line
 	ReportAfterEach(reportEarlierAttempts)

@@ -72,7 +72,7 @@ func TestExplainAddsAdviceToErrors(t *testing.T) {
 		},
 		{
 			name:      "a 404 without details from a proxy",
-			err:       fixture.Answered(http.StatusNotFound, metav1.StatusReasonNotFound, "no such cluster"),
+			err:       fixture.StatusError(http.StatusNotFound, metav1.StatusReasonNotFound, "no such cluster"),
 			namespace: "shop",
 			want:      "no such cluster",
 		},

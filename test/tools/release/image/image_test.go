@@ -121,7 +121,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	o := &options{
 		image: repository, version: "v1", platforms: "linux/amd64,linux/arm64",
 		kubeconfig: c.Kubeconfig(), overlay: filepath.Join(root, "deploy", "default"),
-		timeout: harness.Patience, out: t.Output(),
+		timeout: harness.Timeout, out: t.Output(),
 		compile: func(_ context.Context, architecture string) ([]byte, error) { return []byte(architecture), nil },
 	}
 	g.Expect(o.run(ctx, "deploy")).To(Succeed())
@@ -148,7 +148,7 @@ func TestDeployPushesAndInstallsAWorkingImage(t *testing.T) {
 	operator, err := c.StartProcess(cluster.ProcessOptions{Name: binaryName, Path: path, Args: args, Output: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(c.Kubectl(ctx, "apply", "--server-side", "-k", filepath.Join(root, "deploy", "samples"))).Error().NotTo(HaveOccurred())
-	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Patience.String())).
+	g.Expect(c.Kubectl(ctx, "wait", "appl", "--all", "--namespace=shop", "--for=condition=Ready", "--timeout="+harness.Timeout.String())).
 		Error().NotTo(HaveOccurred())
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+profiles+"/debug/pprof/heap", nil)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -295,7 +295,7 @@ func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 		"take on a missing child":              {change: func(c *children.Child) { c.Live = nil }, plan: take(replicas), want: "there is no deployment/web yet"},
 		"take on an undesired child":           {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
 		"take on an uncontrolled child":        {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
-		"take on a terminating child":          {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Moment}) }, plan: take(replicas), want: "is being deleted"},
+		"take on a terminating child":          {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Timestamp}) }, plan: take(replicas), want: "is being deleted"},
 		"give of replicas without --to":        {plan: give(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
 		"give of the image without --to":       {plan: give(nil, image), want: "since .spec.image cannot be removed from the Application"},
 		"give of args without --to":            {plan: give(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},

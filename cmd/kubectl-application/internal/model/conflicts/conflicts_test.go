@@ -67,7 +67,7 @@ func TestSinceFallsBackToSyncedCondition(t *testing.T) {
 	}
 	condition := metav1.Condition{
 		Type: v1alpha1.ConditionSynced, Status: metav1.ConditionFalse, Reason: v1alpha1.ReasonFieldConflict,
-		LastTransitionTime: metav1.Time{Time: fieldserver.Moment},
+		LastTransitionTime: metav1.Time{Time: fieldserver.Timestamp},
 	}
 	for name, tc := range map[string]struct {
 		change func(*v1alpha1.FieldConflict, *metav1.Condition)
@@ -88,7 +88,7 @@ func TestSinceFallsBackToSyncedCondition(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if since := found[0].Owners[0].Since; (since != nil) != tc.want || tc.want && !since.Time.Equal(fieldserver.Moment) {
+		if since := found[0].Owners[0].Since; (since != nil) != tc.want || tc.want && !since.Time.Equal(fieldserver.Timestamp) {
 			t.Errorf("%s: since %v", name, since)
 		}
 	}

@@ -17,7 +17,7 @@ func TestOnlyAnInvalidSpecBlocksOtherChildren(t *testing.T) {
 		return apierrors.NewInvalid(schema.GroupKind{Kind: "Service"}, "web",
 			field.ErrorList{field.Invalid(field.NewPath("spec", "ports").Index(0).Child("nodePort"), 80, detail)})
 	}
-	denied := fixture.Answered(422, metav1.StatusReasonInvalid, `services "web" is forbidden: ValidatingAdmissionPolicy 'p' denied request`)
+	denied := fixture.StatusError(422, metav1.StatusReasonInvalid, `services "web" is forbidden: ValidatingAdmissionPolicy 'p' denied request`)
 	denied.ErrStatus.Details = &metav1.StatusDetails{Causes: []metav1.StatusCause{{Message: "denied request"}}}
 	for name, tc := range map[string]struct {
 		err  error

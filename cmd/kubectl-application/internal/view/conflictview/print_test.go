@@ -44,7 +44,7 @@ func TestNotesNameTheNamespaceOfSameNamedApplications(t *testing.T) {
 	there := conflictstest.Find(t, "scaled", conflictstest.Scenarios["scaled"])
 	there.Conflicts[0].Namespace = "den"
 	var b bytes.Buffer
-	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Moment}
+	p := &Printer{Out: &b, Format: Wide, Namespaces: true, Now: fieldserver.Timestamp}
 	if err := p.Print([]conflicts.Report{here, there}); err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +85,7 @@ status:
 	object.SetManagedFields([]metav1.ManagedFieldsEntry{
 		{Manager: "kubectl", Operation: "Apply", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:image":{}}}`)},
 		{Manager: "liar", Operation: "Update", Subresource: "status", APIVersion: "application.mycompany.io/v1alpha1", FieldsType: "FieldsV1",
-			FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`), Time: &metav1.Time{Time: fieldserver.Moment}},
+			FieldsV1: metav1.NewFieldsV1(`{"f:status":{"f:observedGeneration":{},"f:phase":{}}}`), Time: &metav1.Time{Time: fieldserver.Timestamp}},
 	})
 	found := conflictstest.ConflictsOf(t, object)
 	golden.Check(t, "status.wide", render(t, found, Wide))
@@ -129,7 +129,7 @@ func FuzzFind(f *testing.F) {
 func render(t *testing.T, found conflicts.Report, format string) string {
 	t.Helper()
 	var b bytes.Buffer
-	p := &Printer{Out: &b, Format: format, Namespaces: format == Table, Now: fieldserver.Moment.Add(3 * time.Minute)}
+	p := &Printer{Out: &b, Format: format, Namespaces: format == Table, Now: fieldserver.Timestamp.Add(3 * time.Minute)}
 	if err := p.Print([]conflicts.Report{found}); err != nil {
 		t.Fatal(err)
 	}

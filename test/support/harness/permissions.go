@@ -14,8 +14,8 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-// Right is an RBAC permission: one verb on one resource.
-type Right struct {
+// Permission is an RBAC permission: one verb on one resource.
+type Permission struct {
 	Verb string
 	// Resource is the plural name with the API group and the subresource: "deployments.apps",
 	// "applications.example/status", "services". For a non-resource URL, it is the path.
@@ -23,9 +23,9 @@ type Right struct {
 }
 
 // String formats the permission like "patch deployments.apps".
-func (r Right) String() string { return r.Verb + " " + r.Resource }
+func (r Permission) String() string { return r.Verb + " " + r.Resource }
 
-func newRight(verb, group, resource string) Right {
+func newPermission(verb, group, resource string) Permission {
 	name, subresource, _ := strings.Cut(resource, "/")
 	if group != "" {
 		name += "." + group
@@ -33,7 +33,7 @@ func newRight(verb, group, resource string) Right {
 	if subresource != "" {
 		name += "/" + subresource
 	}
-	return Right{Verb: verb, Resource: name}
+	return Permission{Verb: verb, Resource: name}
 }
 
 // Denied returns the requests of a user since mark that no role permitted.
@@ -43,9 +43,9 @@ func (e *Environment) Denied(user string, mark cluster.Mark) (cluster.Events, er
 	})
 }
 
-// UnusedRights returns the permissions that are bound directly to a service account ("system:serviceaccount:…") but
+// UnusedPermissions returns the permissions that are bound directly to a service account ("system:serviceaccount:…") but
 // that none of its requests since mark needed. Permissions of groups, such as system:authenticated, are ignored.
-func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluster.Mark) ([]Right, error) {
+func (e *Environment) UnusedPermissions(ctx context.Context, user string, mark cluster.Mark) ([]Permission, error) {
 	granted, err := e.granted(ctx, user)
 	if err != nil {
 		return nil, err
@@ -54,36 +54,36 @@ func (e *Environment) UnusedRights(ctx context.Context, user string, mark cluste
 	if err != nil {
 		return nil, err
 	}
-	used := map[Right]bool{}
+	used := map[Permission]bool{}
 	for _, event := range events {
-		right := requiredRight(event)
-		used[right] = true
+		permission := requiredPermission(event)
+		used[permission] = true
 		if event.Verb == "patch" && event.Code() == http.StatusCreated {
 			// An apply that creates its object also requires the create permission.
-			used[Right{Verb: "create", Resource: right.Resource}] = true
+			used[Permission{Verb: "create", Resource: permission.Resource}] = true
 		}
 	}
-	return slices.DeleteFunc(granted, func(right Right) bool { return used[right] }), nil
+	return slices.DeleteFunc(granted, func(permission Permission) bool { return used[permission] }), nil
 }
 
-// requiredRight returns the permission that a request needed.
-func requiredRight(event cluster.Event) Right {
+// requiredPermission returns the permission that a request needed.
+func requiredPermission(event cluster.Event) Permission {
 	if event.ObjectRef == nil || event.ObjectRef.Resource == "" {
 		path := event.RequestURI
 		if uri, err := url.ParseRequestURI(path); err == nil {
 			path = uri.Path
 		}
-		return Right{Verb: event.Verb, Resource: path}
+		return Permission{Verb: event.Verb, Resource: path}
 	}
 	resource := event.ObjectRef.Resource
 	if event.ObjectRef.Subresource != "" {
 		resource += "/" + event.ObjectRef.Subresource
 	}
-	return newRight(event.Verb, event.ObjectRef.APIGroup, resource)
+	return newPermission(event.Verb, event.ObjectRef.APIGroup, resource)
 }
 
 // granted returns the permissions that role bindings grant to the service account, without duplicates.
-func (e *Environment) granted(ctx context.Context, user string) ([]Right, error) {
+func (e *Environment) granted(ctx context.Context, user string) ([]Permission, error) {
 	clusterBindings, bindings := &rbacv1.ClusterRoleBindingList{}, &rbacv1.RoleBindingList{}
 	if err := e.Client.List(ctx, clusterBindings); err != nil {
 		return nil, fmt.Errorf("listing the bindings: %w", err)
@@ -91,14 +91,14 @@ func (e *Environment) granted(ctx context.Context, user string) ([]Right, error)
 	if err := e.Client.List(ctx, bindings); err != nil {
 		return nil, fmt.Errorf("listing the bindings: %w", err)
 	}
-	var rights []Right
+	var permissions []Permission
 	add := func(namespace string, subjects []rbacv1.Subject, role rbacv1.RoleRef) error {
 		if !slices.ContainsFunc(subjects, func(s rbacv1.Subject) bool { return subjectName(&s) == user }) {
 			return nil
 		}
 		rules, err := e.rules(ctx, namespace, role)
 		for i := range rules {
-			rights = append(rights, rightsOf(&rules[i])...)
+			permissions = append(permissions, permissionsOf(&rules[i])...)
 		}
 		return err
 	}
@@ -114,10 +114,10 @@ func (e *Environment) granted(ctx context.Context, user string) ([]Right, error)
 			return nil, err
 		}
 	}
-	slices.SortFunc(rights, func(a, b Right) int {
+	slices.SortFunc(permissions, func(a, b Permission) int {
 		return strings.Compare(a.Resource+" "+a.Verb, b.Resource+" "+b.Verb)
 	})
-	return slices.Compact(rights), nil
+	return slices.Compact(permissions), nil
 }
 
 func subjectName(s *rbacv1.Subject) string {
@@ -138,17 +138,17 @@ func (e *Environment) rules(ctx context.Context, namespace string, ref rbacv1.Ro
 	return role.Rules, err
 }
 
-func rightsOf(rule *rbacv1.PolicyRule) []Right {
-	var rights []Right
+func permissionsOf(rule *rbacv1.PolicyRule) []Permission {
+	var permissions []Permission
 	for _, verb := range rule.Verbs {
 		for _, path := range rule.NonResourceURLs {
-			rights = append(rights, Right{Verb: verb, Resource: path})
+			permissions = append(permissions, Permission{Verb: verb, Resource: path})
 		}
 		for _, group := range rule.APIGroups {
 			for _, resource := range rule.Resources {
-				rights = append(rights, newRight(verb, group, resource))
+				permissions = append(permissions, newPermission(verb, group, resource))
 			}
 		}
 	}
-	return rights
+	return permissions
 }
