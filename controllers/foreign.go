@@ -33,10 +33,10 @@ func newForeignCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error)
 		o.Cache = cache.Options{Mapper: mgr.GetRESTMapper(), ByObject: byObject, DefaultNamespaces: NamespaceCaches(namespaces)}
 	})
 	if err != nil {
-		return nil, fmt.Errorf("creating the cache of the objects of others: %w", err)
+		return nil, fmt.Errorf("creating the cache of foreign objects: %w", err)
 	}
 	if err := mgr.Add(others); err != nil {
-		return nil, fmt.Errorf("adding the cache of the objects of others: %w", err)
+		return nil, fmt.Errorf("adding the cache of foreign objects: %w", err)
 	}
 	return others.GetCache(), nil
 }

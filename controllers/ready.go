@@ -43,7 +43,7 @@ func (*cacheFiller) NeedLeaderElection() bool { return false }
 func (f *cacheFiller) Start(ctx context.Context) error {
 	fill := func(c cache.Cache, object client.Object) {
 		if _, err := c.GetInformer(ctx, object, cache.BlockUntilSynced(false)); err != nil {
-			log.FromContext(ctx).Error(err, "A cache is not filled before this replica leads")
+			log.FromContext(ctx).Error(err, "Cannot start a cache before this replica becomes the leader")
 		}
 	}
 	fill(f.own, &v1alpha1.Application{})

@@ -69,13 +69,14 @@ func Of(live ownership.Object, app *v1alpha1.Application) Verdict {
 	}
 	switch objection := objection(live, owner, app); {
 	case metav1.IsControlledBy(live, app) && deleting:
-		return Verdict{Wait, "is being deleted; another is created once it is gone"}
+		return Verdict{Wait, "is being deleted; a new one is created once it is gone"}
 	case metav1.IsControlledBy(live, app):
 		return Verdict{Own, ""}
 	case deleting:
-		return Verdict{Wait, "is being deleted and does not belong to this Application; another is created once it is gone"}
+		return Verdict{Wait, "is being deleted and does not belong to this Application; a new one is created once it is gone"}
 	case owner != nil && owner.Kind == v1alpha1.Kind && owner.Name == app.Name && owner.APIVersion == v1alpha1.SchemeGroupVersion.String():
-		return Verdict{Wait, "belongs to an earlier Application of this name; another is created once the garbage collector has removed it"}
+		return Verdict{Wait, "belongs to an earlier Application with the same name; " +
+			"a new one is created once the garbage collector has removed it"}
 	case Consents(live, app) && objection != "":
 		return leave("has the annotation %s but cannot be adopted: %s", v1alpha1.AnnotationAdopt, objection)
 	case Consents(live, app):
@@ -117,7 +118,8 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 	var objections []string
 	if !equality.Semantic.DeepEqual(liveSelector, appSelector) {
 		objections = append(objections, fmt.Sprintf(
-			"its selector is %q where the Application's is %q, and the selector of a Deployment cannot be changed: set spec.selector to it",
+			"its selector is %q but the Application's is %q, and the selector of a Deployment cannot be changed: "+
+				"set spec.selector to the Deployment's selector",
 			metav1.FormatLabelSelector(liveSelector), desired.FormatSelector(appSelector)))
 	}
 	var containers []string
@@ -126,7 +128,7 @@ func objection(live ownership.Object, owner *metav1.OwnerReference, app *v1alpha
 	}
 	if len(containers) > 0 && !slices.Contains(containers, app.ContainerName()) {
 		objections = append(objections, fmt.Sprintf(
-			"the Application's container %q would run beside %q: set spec.containerName to the one that runs spec.image",
+			"the Application's container %q would be added to the existing containers %q: set spec.containerName to the container that runs spec.image",
 			app.ContainerName(), containers))
 	}
 	return strings.Join(objections, "; and ")

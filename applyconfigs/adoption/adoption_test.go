@@ -35,7 +35,7 @@ func TestVerdicts(t *testing.T) {
 		reason  string
 	}{
 		{"controlled by the Application", nil, Own, ""},
-		{"controlled by the Application and being deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; another"},
+		{"controlled by the Application and being deleted", []func(*appsv1.Deployment){deleting}, Wait, "is being deleted; a new one"},
 		{"no controller", []func(*appsv1.Deployment){unowned}, Leave, "annotate it with " + v1alpha1.AnnotationAdopt},
 		{"no controller and being deleted", []func(*appsv1.Deployment){unowned, deleting}, Wait, "does not belong to this Application"},
 		{"no controller, with consent", []func(*appsv1.Deployment){unowned, consenting}, Adopt, ""},
@@ -66,21 +66,21 @@ func TestObjections(t *testing.T) {
 		}},
 	}
 	const (
-		selector  = `its selector is "run=catalog" where the Application's is`
-		container = `the Application's container "app" would run beside ["proxy" "server"]: set spec.containerName`
+		selector  = `its selector is "run=catalog" but the Application's is`
+		container = `the Application's container "app" would be added to the existing containers ["proxy" "server"]: set spec.containerName`
 	)
 	for _, c := range []struct {
 		name string
 		spec v1alpha1.ApplicationSpec
 		want []string
 	}{
-		{"selector and container name differ", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to it", container}},
+		{"selector and container name differ", v1alpha1.ApplicationSpec{}, []string{selector, "set spec.selector to the Deployment's selector", container}},
 		{"container name differs", v1alpha1.ApplicationSpec{Selector: liveSelector}, []string{container}},
-		{"selector differs from the default selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to it"}},
+		{"selector differs from the default selector", v1alpha1.ApplicationSpec{ContainerName: "server"}, []string{selector, "set spec.selector to the Deployment's selector"}},
 		{
 			"selector differs from spec.selector",
 			v1alpha1.ApplicationSpec{ContainerName: "server", Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}},
-			[]string{selector, "set spec.selector to it"},
+			[]string{selector, "set spec.selector to the Deployment's selector"},
 		},
 		{"selector and container name match", v1alpha1.ApplicationSpec{ContainerName: "server", Selector: liveSelector}, nil},
 	} {

@@ -17,7 +17,7 @@ func CheckServiceAccount(app *v1alpha1.Application, deployment *ownership.Intent
 		if name, _ := deployment.Value(path); app.Namespace == operator.Namespace && name == operator.Name {
 			problems.Add(partial.Problem{
 				Path:    deploymentField + path.String(),
-				Message: "it is the operator's own ServiceAccount, whose rights the pods would get: create another one for them",
+				Message: "this is the operator's own ServiceAccount, so the pods would get its permissions: create a separate ServiceAccount for them",
 			})
 		}
 	}

@@ -27,7 +27,7 @@ func validateSpec(spec *v1alpha1.ApplicationSpec) *partial.InvalidError {
 		if p.probe != nil && p.probe.TerminationGracePeriodSeconds != nil && *p.probe.TerminationGracePeriodSeconds <= 0 {
 			problems.Add(partial.Problem{
 				Path:    p.path + ".terminationGracePeriodSeconds",
-				Message: "it must be 1 or more: raise it, or remove it to have that of the pod",
+				Message: "it must be 1 or more: raise it, or remove it to use the pod's grace period",
 			})
 		}
 	}

@@ -121,14 +121,14 @@ func TestReservedFields(t *testing.T) {
 			problems := problemsOf(app)
 			// Expect the specific message for a reserved field, not the generic one for a field that is set twice.
 			if len(problems) != 1 || !strings.HasSuffix(problems[0].Error(), ": remove it") ||
-				strings.Contains(problems[0].Error(), "the operator sets this field") {
+				strings.Contains(problems[0].Error(), "sets this field as well") {
 				t.Errorf("%s: got %v", manifest, problems)
 			}
 		}
 	}
 	for _, label := range []string{"app", "owner"} {
 		app := withPartials(t, everyShortField(), "{spec: {template: {metadata: {labels: {"+label+": a}}}}}", "")
-		want := "spec.deployment.spec.template.metadata.labels." + label + ": the selector needs this label as it is: remove it, " +
+		want := "spec.deployment.spec.template.metadata.labels." + label + ": the selector depends on this label's value: remove it, " +
 			"or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
 		if problems := problemsOf(app); len(problems) != 1 || problems[0].Error() != want {
 			t.Errorf("got %v, want %s", problems, want)
@@ -142,7 +142,7 @@ func TestReservedValues(t *testing.T) {
 	for _, c := range []struct{ deployment, problem string }{
 		{"{metadata: {labels: {owner: application-operator}}}", ""},
 		{"{spec: {selector: {matchLabels: {app: web, owner: application-operator}}, template: {metadata: {labels: {app: web}}}}}", ""},
-		{"{spec: {selector: {matchLabels: {app: other}}}}", "spec.deployment.spec.selector: spec.selector says what selects the pods: remove it"},
+		{"{spec: {selector: {matchLabels: {app: other}}}}", "spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it"},
 	} {
 		problem := ""
 		for _, err := range problemsOf(withPartials(t, everyShortField(), c.deployment, "")) {
@@ -159,8 +159,8 @@ func TestReservedValues(t *testing.T) {
 func TestIgnoredFields(t *testing.T) {
 	const (
 		template = "spec.deployment.spec.template."
-		account  = template + "spec.serviceAccount: it is an old name of serviceAccountName, which decides, and has another value: remove it"
-		affinity = "spec.service.spec.sessionAffinityConfig: it has an effect only beside sessionAffinity ClientIP: set that as well, or remove it"
+		account  = template + "spec.serviceAccount: it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it"
+		affinity = "spec.service.spec.sessionAffinityConfig: it has an effect only with sessionAffinity ClientIP: set that as well, or remove it"
 	)
 	for _, c := range []struct{ deployment, service, problem string }{
 		{inPod("serviceAccount: a"), "", ""},
@@ -206,7 +206,7 @@ func TestProblemsOfBothPartialsAreReported(t *testing.T) {
 	want := []string{
 		"spec.deployment.spec.pausd: there is no such field; did you mean paused?",
 		"spec.deployment.status: it must be an object, not a number",
-		"spec.service: without spec.expose there is no Service: set it, or remove spec.service",
+		"spec.service: without spec.expose there is no Service: set spec.expose, or remove spec.service",
 	}
 	var got []string
 	for _, problem := range problemsOf(app) {

@@ -59,10 +59,10 @@ spec:
 		"spec.deployment.spec.paussed: there is no such field; did you mean paused?",
 		`spec.deployment.spec.template.spec.containers[name="app"].image: it must be a string, not a number: put it in quotes`,
 		"spec.deployment.spec.template.spec.containers[1]: name is missing: each entry of this list needs one",
-		"spec.deployment.metadata.labels.owner: by this label the operator finds its objects: remove it",
-		"spec.deployment.spec.selector: spec.selector says what selects the pods: remove it",
+		"spec.deployment.metadata.labels.owner: the operator needs this label to find its objects: remove it",
+		"spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it",
 		"spec.deployment.spec.replicas: spec.replicas sets this field as well: keep one of the two",
-		"spec.deployment.spec.template.spec.serviceAccount: it is an old name of serviceAccountName, which decides, and has another value: remove it",
+		"spec.deployment.spec.template.spec.serviceAccount: it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it",
 	}, got); diff != "" {
 		t.Errorf("problems (-want +got):\n%s", diff)
 	}

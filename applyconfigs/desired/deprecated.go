@@ -42,6 +42,6 @@ func ObjectionToSelector(selector *metav1.LabelSelector, app *v1alpha1.Applicati
 	if equality.Semantic.DeepEqual(selector, app.Selector()) {
 		return ""
 	}
-	return fmt.Sprintf("its selector is %q where the Application's is %q, and the selector of a Deployment cannot be changed",
+	return fmt.Sprintf("its selector is %q but the Application's is %q, and the selector of a Deployment cannot be changed",
 		metav1.FormatLabelSelector(selector), FormatSelector(app.Selector()))
 }

@@ -52,7 +52,7 @@ func TestDeprecatedObjectionToSelector(t *testing.T) {
 		{"default selector", standard, nil, ""},
 		{"selector of the spec", custom, custom, ""},
 		{"different selector", custom, nil,
-			`its selector is "tier=front" where the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
+			`its selector is "tier=front" but the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
 	} {
 		if got := desired.ObjectionToSelector(test.live, application(v1alpha1.ApplicationSpec{Selector: test.spec})); got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)

@@ -69,7 +69,7 @@ func (o *override) merge(types apimanagedfields.TypeConverter, app *v1alpha1.App
 	}
 	if config == nil {
 		return nil, none, &partial.InvalidError{Problems: []partial.Problem{{
-			Path: o.field, Message: fmt.Sprintf("without %s there is no %s: set it, or remove %s", o.needs, o.kind.Kind, o.field),
+			Path: o.field, Message: fmt.Sprintf("without %[1]s there is no %[2]s: set %[1]s, or remove %[3]s", o.needs, o.kind.Kind, o.field),
 		}}}
 	}
 	problems := &partial.InvalidError{}
@@ -110,7 +110,7 @@ func ignoredDeploymentFields(deployment map[string]any) []partial.Problem {
 	}
 	return []partial.Problem{{
 		Path:    deploymentField + old.String(),
-		Message: "it is an old name of serviceAccountName, which decides, and has another value: remove it",
+		Message: "it is a deprecated alias of serviceAccountName, which has a different value and takes precedence: remove it",
 	}}
 }
 

@@ -46,10 +46,10 @@ var reservedCommonFields = slices.Concat(
 	reserve(setBySystem, nil, "apiVersion", "kind", "status"),
 	reserve(setBySystem, metadata, "name", "generateName", "namespace", "finalizers"),
 	reserve(setBySystem, metadata, serverSetMetadata...),
-	reserve("only somebody who may write the object itself can consent to its adoption: remove it", annotations, v1alpha1.AnnotationAdopt),
+	reserve("the consent annotation must be set on the existing object itself: remove it", annotations, v1alpha1.AnnotationAdopt),
 	[]reservation{{
 		path:       append(metadata.Copy(), fieldpath.MakePathOrDie("labels", v1alpha1.LabelOwner)...),
-		message:    "by this label the operator finds its objects: remove it",
+		message:    "the operator needs this label to find its objects: remove it",
 		fixedValue: v1alpha1.LabelOwnerValue,
 	}},
 )
@@ -70,13 +70,13 @@ func reservedFields(app *v1alpha1.Application, kind string) []reservation {
 	content, _ := convert[map[string]any](selector) // labels are strings
 	reserved := append(slices.Clip(reservedDeploymentFields), reservation{
 		path:       fieldpath.MakePathOrDie("spec", "selector"),
-		message:    "spec.selector says what selects the pods: remove it",
+		message:    "the selector is set through the Application's spec.selector: remove it",
 		fixedValue: *content,
 	})
 	if app.Spec.Autoscaling != nil {
 		reserved = append(reserved, reservation{path: ReplicasPath, message: "spec.autoscaling decides the number of pods: keep one of the two"})
 	}
-	message := "the selector needs this label as it is: remove it"
+	message := "the selector depends on this label's value: remove it"
 	if app.Spec.Selector == nil {
 		message += ", or select the pods by other labels in spec.selector, which can be set as long as there is no Deployment"
 	}

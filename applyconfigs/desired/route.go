@@ -79,7 +79,7 @@ func observeRoute(live *gatewayv1.HTTPRoute, _ *appsv1.Deployment) Observation {
 			switch c := meta.FindStatusCondition(conditions, string(needed)); {
 			case c == nil || c.Status == metav1.ConditionUnknown || c.ObservedGeneration != 0 && c.ObservedGeneration != live.Generation:
 				if o.Unreachable == "" {
-					o.Unreachable, o.Warning = v1alpha1.ReasonRoutePending, "has no answer from "+name+" yet: check that it exists, and that its controller runs"
+					o.Unreachable, o.Warning = v1alpha1.ReasonRoutePending, "has no status from "+name+" yet: check that it exists, and that its controller runs"
 				}
 			case c.Status == metav1.ConditionFalse:
 				o.Unreachable = v1alpha1.ReasonRouteRejected

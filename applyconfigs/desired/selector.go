@@ -34,10 +34,10 @@ func Selector(of *metav1.LabelSelector) (labels.Selector, error) {
 	}
 	selector, err := metav1.LabelSelectorAsSelector(of)
 	if err != nil {
-		return nil, fmt.Errorf("no Deployment can have it: %w", err)
+		return nil, fmt.Errorf("it is not a valid label selector: %w", err)
 	}
 	if n := len(selector.String()); n > maxSelector {
-		return nil, fmt.Errorf("it takes up %d bytes, and must not take up more than %d: select the pods by fewer values", n, maxSelector)
+		return nil, fmt.Errorf("it is %d bytes long, and the limit is %d: select the pods by fewer values", n, maxSelector)
 	}
 	return selector, nil
 }

@@ -20,7 +20,7 @@ func ignoredServiceFields(content map[string]any) (problems []partial.Problem) {
 	check := func(unsuited bool, field, needs string) {
 		if unsuited {
 			problems = append(problems, partial.Problem{
-				Path: serviceField + ".spec." + field, Message: "it has an effect only beside " + needs + ": set that as well, or remove it",
+				Path: serviceField + ".spec." + field, Message: "it has an effect only with " + needs + ": set that as well, or remove it",
 			})
 		}
 	}

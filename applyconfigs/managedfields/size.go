@@ -27,7 +27,7 @@ type TooLargeError struct {
 }
 
 func (e *TooLargeError) Error() string {
-	return fmt.Sprintf("its managedFields are too large to be read, above all the entry of %s", e.Manager)
+	return fmt.Sprintf("its managedFields are too large to read; the largest entry belongs to %s", e.Manager)
 }
 
 // CheckSize returns a *TooLargeError if the managedFields of an object are too large to decode safely. Call it in a

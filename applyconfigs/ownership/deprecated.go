@@ -194,7 +194,7 @@ func conflictFromCause(cause metav1.StatusCause) Conflict {
 // ErrLastClaim reports that a rewrite would remove all entries. The API server ignores an empty list of managedFields.
 //
 // Deprecated: Check whether [Rewrite.Entries] is empty.
-var ErrLastClaim = errors.New("the object would be left without any owner on record")
+var ErrLastClaim = errors.New("the object would be left without any managedFields entry")
 
 // Patch returns the rewrite as a JSON patch that fails if the object's resourceVersion has changed. The error is
 // [ErrLastClaim] if no entry would remain.

@@ -70,14 +70,14 @@ func (k kind) liveValue(obj Object) (value.Value, error) {
 	}
 	v := reflect.ValueOf(obj)
 	if v.Kind() != reflect.Pointer || v.Elem().Kind() != reflect.Struct {
-		return nil, fmt.Errorf("%T is no pointer to a struct", obj)
+		return nil, fmt.Errorf("%T is not a pointer to a struct", obj)
 	}
 	// A shallow copy is enough: type and metadata are part of the struct itself.
 	shallow := reflect.New(v.Elem().Type())
 	shallow.Elem().Set(v.Elem())
 	object, ok := reflect.TypeAssert[Object](shallow)
 	if !ok {
-		return nil, fmt.Errorf("%T is no API object", obj)
+		return nil, fmt.Errorf("%T is not an API object", obj)
 	}
 	object.SetManagedFields(nil)
 	object.GetObjectKind().SetGroupVersionKind(k.gvk)

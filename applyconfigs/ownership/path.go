@@ -56,7 +56,7 @@ func (p *pathParser) parse(ref schema.TypeRef) (fieldpath.Path, error) {
 			element, err = p.item(atom.List.ElementType)
 			ref = atom.List.ElementType
 		default:
-			err = fmt.Errorf("nothing can be at %q", p.rest)
+			err = fmt.Errorf("the schema has no field or list item at %q", p.rest)
 		}
 		if err != nil {
 			return nil, err
@@ -145,15 +145,15 @@ func (p *pathParser) scalar(isText bool) (value.Value, error) {
 	if strings.HasPrefix(p.rest, `"`) {
 		quoted, err := strconv.QuotedPrefix(p.rest)
 		if err != nil {
-			return nil, fmt.Errorf("unfinished text at %q", p.rest)
+			return nil, fmt.Errorf("unterminated string at %q", p.rest)
 		}
 		text, err := strconv.Unquote(quoted)
 		if err != nil {
-			return nil, fmt.Errorf("text %s: %w", quoted, err)
+			return nil, fmt.Errorf("invalid string %s: %w", quoted, err)
 		}
 		p.rest = p.rest[len(quoted):]
 		if p.rest != "" && p.rest[0] != ',' && p.rest[0] != ']' {
-			return nil, fmt.Errorf("neither , nor ] at %q", p.rest)
+			return nil, fmt.Errorf("expected , or ] at %q", p.rest)
 		}
 		return value.NewValueInterface(text), nil
 	}
@@ -177,5 +177,5 @@ func (p *pathParser) scalar(isText bool) (value.Value, error) {
 	if f, err := strconv.ParseFloat(word, 64); err == nil && !math.IsNaN(f) && !math.IsInf(f, 0) {
 		return value.NewValueInterface(f), nil
 	}
-	return nil, fmt.Errorf("%q is no value", word)
+	return nil, fmt.Errorf("%q is not a valid value", word)
 }

@@ -13,7 +13,7 @@ import (
 
 // ErrNoRecord reports that an object has no managedFields to rewrite. At the next apply, the API server would assign
 // all its fields to "before-first-apply".
-var ErrNoRecord = errors.New("nothing records who owns the fields of the object")
+var ErrNoRecord = errors.New("the object has no usable managedFields")
 
 // Rewrite edits the managedFields of an object without changing any value. It removes fields from, or adds fields to,
 // individual entries, and leaves the other entries untouched. The zero value starts with no entries.

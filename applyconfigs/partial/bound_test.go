@@ -63,7 +63,7 @@ func TestMessagesAreShortAndPrintable(t *testing.T) {
 		{"an unknown field in a container whose name has 1.4 MB", pod(map[string]any{"containers": []any{map[string]any{"name": long, "tyt": 1}}}),
 			`it.spec.template.spec.containers[name="` + long[:125] + `…"].tyt: there is no such field; did you mean tty?`},
 		{"a duplicate finalizer of 1.4 MB", map[string]any{"metadata": map[string]any{"finalizers": []any{long, long}}},
-			`it.metadata.finalizers[="` + long[:125] + `…"]: there are two such entries, and lists like this one tell their entries apart by their values: remove one`},
+			`it.metadata.finalizers[="` + long[:125] + `…"]: duplicate entry; the entries of this list are identified by their values: remove one`},
 		{"a timestamp of 1.4 MB", map[string]any{"metadata": map[string]any{"creationTimestamp": long}}, ""},
 		{"escape sequences in a field name", map[string]any{"a\x1b[31m\n\u202e": 1}, `it.a\x1b[31m\n\u202e: ` + unknownField},
 		{"escape sequences in a key", pod(map[string]any{"containers": []any{map[string]any{"name": "\x1b\n", "b\u0085": 1}}}),

@@ -83,7 +83,7 @@ func (c *checker) fields(path fieldpath.Path, content map[string]any, t *smdsche
 		} else if element, ok := c.schema.Resolve(ref); !ok || element == (smdschema.Atom{}) {
 			hint := ""
 			if !c.problems.Full() {
-				hint = cmp.Or(c.suggest(name, t), " in Kubernetes "+version.DefaultKubeBinaryVersion+": for a newer one, update the operator")
+				hint = cmp.Or(c.suggest(name, t), " in Kubernetes "+version.DefaultKubeBinaryVersion+": if a later version added the field, update the operator")
 			}
 			c.report(at, "there is no such field%s", hint)
 			continue
@@ -118,7 +118,7 @@ func (c *checker) items(path fieldpath.Path, content []any, t *smdschema.List) (
 		at := child(path, element)
 		name := element.String()
 		if _, twice := seen[name]; twice {
-			c.report(at, "there are two such entries, and lists like this one tell their entries apart by %s: remove one", describeKeys(t))
+			c.report(at, "duplicate entry; the entries of this list are identified by %s: remove one", describeKeys(t))
 			continue
 		}
 		seen[name] = struct{}{}

@@ -18,7 +18,7 @@ import (
 )
 
 // unknownField is the message for an unknown field for which there is no suggestion.
-const unknownField = "there is no such field in Kubernetes " + version.DefaultKubeBinaryVersion + ": for a newer one, update the operator"
+const unknownField = "there is no such field in Kubernetes " + version.DefaultKubeBinaryVersion + ": if a later version added the field, update the operator"
 
 // TestParseReportsProblems checks that each problem is reported with its path and, where possible, a suggestion, and
 // never quotes a value.
@@ -65,13 +65,13 @@ func TestParseReportsProblems(t *testing.T) {
 			"it.spec.template.spec.imagePullSecrets[0]: name is empty: each entry of this list needs one",
 		}},
 		{"two entries with the same key", deployments, pod("containers: [{name: a}, {name: b}, {name: a}]"), []string{
-			`it.spec.template.spec.containers[name="a"]: there are two such entries, and lists like this one tell their entries apart by name: remove one`,
+			`it.spec.template.spec.containers[name="a"]: duplicate entry; the entries of this list are identified by name: remove one`,
 		}},
 		{"two entries with the same key, one by default", deployments, app("ports: [{containerPort: 53}, {containerPort: 53, protocol: TCP}, {containerPort: 53, protocol: UDP}]"), []string{
-			container + `.ports[containerPort=53,protocol="TCP"]: there are two such entries, and lists like this one tell their entries apart by containerPort and protocol: remove one`,
+			container + `.ports[containerPort=53,protocol="TCP"]: duplicate entry; the entries of this list are identified by containerPort and protocol: remove one`,
 		}},
 		{"two entries with the same key, one through an empty value", deployments, app("ports: [{containerPort: 53, protocol: ''}, {containerPort: 53}]"), []string{
-			container + `.ports[containerPort=53,protocol="TCP"]: there are two such entries, and lists like this one tell their entries apart by containerPort and protocol: remove one`,
+			container + `.ports[containerPort=53,protocol="TCP"]: duplicate entry; the entries of this list are identified by containerPort and protocol: remove one`,
 		}},
 		{"an entry without its key", deployments, pod("containers: [{name: a}, {image: a}]"), []string{"it.spec.template.spec.containers[1]: name is missing: each entry of this list needs one"}},
 		{"a null list key", deployments, pod("volumes: [{name: null}]"), []string{"it.spec.template.spec.volumes[0]: name is missing: each entry of this list needs one"}},
@@ -81,7 +81,7 @@ func TestParseReportsProblems(t *testing.T) {
 		{"a misspelt field in a list without keys", deployments, pod("tolerations: [{}, {kee: a}]"), []string{"it.spec.template.spec.tolerations[1].kee: there is no such field; did you mean key?"}},
 		{"an object in a set of strings", deployments, "{metadata: {finalizers: [{a: b}]}}", []string{"it.metadata.finalizers[=a=\"b\"]: it must be a string, not an object"}},
 		{"two equal entries of a set", deployments, "{metadata: {finalizers: [a, a]}}", []string{
-			`it.metadata.finalizers[="a"]: there are two such entries, and lists like this one tell their entries apart by their values: remove one`,
+			`it.metadata.finalizers[="a"]: duplicate entry; the entries of this list are identified by their values: remove one`,
 		}},
 		{"an unknown field in a Service", services, "{spec: {ports: [{port: 80, target: 1}]}}", []string{`it.spec.ports[port=80,protocol="TCP"].target: ` + unknownField}},
 	} {

@@ -47,7 +47,7 @@ func Check(app *v1alpha1.Application, id desired.ID, children []Child) (wait str
 	case !c.Row.Wanted(app):
 		return s.checkDeletion(c), nil, nil
 	case c.Live == nil && s.awaitsRestore(c):
-		return "is not created during a restore, because the backup may have one with more replicas", nil, nil
+		return "is not created during a restore, because the backup may contain a Deployment with more replicas", nil, nil
 	case len(c.Steps) == 0:
 		return "", nil, nil
 	default:

@@ -32,7 +32,7 @@ const (
 
 	needsDeployment = "is not applied until the Application has Deployment web"
 	needsPort       = "is not applied until Service web has its port"
-	needsRoute      = "is not updated until HTTPRoute web can follow, which leads to a port that would be removed"
+	needsRoute      = "is not updated until HTTPRoute web can be updated too, because it uses a port that would be removed"
 	needsValidSpec  = "is not changed until the spec is valid"
 	needsScale      = "is not deleted until the Deployment is updated"
 	needsPods       = "is not updated until the Deployment is, because it would no longer reach the running pods"
@@ -157,7 +157,7 @@ func TestCheck(t *testing.T) {
 
 		"the first Deployment waits beside a restored Service": {
 			after: exposed, known: changes{service: restored},
-			waits: texts{deployment: "is not created during a restore, because the backup may have one with more replicas"},
+			waits: texts{deployment: "is not created during a restore, because the backup may contain a Deployment with more replicas"},
 		},
 		"a Deployment that the status knows is re-created beside a restored Service": {
 			after: exposed, known: changes{service: restored}, status: v1alpha1.ApplicationStatus{DeploymentStatus: &appsv1.DeploymentStatus{Replicas: 2}},

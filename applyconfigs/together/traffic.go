@@ -58,7 +58,7 @@ func (s set) waitForEntrance(c *Child) (string, error) {
 			return "", err
 		}
 		if slices.ContainsFunc(entrance.Row.Observe(live, nil).ServicePorts, isDropped) && !s.canLeavePort(&entrance) {
-			return "is not updated until " + s.describe(entrance.Row) + " can follow, which leads to a port that would be removed", nil
+			return "is not updated until " + s.describe(entrance.Row) + " can be updated too, because it uses a port that would be removed", nil
 		}
 	}
 	return "", nil

@@ -16,7 +16,7 @@ import (
 )
 
 // errNotLeading is returned for a write that the fence blocks, because another replica may have become the leader.
-var errNotLeading = errors.New("not sent: the Lease was not renewed in time, so another replica may lead by now")
+var errNotLeading = errors.New("not sent: the Lease was not renewed in time, so another replica may be the leader")
 
 // fence allows writes only while this process is known to hold the Lease. Leader election stops a process that has lost its
 // Lease, but only once the process runs again: after a freeze or a suspend of the machine, a reconcile in progress could

@@ -61,20 +61,20 @@ func (raw *rawFlags) register(flags *flag.FlagSet) {
 	flags.StringVar(&raw.selector, "application-selector", "", "Label selector of the Applications to handle, as for kubectl get --selector. Empty: all.")
 	flags.StringVar(&raw.legacyManagers, "legacy-field-managers", "", "Comma-separated field managers of older operators. The operator takes over the fields of Deployments and Services that these managers own through updates, not through Server-Side Apply. List only managers that no longer write.")
 	flags.StringVar(&raw.oneTimeManagers, "one-time-field-managers", "", "Comma-separated field managers that people use for hotfixes, such as kubectl-edit,kubectl-set. Once the spec has the value that such a manager wrote through an update, the operator drops the manager's claim on the field, so that the next change causes no conflict.")
-	flags.UintVar(&raw.verbosity, "v", 0, "Log verbosity. 0 logs what was changed or reported; 1 also logs what was already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
+	flags.UintVar(&raw.verbosity, "v", 0, "Log verbosity. 0 logs changes and status reports; 1 also logs objects that were already in sync; higher levels add messages from the Kubernetes libraries. From 8 on, complete requests and responses are logged, with all values. Same as --zap-log-level with a number.")
 }
 
 func (o *options) register(flags *flag.FlagSet) {
 	flags.StringVar(&o.metricsAddress, "metrics-bind-address", ":8443", "Address that serves metrics. \"0\" turns them off.")
-	flags.BoolVar(&o.metricsSecure, "metrics-secure", true, "Serve metrics over TLS, to clients with a valid token that may get the path /metrics. False: to everyone, in clear text.")
-	flags.StringVar(&o.metricsCertDir, "metrics-cert-dir", "", "Folder with the files tls.crt and tls.key for metrics; renewed files are loaded without a restart. Empty: a self-signed certificate.")
+	flags.BoolVar(&o.metricsSecure, "metrics-secure", true, "Serve metrics over TLS, to clients whose token is authorized to get the path /metrics. If false, metrics are served over plain HTTP without authentication.")
+	flags.StringVar(&o.metricsCertDir, "metrics-cert-dir", "", "Directory with the files tls.crt and tls.key for metrics; renewed files are loaded without a restart. Empty: a self-signed certificate.")
 	flags.StringVar(&o.webhookAddress, "webhook-bind-address", "0", "Address of the webhook that warns about fields that will not take effect. \"0\" turns it off.")
-	flags.StringVar(&o.webhookCertDir, "webhook-cert-dir", "", "Folder with the files tls.crt and tls.key for the webhook; renewed files are loaded without a restart.")
+	flags.StringVar(&o.webhookCertDir, "webhook-cert-dir", "", "Directory with the files tls.crt and tls.key for the webhook; renewed files are loaded without a restart.")
 	flags.StringVar(&o.probeAddress, "health-probe-bind-address", ":8081", "Address that serves /healthz and /readyz. \"0\" turns them off.")
 	flags.StringVar(&o.pprofAddress, "pprof-bind-address", "0", "Address that serves Go's profiles at /debug/pprof, without authentication: use a loopback address such as 127.0.0.1:6060. \"0\" turns them off.")
 	flags.BoolVar(&o.http2, "enable-http2", false, "Also serve metrics and the webhook over HTTP/2.")
 	flags.BoolVar(&o.leaderElect, "leader-elect", false, "Elect a leader among several replicas. Only the leader writes.")
-	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the namespace of the pod, or outside a pod application-operator-system, for an operator that handles all Applications.")
+	flags.StringVar(&o.leaderElection, "leader-election-namespace", "", "Namespace of the leader election Lease. Empty: the pod's namespace. Outside a pod, an operator that handles all Applications uses application-operator-system.")
 	flags.DurationVar(&o.leaseDuration, "leader-election-lease-duration", 15*time.Second, "How long the other replicas wait before they replace a leader that stopped renewing its Lease. Whole seconds.")
 	flags.DurationVar(&o.renewDeadline, "leader-election-renew-deadline", 10*time.Second, "How long the leader keeps writing without renewing its Lease. At least a second less than the lease duration.")
 	flags.DurationVar(&o.retryPeriod, "leader-election-retry-period", 450*time.Millisecond, "How often the leader renews its Lease. The others check it about as often.")
@@ -162,7 +162,7 @@ func (o *options) validate() error {
 	case o.metricsCertDir != "" && !o.metricsSecure:
 		return errors.New("--metrics-cert-dir needs --metrics-secure")
 	case (o.webhookAddress == disabledAddress) != (o.webhookCertDir == ""):
-		return errors.New("--webhook-bind-address and --webhook-cert-dir need each other")
+		return errors.New("--webhook-bind-address and --webhook-cert-dir must be set together")
 	case o.leaseDuration < time.Second || o.leaseDuration%time.Second != 0:
 		return errors.New("--leader-election-lease-duration must be one or more whole seconds")
 	case o.renewDeadline >= o.leaseDuration:
@@ -223,10 +223,11 @@ func parseManagers(list string) ([]string, error) {
 	for i, name := range managers {
 		managers[i] = strings.TrimSpace(name)
 		if managers[i] == "" || len(managers[i]) > maxManagerName {
-			return nil, fmt.Errorf("%q is not a valid field manager name: it has 1 to %d bytes", managers[i], maxManagerName)
+			return nil, fmt.Errorf("%q is not a valid field manager name: it must be 1 to %d bytes long", managers[i], maxManagerName)
 		}
 		if managers[i] == managedfields.BeforeFirstApply || managers[i] == managedfields.AncientChanges {
-			return nil, fmt.Errorf("%q is not a single client: the API server uses it where it does not know the manager, so the operator would take over the fields of others", managers[i])
+			return nil, fmt.Errorf("%q is not a single client: the API server uses this name for fields whose manager is unknown, "+
+				"so the operator would take over the fields of other managers", managers[i])
 		}
 	}
 	return managers, nil

@@ -45,8 +45,8 @@ func TestOperatorProcess(t *testing.T) {
 		contains    []string // in one line of stderr
 	}{
 		{"--version prints the version", nil, []string{"--version"}, 0, "application-operator " + version, nil},
-		{"a missing cluster configuration is reported", nil, nil, 1, "", []string{"application-operator: no configuration of a cluster", "--kubeconfig"}},
-		{"a KUBECONFIG that does not exist is reported", []string{"KUBECONFIG=/does/not/exist"}, nil, 1, "", []string{"application-operator: no configuration of a cluster"}},
+		{"a missing cluster configuration is reported", nil, nil, 1, "", []string{"application-operator: no cluster configuration", "--kubeconfig"}},
+		{"a KUBECONFIG that does not exist is reported", []string{"KUBECONFIG=/does/not/exist"}, nil, 1, "", []string{"application-operator: no cluster configuration"}},
 		{"a missing CRD is reported", []string{"KUBECONFIG=" + kubeconfig(t, noCRD.URL)}, nil, 1, "", []string{"application-operator: the API server ", "CustomResourceDefinition"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

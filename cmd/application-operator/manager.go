@@ -30,9 +30,9 @@ func restConfig(o *options) (*rest.Config, error) {
 	config, err := ctrlconfig.GetConfig()
 	switch {
 	case clientcmd.IsEmptyConfig(err):
-		return nil, errors.New("no configuration of a cluster: set --kubeconfig or KUBECONFIG, or run in a cluster")
+		return nil, errors.New("no cluster configuration: set --kubeconfig or KUBECONFIG, or run in a cluster")
 	case err != nil:
-		return nil, fmt.Errorf("no configuration of a cluster: %w; set --kubeconfig or KUBECONFIG, or run in a cluster", err)
+		return nil, fmt.Errorf("no cluster configuration: %w; set --kubeconfig or KUBECONFIG, or run in a cluster", err)
 	}
 	config.QPS, config.Burst = float32(o.apiQPS), o.apiBurst
 	if o.apiQPS == 0 {

@@ -74,7 +74,7 @@ func newMetricsFilter(config *rest.Config, httpClient *http.Client) (metricsserv
 		return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 			code, err := a.review(request)
 			if err != nil {
-				logger.Error(err, "Cannot tell who may read the metrics")
+				logger.Error(err, "Failed to authorize a request for metrics")
 			}
 			if code != http.StatusOK {
 				http.Error(w, http.StatusText(code), code)

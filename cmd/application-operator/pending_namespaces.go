@@ -36,7 +36,7 @@ func (a *pendingNamespaces) Start(ctx context.Context) error {
 	err := wait.PollUntilContextCancel(ctx, a.interval, false, func(ctx context.Context) (bool, error) {
 		permitted := slices.DeleteFunc(slices.Clone(a.namespaces), func(namespace string) bool { return checkNamespace(ctx, a.client, namespace) != nil })
 		if len(permitted) > 0 && slices.Equal(permitted, previous) {
-			return false, fmt.Errorf("the operator now has the rights in these namespaces: %s. It exits on purpose, and watches them after the restart",
+			return false, fmt.Errorf("the operator now has permissions in these namespaces: %s. It exits on purpose, and watches them after the restart",
 				strings.Join(permitted, ", "))
 		}
 		previous = permitted

@@ -52,7 +52,7 @@ func preflight(
 		switch err := waitForAPIServer(ctx, logger, config.Host, client, namespace); {
 		case apierrors.IsForbidden(err):
 			forbidden, missing.namespaces = errors.Join(forbidden, err), append(missing.namespaces, namespace)
-			logger.Error(err, "Not watching a namespace until the operator has the rights in it", "namespace", namespace)
+			logger.Error(err, "Not watching a namespace until the operator has permissions in it", "namespace", namespace)
 		case err != nil:
 			return nil, nil, explainPreflight(config.Host, err)
 		default:
@@ -117,11 +117,11 @@ func explainPreflight(server string, err error) error {
 		return fmt.Errorf("the API server %s does not serve %s.%s %s: install the CustomResourceDefinition first (kubectl apply --server-side -k deploy/crd)",
 			server, v1alpha1.Resource, v1alpha1.GroupName, v1alpha1.SchemeGroupVersion.Version)
 	case apierrors.IsForbidden(err):
-		return fmt.Errorf("the operator's user lacks rights: %w; apply the manifests or the chart that it was installed with again "+
+		return fmt.Errorf("the operator's user lacks permissions: %w; reapply the manifests or the chart that it was installed with "+
 			"(for deploy/default: kubectl apply --server-side -k deploy/rbac)", err)
 	case apierrors.IsUnauthorized(err):
 		return fmt.Errorf("the API server %s does not accept the operator's credentials: %w; check the kubeconfig or the service account", server, err)
 	default:
-		return fmt.Errorf("the API server %s does not answer: %w", server, err)
+		return fmt.Errorf("the API server %s is unavailable: %w", server, err)
 	}
 }

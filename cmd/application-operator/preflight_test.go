@@ -34,7 +34,7 @@ var preflightCases = []struct {
 	contains []string
 }{
 	{"no CRD", apierrors.NewNotFound(applications, ""), []string{"does not serve applications.application.mycompany.io v1alpha1", "CustomResourceDefinition", "kubectl apply --server-side -k deploy/crd"}},
-	{"missing permissions", apierrors.NewForbidden(applications, "", errors.New(`user "joe" cannot list`)), []string{"lacks rights", `user "joe" cannot list`, "the chart that it was installed with", "-k deploy/rbac"}},
+	{"missing permissions", apierrors.NewForbidden(applications, "", errors.New(`user "joe" cannot list`)), []string{"lacks permissions", `user "joe" cannot list`, "the chart that it was installed with", "-k deploy/rbac"}},
 	{"rejected credentials", apierrors.NewUnauthorized("token expired"), []string{"does not accept the operator's credentials", "token expired", "kubeconfig"}},
 }
 
@@ -49,8 +49,8 @@ func TestExplainPreflight(t *testing.T) {
 			t.Errorf("%s: the error does not name the server: %s", c.name, got)
 		}
 	}
-	checkOneLine(t, "unavailable server", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"does not answer", "etcd is down"})
-	checkOneLine(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"does not answer", "deadline"})
+	checkOneLine(t, "unavailable server", explainPreflight("https://api:6443", apierrors.NewServiceUnavailable("etcd is down")).Error(), []string{"is unavailable", "etcd is down"})
+	checkOneLine(t, "no connection", explainPreflight("https://api:6443", context.DeadlineExceeded).Error(), []string{"is unavailable", "deadline"})
 }
 
 // checkOneLine checks that got is a single line that contains all the parts.
@@ -84,7 +84,7 @@ func TestRunFailsWithAOneLineError(t *testing.T) {
 		server := newAPIServer(t, map[string]any{listAll: c.err})
 		check(c.name, kubeconfig(t, server.URL), c.contains)
 	}
-	check("missing kubeconfig", filepath.Join(t.TempDir(), "missing"), []string{"no configuration of a cluster", "missing", "--kubeconfig"})
+	check("missing kubeconfig", filepath.Join(t.TempDir(), "missing"), []string{"no cluster configuration", "missing", "--kubeconfig"})
 }
 
 // If the operator exited, the kubelet's restart back-off would keep it down for longer than the API server.
@@ -94,7 +94,7 @@ func TestRunWaitsForTheAPIServer(t *testing.T) {
 	gone.Close()
 	for _, c := range []struct{ name, server, contains string }{{"unavailable server", unavailable.URL, "etcd is down"}, {"no server", gone.URL, "refused"}} {
 		ctx, cancel := context.WithCancel(t.Context())
-		stderr := &triggerBuffer{words: "does not answer", end: cancel}
+		stderr := &triggerBuffer{words: "is unavailable", end: cancel}
 		if code := run(ctx, []string{"--kubeconfig", kubeconfig(t, c.server)}, io.Discard, stderr); code != 0 || ctx.Err() == nil {
 			t.Errorf("%s: exit code %d before it was asked to stop", c.name, code)
 		}

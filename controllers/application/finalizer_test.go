@@ -151,7 +151,7 @@ func TestPersistentLostRaceBecomesError(t *testing.T) {
 			}
 			s.clock.SetTime(s.clock.Now().Add(r.Pacer.Max))
 		}
-		if c.request != "apply status" && !strings.Contains(s.status.Message, "the API server answered 404") {
+		if c.request != "apply status" && !strings.Contains(s.status.Message, "the API server responded with 404") {
 			t.Errorf("%s: message %q", c.request, s.status.Message)
 		}
 	}
@@ -256,8 +256,8 @@ func TestDeletionWithoutOwnFinalizer(t *testing.T) {
 
 func TestBlockedDeletionNamesTheObject(t *testing.T) {
 	for request, want := range map[string]string{
-		"patch Service":     "release Service web. Writing Service web is forbidden by admission webhook",
-		"patch Application": "release it. Writing Application web is forbidden by admission webhook",
+		"patch Service":     "orphan Service web. Writing Service web is forbidden by admission webhook",
+		"patch Application": "remove its finalizer. Writing Application web is forbidden by admission webhook",
 	} {
 		r, s, _ := newReconciler(t)
 		app := orphaningApp()
@@ -307,7 +307,7 @@ func TestFinalizerFailureIsReported(t *testing.T) {
 		{"the finalizer is denied, and the status loses a race", fixture.DeniedByRBAC(), fixture.UIDMismatch(), true, nil, false},
 		{"the finalizer and the status are both denied", fixture.DeniedByRBAC(), fixture.OverQuota(), true, []error{fixture.DeniedByRBAC(), fixture.OverQuota()}, false},
 		{"the API server is unavailable", fixture.StatusError(503, "ServiceUnavailable", "later"), nil, false, []error{fixture.StatusError(503, "ServiceUnavailable", "later")}, false},
-		{"managedFields name a dropped API version", fixture.StatusError(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("a version that managedFields name was dropped")}, true},
+		{"managedFields name a dropped API version", fixture.StatusError(500, "", "request to convert CR to an invalid group/version: g/v1alpha0"), nil, false, []error{errors.New("it no longer has a version that managedFields refer to")}, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r, s, events := newReconciler(t)

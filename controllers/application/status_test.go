@@ -55,7 +55,7 @@ func TestApplicationTooLargeForStatusCausesEvent(t *testing.T) {
 	if next, err := reconcileOnce(t, r); err != nil || next == 0 {
 		t.Errorf("got %v, %v: want a retry, and no error", next, err)
 	}
-	if len(recorder.Events) != 1 || recorder.Events[0] != "Warning Invalid" || !strings.Contains(recorder.Notes[0], "no room for its status") {
+	if len(recorder.Events) != 1 || recorder.Events[0] != "Warning Invalid" || !strings.Contains(recorder.Notes[0], "too large for its status to be stored") {
 		t.Errorf("Events %v: %v", recorder.Events, recorder.Notes)
 	}
 }

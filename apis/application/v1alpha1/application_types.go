@@ -22,10 +22,10 @@ import (
 // +kubebuilder:printcolumn:name="Synced",type=string,JSONPath=`.status.conditions[?(@.type=="Synced")].reason`,description="Whether the Deployment and the Service match the spec, or why not"
 // +kubebuilder:printcolumn:name="Conflicts",type=integer,JSONPath=`.status.conflictCount`,description="Number of fields that other managers own with different values; status.conflicts lists them"
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.message`,description="The most important problem, or that there is none"
+// +kubebuilder:printcolumn:name="Message",type=string,priority=1,JSONPath=`.status.message`,description="The most important problem, if there is one"
 // +kubebuilder:printcolumn:name="Pods",type=integer,priority=1,JSONPath=`.status.deploymentStatus.readyReplicas`,description="Number of ready pods"
 // +kubebuilder:printcolumn:name="Address",type=string,priority=1,JSONPath=`.status.address`,description="Address of the Service"
-// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) || has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector) || self.spec.selector == oldSelf.spec.selector)",message="spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) || has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector) || self.spec.selector == oldSelf.spec.selector)",message="spec.selector cannot be set, changed or removed while the Deployment exists, because its selector is immutable: keep spec.selector unchanged, or create another Application"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.expose) || !has(self.spec.expose) || (has(self.spec.serviceName) ? self.spec.serviceName : self.metadata.name) == (has(oldSelf.spec.serviceName) ? oldSelf.spec.serviceName : self.metadata.name)",message="spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
 // +kubebuilder:validation:XValidation:rule="self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a Service and the value of a label: use at most 63 lower case letters, digits or '-', beginning with a letter and ending with a letter or digit"
 type Application struct {
@@ -56,10 +56,10 @@ type ApplicationList struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.expose) || has(self.port) || has(self.service)",message="spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"
 // +kubebuilder:validation:XValidation:rule="!has(self.service) || has(self.expose)",message="spec.service needs spec.expose: without it there is no Service; set spec.expose, or remove spec.service"
-// +kubebuilder:validation:XValidation:rule="!has(self.servicePort) || has(self.expose) && has(self.port)",message="spec.servicePort needs spec.expose and spec.port: it is the port of the Service that leads to spec.port; set both, or remove spec.servicePort"
-// +kubebuilder:validation:XValidation:rule="!has(self.portName) || has(self.port)",message="spec.portName needs spec.port: set the port that has this name, or remove spec.portName"
+// +kubebuilder:validation:XValidation:rule="!has(self.servicePort) || has(self.expose) && has(self.port)",message="spec.servicePort needs spec.expose and spec.port: it is the port of the Service that forwards to spec.port; set both, or remove spec.servicePort"
+// +kubebuilder:validation:XValidation:rule="!has(self.portName) || has(self.port)",message="spec.portName needs spec.port: set spec.port, or remove spec.portName"
 // +kubebuilder:validation:XValidation:rule="!has(self.autoscaling) || !has(self.replicas)",message="spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"
-// +kubebuilder:validation:XValidation:rule="!has(self.route) || has(self.expose) && has(self.port)",message="spec.route needs spec.expose and spec.port: it leads to that port of the Service; set both, or remove spec.route"
+// +kubebuilder:validation:XValidation:rule="!has(self.route) || has(self.expose) && has(self.port)",message="spec.route needs spec.expose and spec.port: the route sends requests to that port of the Service; set both, or remove spec.route"
 type ApplicationSpec struct {
 	// image is the container image of the main container.
 	// +required
@@ -110,7 +110,7 @@ type ApplicationSpec struct {
 
 	// resources are the compute resources of the main container.
 	// +optional
-	// +kubebuilder:validation:XValidation:rule="!has(self.claims) || self.claims.size() == 0",message="spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"
+	// +kubebuilder:validation:XValidation:rule="!has(self.claims) || self.claims.size() == 0",message="spec.resources.claims cannot be used: set the container's resources.claims in spec.deployment, together with the pod's resourceClaims"
 	Resources *corev1.ResourceRequirements `json:"resources,omitempty"`
 
 	// livenessProbe checks the main container. The kubelet restarts the container if the probe fails.
@@ -161,7 +161,7 @@ type ApplicationSpec struct {
 	// port unnamed. While a new name rolls out, the Service targets the port by number.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
-	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.portName must be lower case letters, digits or single '-' between them, and have a letter"
+	// +kubebuilder:validation:XValidation:rule="self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') && self.matches('[a-z]')",message="spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"
 	PortName *string `json:"portName,omitempty"`
 
 	// servicePort is the port of the Service that forwards to spec.port. Defaults to spec.port.

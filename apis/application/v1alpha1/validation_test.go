@@ -117,8 +117,8 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		{"port: 80, servicePort: 80", "spec.servicePort needs spec.expose and spec.port"},
 		{"expose: ClusterIP, service: {}, servicePort: 80", "spec.servicePort needs spec.expose and spec.port"},
 		{"portName: http", "spec.portName needs spec.port"},
-		{"port: 80, portName: '80'", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
-		{"port: 80, portName: a--b", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
+		{"port: 80, portName: '80'", "spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"},
+		{"port: 80, portName: a--b", "spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"},
 		{"containerName: a_b", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
 		{"selector: {}", "spec.selector.matchLabels: Required value"},
 		{"selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
@@ -138,7 +138,7 @@ func TestValidationRejectsInvalidSpecs(t *testing.T) {
 		{"envFrom: [{prefix: A_}]", envFrom},
 		{"envFrom: [{configMapRef: {name: a}, secretRef: {name: a}}]", envFrom},
 		{"envFrom: [" + entries("prefix", 1001) + "]", "spec.envFrom: Too many: 1001: must have at most 1000 items"},
-		{"resources: {claims: [{name: gpu}]}", "spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"},
+		{"resources: {claims: [{name: gpu}]}", "spec.resources.claims cannot be used: set the container's resources.claims in spec.deployment, together with the pod's resourceClaims"},
 	}
 	// Every pair of sources in one variable is invalid.
 	for i, one := range envSources {

@@ -141,7 +141,8 @@ func (s *Set) explainFailure(c *child) {
 	}
 	if _, denied := outcome.Denial(c.result.Err); denied && c.live != nil && c.live == c.plan.Live && len(c.plan.Steps) > 1 {
 		// The first of several steps changes only ownership, so a denial of that step concerns the live object.
-		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, correct that first, in an edit of the spec that changes nothing else"
+		c.result.Message = "If the denial is about " + c.result.Describe() + " as it is now, " +
+			"first correct the violation in an edit of the spec that changes nothing else"
 	}
 }
 

@@ -34,7 +34,7 @@ func (s *Set) log(ctx context.Context, c *child) {
 	case result.Outcome == outcome.Deleted:
 		logger.Info("Pruned", values...)
 	case result.Outcome == outcome.Orphaned:
-		logger.Info("Let go", values...)
+		logger.Info("Orphaned the child", values...)
 	}
 }
 

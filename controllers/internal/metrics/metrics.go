@@ -27,16 +27,18 @@ var (
 	appliesMetric = Metric{"application_operator_applies_total", counter, []string{"kind", outcome.KeyOutcome},
 		"Applies that were sent, by kind and outcome. Applies of the status and the finalizer count as kind Application."}
 	elidedMetric = Metric{"application_operator_elided_applies_total", counter, []string{"kind", outcome.KeyOutcome},
-		"Applies that were not sent, because they would change nothing (Unchanged) or conflict (Conflict), or because the Application is paused (Paused)."}
+		"Applies that were not sent, because they would change nothing (Unchanged) or conflict (Conflict), " +
+			"or because the Application is paused (Paused), the child waits for another child (Waiting), " +
+			"or another client keeps reordering its lists (Unordered)."}
 	driftMetric = Metric{"application_operator_drift_repaired_total", counter, []string{"kind"},
 		"Children that were in sync, were then changed or deleted by another client, and were applied again."}
 	conflictsMetric = Metric{"application_operator_field_conflicts", gauge, []string{"kind", "manager"},
-		"Fields that another field manager owns with a value that differs from the Application's spec, as in status.conflicts. A field counts once for each manager that is widely known, and once for all others together, as other. Only the leader reports them."}
+		"Fields that another field manager owns with a value that differs from the Application's spec, as in status.conflicts. A field counts once for each well-known manager; all other managers share the label value other. Only the leader reports this metric."}
 	applicationsMetric = Metric{"application_operator_applications", gauge, []string{"phase"},
-		"Applications by phase. Only the leader reports them."}
+		"Number of Applications by phase. Only the leader reports this metric."}
 	conditionsMetric = Metric{"application_operator_application_conditions", gauge,
 		[]string{outcome.KeyCondition, outcome.KeyStatus, outcome.KeyReason},
-		"Applications by condition, status and reason. Reasons that other controllers set count as other. Only the leader reports them."}
+		"Number of Applications by condition, status and reason. Reasons that other controllers set have the label value other. Only the leader reports this metric."}
 	syncedSecondsMetric = Metric{"application_operator_time_to_synced_seconds", histogram, nil,
 		"Time from a change of an Application's spec until its children first matched it. The start time is accurate to one second. Changes that already had a reported status when this process started are not counted."}
 	readySecondsMetric = Metric{"application_operator_time_to_ready_seconds", histogram, nil,

@@ -18,14 +18,14 @@ var causes = []struct {
 }{
 	{denier, "by $1"},
 	{regexp.MustCompile(`^\S+ "[^"]*" is forbidden: exceeded quota: ([^,]+), requested: (\S+), used: `), "by quota $1 for $2"},
-	{regexp.MustCompile(`^\S+ "[^"]*" is forbidden: User "[^"]*" cannot (\S+) resource "([^"]*)"`), "without the right to $1 $2"},
+	{regexp.MustCompile(`^\S+ "[^"]*" is forbidden: User "[^"]*" cannot (\S+) resource "([^"]*)"`), "without permission to $1 $2"},
 	{regexp.MustCompile(`^Internal error occurred: failed calling webhook ("[^"]*")`), "at webhook $1"},
 }
 
 // amounts matches the quantities in a list of resources.
 var amounts = regexp.MustCompile(`=[^,]*`)
 
-// Cause names the webhook, policy, quota or missing right behind an error. It is empty if the message names none.
+// Cause names the webhook, policy, quota or missing permission behind an error. It is empty if the message names none.
 func Cause(err error) string {
 	message := ServerMessage(err)
 	for _, c := range causes {

@@ -14,7 +14,7 @@ func TestCause(t *testing.T) {
 	}{
 		{"quota", fixture.OverQuota(), "by quota q for count/deployments.apps"},
 		{"a quota of several resources", fixture.StatusError(403, "", `services "web" is forbidden: exceeded quota: q, requested: services=1,services.loadbalancers=1, used: services=10,services.loadbalancers=0, limited: services=10,services.loadbalancers=0`), "by quota q for services,services.loadbalancers"},
-		{"a missing permission", fixture.DeniedByRBAC(), "without the right to patch deployments"},
+		{"a missing permission", fixture.DeniedByRBAC(), "without permission to patch deployments"},
 		{"a policy", fixture.StatusError(422, "", `deployments.apps "web" is forbidden: ValidatingAdmissionPolicy 'p' with binding 'b' denied request: no`), "by ValidatingAdmissionPolicy 'p'"},
 		{"a webhook", fixture.StatusError(403, "", `admission webhook "a" denied the request: x "y" is forbidden: exceeded quota: q, r`), `by admission webhook "a"`},
 		{"a webhook that hangs", fixture.StatusError(500, "InternalError", `Internal error occurred: failed calling webhook "a.b": failed to call webhook: x`), `at webhook "a.b"`},

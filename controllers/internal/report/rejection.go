@@ -22,14 +22,14 @@ func (r *Reporter) ExplainRejection(app *v1alpha1.Application, err error) error 
 	var cause, reason, note string
 	switch {
 	case outcome.IsTooLarge(err):
-		cause, reason = "it is too large", v1alpha1.ReasonInvalid
-		note = fmt.Sprintf("Application %s is so large that there is no room for its status, which is not updated: make the spec smaller", app.Name)
+		cause, reason = "the Application is too large", v1alpha1.ReasonInvalid
+		note = fmt.Sprintf("Application %s is too large for its status to be stored, so the status is not updated: make the spec smaller", app.Name)
 	case isOldDefinition(err):
 		cause, reason, note = "the CustomResourceDefinition has to be updated: it is older than the operator", v1alpha1.ReasonDefinitionOutdated,
 			oldDefinitionMessage(app, outcome.ServerMessage(err))
 	case isDroppedVersion(err):
-		cause, reason, note = "the CustomResourceDefinition has to be updated: a version that managedFields name was dropped", v1alpha1.ReasonVersionDropped,
-			droppedVersionMessage(app, outcome.ServerMessage(err))
+		cause = "the CustomResourceDefinition has to be updated: it no longer has a version that managedFields refer to"
+		reason, note = v1alpha1.ReasonVersionDropped, droppedVersionMessage(app, outcome.ServerMessage(err))
 	default:
 		return err
 	}
@@ -69,7 +69,7 @@ func oldDefinitionMessage(app *v1alpha1.Application, serverMessage string) strin
 	}
 	slices.Sort(missing)
 	return fmt.Sprintf("The status of Application %s cannot be reported: the CustomResourceDefinition %s.%s is older than this operator, and lacks %s. "+
-		"Apply the one that came with the operator: kubectl apply --server-side -k deploy/crd",
+		"Apply the operator's own CustomResourceDefinition: kubectl apply --server-side -k deploy/crd",
 		app.Name, v1alpha1.Resource, v1alpha1.GroupName, strings.Join(slices.Compact(missing), ", "))
 }
 
@@ -92,7 +92,7 @@ func droppedVersionMessage(app *v1alpha1.Application, serverMessage string) stri
 		which = ", of " + printable.Line(strings.Join(entries, " and "), maxEntries)
 	}
 	return fmt.Sprintf("The API server rejects every apply to Application %[1]s, so its status is not updated: "+
-		"the CustomResourceDefinition no longer has the version of entries of its metadata.managedFields%[2]s. Correct all of them at once: "+
+		"the CustomResourceDefinition has dropped the API version of some entries in its metadata.managedFields%[2]s. Correct all of them at once: "+
 		"kubectl get appl %[1]s --namespace %[3]s --show-managed-fields -o yaml | sed 's|apiVersion: %[4]s/.*|apiVersion: %[5]s|' | kubectl replace -f -",
 		app.Name, which, app.Namespace, v1alpha1.GroupName, v1alpha1.SchemeGroupVersion)
 }

@@ -93,7 +93,7 @@ func wayToSet(source desired.Source, c *outcome.Result, valueAt liveValue, confl
 	case !exists:
 		return "" // the value is gone but its owner remains, so every value conflicts
 	case conflict.IsRepeated():
-		return "leave only the entry of the spec in the live list"
+		return "remove the duplicates from the live list, keeping the entry that matches the spec"
 	case source.Partial != "":
 		return fmt.Sprintf("set it in %s to the live value", source.Partial)
 	case !source.Copied && !strings.Contains(conflict.Field, `protocol="TCP"`):

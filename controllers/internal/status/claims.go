@@ -69,7 +69,7 @@ func sharedRemedy(app *v1alpha1.Application, managers []managedfields.Manager) s
 	case slices.Contains(managers, record.Kept):
 		return "Once the kept values are in Git, " + command + " --manager=" + record.Kept.Name
 	case !slices.ContainsFunc(managers, record.MayKeepWriting):
-		return "Before that, " + command
+		return "Before changing them, " + command
 	case app.Spec.ConflictPolicy == v1alpha1.ConflictYield:
 		return "If their managers have stopped writing them, " + command
 	default:
@@ -86,7 +86,7 @@ func yieldedImage(app *v1alpha1.Application, results []*outcome.Result) string {
 		}
 		owners := slices.DeleteFunc(slices.Clone(result.Conflicts), func(c ownership.Conflict) bool { return !c.Path.Equals(desired.ImagePath(app)) })
 		if len(owners) > 0 {
-			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To release spec.image, %s",
+			return fmt.Sprintf("Its pods do not run spec.image: the image is yielded, because it %s. To roll out spec.image, %s",
 				ownedBy(owners), takeField)
 		}
 	}

@@ -53,11 +53,11 @@ func consequenceOf(app *v1alpha1.Application, failed *outcome.Result) string {
 	if app.DeletionTimestamp.IsZero() {
 		return "The Application cannot be reconciled. "
 	}
-	subject := "it"
+	step := "remove its finalizer"
 	if failed.Kind != v1alpha1.Kind {
-		subject = failed.Describe()
+		step = "orphan " + failed.Describe()
 	}
-	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to release %s. ", app.Name, subject)
+	return fmt.Sprintf("Application %s is being deleted, and waits for the operator to %s. ", app.Name, step)
 }
 
 // finalizerMessage names the manager that blocks the finalizer, and the remedy.

@@ -124,7 +124,7 @@ func hintsOnContainer(app *v1alpha1.Application, c *corev1.Container) (found hin
 		rename = "set spec.portName to it"
 	}
 	if c.Image == "" {
-		found.add("Container %s has no image, and the one that runs spec.image is called %s: write name: %[2]s, or set spec.containerName to %[1]s",
+		found.add("Container %s has no image, and the container that runs spec.image is named %s: write name: %[2]s, or set spec.containerName to %[1]s",
 			c.Name, app.ContainerName())
 	}
 	if c.Name != app.ContainerName() && isCopyOf(&app.Spec, c) {
@@ -209,9 +209,9 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 		case isNamed && number == 0 && (isMain || isFromPartial(sources, port)):
 			remedy := "give a port of a container that name, or correct targetPort"
 			if !isFromPartial(sources, port) && port.TargetPort.StrVal == app.PortName() { // another manager has renamed the container's port
-				remedy = "set spec.portName to the name that the port has"
+				remedy = "set spec.portName to the port's current name"
 			}
-			h.add("Port %d of Service %s leads to %s port %s, which no container has: %s",
+			h.add("Port %d of Service %s targets %s port %s, which no container has: %s",
 				port.Port, service.Name, protocol, port.TargetPort.StrVal, remedy)
 		case service.Spec.ClusterIP == corev1.ClusterIPNone && number != 0 && number != port.Port && (isMain || isFromPartial(sources, port)):
 			// A headless Service resolves to the pods, so nothing translates the port.
@@ -222,7 +222,7 @@ func (h *hints) onPorts(app *v1alpha1.Application, sources *desired.Sources, ser
 			h.add("Service %s is headless, so its clients reach port %d of the pods, not %d: %s", service.Name, number, port.Port, remedy)
 		case main != nil && number == *main && port.Port != *main && protocol == corev1.ProtocolTCP &&
 			app.Spec.ServicePort == nil && isFromPartial(sources, port):
-			h.add("Ports %d and %d of Service %s both lead to spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
+			h.add("Ports %d and %d of Service %s both target spec.port: to have only the first, set spec.servicePort to %[1]d; to have both, set it to %[2]d",
 				port.Port, *main, service.Name)
 		}
 	}

@@ -42,18 +42,18 @@ func TestHints(t *testing.T) {
 		},
 		{
 			"a Service port whose target does not exist", `{image: a, port: 80, expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90, targetPort: metrics}]}}}`,
-			[]string{"Port 90 of Service web leads to TCP port metrics, which no container has: give a port of a container that name, or correct targetPort"},
+			[]string{"Port 90 of Service web targets TCP port metrics, which no container has: give a port of a container that name, or correct targetPort"},
 		},
 		{"a numeric target beside an unnamed container port", `{image: a, port: 8080, portName: "", expose: ClusterIP, service: {spec: {ports: [{name: m, port: 90}]}}}`, nil},
 		{"a Service that selects other pods", `{image: a, port: 80, expose: ClusterIP, service: {spec: {selector: {app: proxy}, ports: [{name: m, port: 90, targetPort: metrics}]}}}`, nil},
 		{
 			"two Service ports with the same target", `{image: a, port: 8080, expose: LoadBalancer, service: {spec: {ports: [{port: 80, targetPort: 8080}]}}}`,
-			[]string{"Ports 80 and 8080 of Service web both lead to spec.port: to have only the first, set spec.servicePort to 80; to have both, set it to 8080"},
+			[]string{"Ports 80 and 8080 of Service web both target spec.port: to have only the first, set spec.servicePort to 80; to have both, set it to 8080"},
 		},
 		{"two Service ports with the same target, and an explicit servicePort", `{image: a, port: 8080, servicePort: 8080, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 80, targetPort: 8080}]}}}`, nil},
 		{
 			"a Service port whose named target has another protocol", `{image: a, port: 8443, expose: ClusterIP, service: {spec: {ports: [{name: h3, port: 443, protocol: UDP, targetPort: app}]}}}`,
-			[]string{"Port 443 of Service web leads to UDP port app, which no container has: give a port of a container that name, or correct targetPort"},
+			[]string{"Port 443 of Service web targets UDP port app, which no container has: give a port of a container that name, or correct targetPort"},
 		},
 		{"two Service ports with the same target and different protocols", `{image: a, port: 5353, expose: LoadBalancer, service: {spec: {ports: [{name: b, port: 53, protocol: UDP, targetPort: 5353}]}}}`, nil},
 		{
@@ -73,7 +73,7 @@ func TestHints(t *testing.T) {
 		{"a headless Service whose ports equal their targets", `{image: a, port: 8080, expose: ClusterIP, service: {spec: {clusterIP: None, ports: [{name: m, port: 90}]}}}`, nil},
 		{
 			"a second container without an image", `{image: a, deployment: {spec: {template: {spec: {containers: [{name: web, tty: true}]}}}}}`,
-			[]string{"Container web has no image, and the one that runs spec.image is called app: write name: app, or set spec.containerName to web"},
+			[]string{"Container web has no image, and the container that runs spec.image is named app: write name: app, or set spec.containerName to web"},
 		},
 		{
 			"a second container with the same image and arguments", `{image: a, args: [b], deployment: {spec: {template: {spec: {containers: [{name: web, image: a, args: [b], env: [{name: A, value: a}]}]}}}}}`,
@@ -185,7 +185,7 @@ func TestHintWhenPortNameIsYielded(t *testing.T) {
 	})
 	service.Live = &corev1.Service{Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 8080, TargetPort: intstr.FromString("app")}}}}
 	if got := Hints(app, deployment, service); len(got) != 1 ||
-		!strings.HasSuffix(got[0], "TCP port app, which no container has: set spec.portName to the name that the port has") {
+		!strings.HasSuffix(got[0], "TCP port app, which no container has: set spec.portName to the port's current name") {
 		t.Errorf("got %q", got)
 	}
 }

@@ -52,7 +52,7 @@ func immutableFieldMessage(result *outcome.Result) string {
 	}) {
 		return ""
 	}
-	loss := "which gives up its address"
+	loss := "which releases its address"
 	if result.Kind == desired.DeploymentKind.Kind {
 		loss = "which stops its pods"
 	}

@@ -19,7 +19,7 @@ import (
 // An immutable field can be changed only by recreating the child.
 func TestImmutableFieldMessageAdvisesDeletion(t *testing.T) {
 	for _, c := range []struct{ kind, field, serverMessage, want string }{
-		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which gives up its address: the operator then recreates it"},
+		{"Service", "spec.clusterIPs[0]", "Invalid value: [\"None\"]: may not change once set", "To apply this change, delete Service web, which releases its address: the operator then recreates it"},
 		{"Service", "spec.clusterIPs[0]", "Required value", ""},
 		{"Deployment", "spec.selector", "Invalid value: {}: field is immutable", "To apply this change, delete Deployment web, which stops its pods: the operator then recreates it"},
 		{"Deployment", "spec.strategy", "Required value", ""},

@@ -42,13 +42,13 @@ func yieldMessage(sources *desired.Sources, result *outcome.Result) string {
 	parts := []string{fmt.Sprintf("%s matches the spec except for fields that conflictPolicy Yield leaves to their managers: %s",
 		result.Describe(), listConflicts(result.Conflicts))}
 	abandoned := abandoned(result)
-	valueAt, each := liveValues(result), "Each"
+	valueAt, each := liveValues(result), "Each field"
 	for _, field := range firstOf(abandoned, maxNamedConflicts) {
-		each = "Each whose owner is known"
+		each = "Each field with a known owner"
 		parts = append(parts, fmt.Sprintf("For %s, %s", displayPath(field.Field), remedies(sources, result, valueAt, field)))
 	}
 	if len(abandoned) < len(ownership.GroupByField(result.Conflicts)) {
-		parts = append(parts, each+" is taken back as soon as its manager releases it or has the desired value")
+		parts = append(parts, each+" is applied again as soon as its manager releases it or sets the desired value")
 	}
 	return sentences(parts...)
 }

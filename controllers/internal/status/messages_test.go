@@ -170,11 +170,11 @@ func TestAdviceListsOnlyPossibleRemedies(t *testing.T) {
 		{"the value of a variable", []string{container + `env[name="A"].value`}, "For each field, " + set + remove + keepEntry + apply},
 		{
 			"a variable that occurs twice in the live list", []string{container + `env[name="A"]`},
-			"For each field, leave only the entry of the spec in the live list" + remove + apply,
+			"For each field, remove the duplicates from the live list, keeping the entry that matches the spec" + remove + apply,
 		},
 		{
 			"a variable of spec.deployment that occurs twice in the live list", []string{container + `env[name="B"]`},
-			"For each field, leave only the entry of the spec in the live list, or remove it from spec.deployment" + apply,
+			"For each field, remove the duplicates from the live list, keeping the entry that matches the spec, or remove it from spec.deployment" + apply,
 		},
 		{"a required field", []string{container + "image"}, "For each field, " + onlySet},
 		{"an optional field whose name begins with the name of a required field", []string{container + "imagePullPolicy"}, "For each field, " + both},

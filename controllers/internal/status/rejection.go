@@ -115,7 +115,7 @@ func olderCluster(err error) string {
 	if !strings.Contains(outcome.ServerMessage(err), ": field not declared in schema") {
 		return ""
 	}
-	return ", since this cluster is older than Kubernetes " + version.DefaultKubeBinaryVersion + ", whose fields the operator knows"
+	return ", since this cluster is older than Kubernetes " + version.DefaultKubeBinaryVersion + ", the version that the operator was built for"
 }
 
 // maxNote bounds a quoted error, in bytes.
@@ -133,9 +133,9 @@ func describeRequest(result *outcome.Result) string {
 func transientCause(err error) string {
 	switch code := int(outcome.StatusOf(err).Code); {
 	case errors.Is(err, context.DeadlineExceeded):
-		return "the API server did not answer in time"
+		return "the API server did not respond in time"
 	case code != 0:
-		return fmt.Sprintf("the API server answered %d %s", code, http.StatusText(code))
+		return fmt.Sprintf("the API server responded with %d %s", code, http.StatusText(code))
 	case outcome.IsNetwork(err):
 		return "the connection to the API server broke"
 	default:

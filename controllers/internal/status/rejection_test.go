@@ -33,9 +33,9 @@ func TestRejectionMessage(t *testing.T) {
 		`cannot be handled as a Deployment`:          apierrors.NewBadRequest("Deployment in version v1 cannot be handled as a Deployment"),
 		`limit is 3145728`:                           apierrors.NewRequestEntityTooLargeError("limit is 3145728"),
 		`duplicate entries for key`:                  fixture.SchemaMismatch(),
-		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, whose fields the operator knows: failed`: fixture.StatusError(500, "",
+		`this cluster is older than Kubernetes ` + version.DefaultKubeBinaryVersion + `, the version that the operator was built for: failed`: fixture.StatusError(500, "",
 			"failed to create typed patch object (shop/web; apps/v1, Kind=Deployment): .spec.template.spec.containers[name=\"app\"].livenessProbe.grpc.mode: field not declared in schema"),
-		`forbidden without the right to patch deployments: `:                                                         fixture.DeniedByRBAC(),
+		`forbidden without permission to patch deployments: `:                                                        fixture.DeniedByRBAC(),
 		`is forbidden by quota q for count/deployments.apps: deployments.apps "web" is forbidden: exceeded quota: q`: fixture.OverQuota(),
 		`is forbidden by admission webhook "check.example.com": `:                                                    fixture.StatusError(403, "", `admission webhook "check.example.com" denied the request: no`),
 		`is forbidden by ValidatingAdmissionPolicy 'limits': `:                                                       fixture.DeniedByAdmissionPolicy(),
@@ -56,8 +56,8 @@ func TestLocalRejectionMessage(t *testing.T) {
 // The message omits the ports and times of a network error.
 func TestTransientErrorMessage(t *testing.T) {
 	for want, err := range map[string]error{
-		"Writing Deployment web keeps failing: the API server did not answer in time. The operator keeps trying":                        fmt.Errorf("limiter: %w", context.DeadlineExceeded),
-		"Writing Deployment web keeps failing: the API server answered 503 Service Unavailable. The operator keeps trying":              apierrors.NewServiceUnavailable("shutting down"),
+		"Writing Deployment web keeps failing: the API server did not respond in time. The operator keeps trying":                       fmt.Errorf("limiter: %w", context.DeadlineExceeded),
+		"Writing Deployment web keeps failing: the API server responded with 503 Service Unavailable. The operator keeps trying":        apierrors.NewServiceUnavailable("shutting down"),
 		"Writing Deployment web keeps failing: an error occurred in the operator, whose log has the details. The operator keeps trying": errors.New("local failure"),
 		"Writing Deployment web keeps failing: the connection to the API server broke. The operator keeps trying":                       &url.Error{Op: "Patch", URL: "https://api:4711", Err: io.ErrUnexpectedEOF},
 	} {

@@ -271,7 +271,7 @@ func stateOf(sources *desired.Sources, result *outcome.Result) (s state) {
 		case result.Live == nil:
 			differs = "does not exist and is not created"
 		case result.Intent == nil:
-			differs, remedy = "is no longer wanted and is not deleted", "have it deleted"
+			differs, remedy = "is no longer in the spec and is not deleted", "have it deleted"
 		}
 		s.message = sentences(fmt.Sprintf("%s %s, since spec.paused is true: set it to false to %s", result.Describe(), differs, remedy), conflicts)
 		return s

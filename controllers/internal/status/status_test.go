@@ -169,7 +169,7 @@ func TestStatusOmitsOversizedSelector(t *testing.T) {
 		app.Spec.Selector.MatchExpressions[0].Values = append(app.Spec.Selector.MatchExpressions[0].Values, fmt.Sprint("value-", n))
 	}
 	if _, err := desired.ForApplication(applyconfigurations.NewTypeConverter(scheme.Scheme), app); err == nil ||
-		!strings.Contains(err.Error(), "spec.selector: it takes up ") {
+		!strings.Contains(err.Error(), "spec.selector: it is ") || !strings.Contains(err.Error(), " bytes long, and the limit is ") {
 		t.Errorf("got %v, want an error about the size of the selector", err)
 	}
 	deployment, service := unchangedResults()

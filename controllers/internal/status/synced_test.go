@@ -120,8 +120,8 @@ func TestAbandonedFieldsStallTheApplication(t *testing.T) {
 	applied, scaledToZero := owned(image, "gitops", byApply, ""), owned(".spec.replicas", "", byUpdate, "scale")
 	const (
 		lost     = "write the desired value to the live object yourself"
-		takeBack = "Each is taken back as soon as its manager releases it or has the desired value"
-		others   = ". Each whose owner is known is taken back as soon as its manager releases it or has the desired value"
+		takeBack = "Each field is applied again as soon as its manager releases it or sets the desired value"
+		others   = ". Each field with a known owner is applied again as soon as its manager releases it or sets the desired value"
 		ofCount  = ". For .spec.replicas, set the spec to the live value"
 	)
 	for _, c := range []struct {
@@ -177,7 +177,7 @@ func TestSyncedStateWhilePaused(t *testing.T) {
 		t.Errorf("paused, a child differs: %+v", got)
 	}
 	service.Outcome = outcome.Paused
-	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web is no longer wanted and is not deleted") {
+	if got := syncedState(paused, deployment, service); !strings.Contains(got.message, "Service web is no longer in the spec and is not deleted") {
 		t.Errorf("paused, a child is no longer desired: %+v", got)
 	}
 	service.Live = nil

@@ -53,12 +53,12 @@ func likelyWriter(live ownership.Object, difference ownership.Difference) string
 	case !isEmpty(difference.Missing):
 		// An update that removes a field also removes it from every entry of managedFields, so the writer is not recorded.
 		return fmt.Sprintf("Another client removes fields, for instance by replacing the object, or applies as %q: "+
-			"the audit log of the API server shows who", v1alpha1.FieldManager)
+			"the audit log of the API server identifies the client", v1alpha1.FieldManager)
 	}
 	if managers := latestManagers(live); len(managers) > 0 {
 		return "Last written by: " + listSome(managers)
 	}
-	return "No other field manager is on record: look for webhooks, and for clients that replace the object"
+	return "No other field manager appears in managedFields: look for webhooks, and for clients that replace the object"
 }
 
 // latestManagers names the other managers with the most recent entries.

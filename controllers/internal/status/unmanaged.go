@@ -52,11 +52,11 @@ func unmanagedMessage(result *outcome.Result) string {
 	})
 	var parts []string
 	if len(owners) > 0 {
-		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until somebody removes them",
+		parts = append(parts, fmt.Sprintf("%s has fields that are not in the spec: %s. They stay until they are removed",
 			result.Describe(), listOwned(owners)))
 	}
 	if len(unownedItems) > 0 {
-		parts = append(parts, fmt.Sprintf("%s has fields with no owner on record: %s. They are %s",
+		parts = append(parts, fmt.Sprintf("%s has fields that no manager owns: %s. They are %s",
 			result.Describe(), listOwned(unownedItems), unownedOrigins))
 	}
 	return sentences(parts...)
@@ -81,7 +81,7 @@ func Retained(result *outcome.Result) (fields []string, message string) {
 		})
 	}
 	return slices.Sorted(maps.Keys(owners)), fmt.Sprintf("The spec no longer sets these fields, but %s keeps them, since other managers own them as well: %s. "+
-		"They stay until somebody removes them from the %s", result.Describe(), listOwned(owners), result.Kind)
+		"They stay until they are removed from the %s", result.Describe(), listOwned(owners), result.Kind)
 }
 
 // unownedObstacles names the live fields without an owner that make the apply invalid. The operator does not remove

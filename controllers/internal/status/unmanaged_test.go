@@ -123,14 +123,14 @@ func TestUnmanagedMessageNamesExtraListItems(t *testing.T) {
 			result := &outcome.Result{Kind: "Deployment", Name: "web", Live: live, Intent: intent}
 			got := unmanagedMessage(result)
 			if c.unowned != "" {
-				want := "Deployment web has fields with no owner on record: " + c.unowned + ". They are left over from an earlier spec, or set by a webhook or policy"
+				want := "Deployment web has fields that no manager owns: " + c.unowned + ". They are left over from an earlier spec, or set by a webhook or policy"
 				if got != want {
 					t.Errorf("got %q, want %q", got, want)
 				}
 				return
 			}
 			_, list, _ := strings.Cut(got, "Deployment web has fields that are not in the spec: ")
-			list, ends := strings.CutSuffix(list, ". They stay until somebody removes them")
+			list, ends := strings.CutSuffix(list, ". They stay until they are removed")
 			if diff := cmp.Diff(c.want, list); diff != "" || ends != (c.want != "") {
 				t.Errorf("%s\n(-want +got):\n%s", got, diff)
 			}

@@ -135,8 +135,8 @@ spec:
     reason: Forbidden
   - expression: '!variables.belongs || !variables.selector'
     messageExpression: |-
-      "the selector of Service " + object.metadata.name + " leads to the pods of Application " + params.metadata.name +
-      ", whose operator puts it back: make a Service of your own instead"
+      "the selector of Service " + object.metadata.name + " matches the pods of Application " + params.metadata.name +
+      ", and the operator restores it: create a separate Service instead"
     reason: Forbidden
   variables:
   - expression: |-

@@ -98,10 +98,10 @@ spec:
     rules:
     - alert: ApplicationOperatorDown
       annotations:
-        description: 'Nothing that an Application asks for is applied; pods that run are not affected.
-          Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator'
+        description: 'Changes to Applications are not applied. Running pods are not affected. Begin with:
+          kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationoperatordown
-        summary: No operator answers
+        summary: The operator is down
       expr: max by (namespace) (avg_over_time(up{job=~"application-operator-metrics.*"}[5m]))
         < 0.5 or sum by (namespace) (kube_deployment_status_replicas_available{namespace=~"application-operator-.+",deployment=~"application-operator(-.+)?"})
         == 0 or absent(up{job=~"application-operator-metrics.*"})
@@ -110,10 +110,10 @@ spec:
         severity: critical
     - alert: ApplicationOperatorWithoutLeader
       annotations:
-        description: 'There are replicas, but none applies anything. Begin with: kubectl get lease --namespace
-          {{ "{{" }} $labels.namespace }} --output yaml'
+        description: 'Replicas are running, but none is the leader, so no changes are applied. Begin with:
+          kubectl get lease --namespace {{ "{{" }} $labels.namespace }} --output yaml'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationoperatorwithoutleader
-        summary: No operator leads in {{ "{{" }} $labels.namespace }}
+        summary: The operator has no leader in {{ "{{" }} $labels.namespace }}
       expr: sum by (namespace) (leader_election_master_status{name="application-operator.application.mycompany.io"})
         == 0
       for: 2m
@@ -146,8 +146,8 @@ spec:
         severity: warning
     - alert: ApplicationOperatorStuck
       annotations:
-        description: 'One has been running for {{ "{{" }} $value | humanizeDuration }}. Begin with: kubectl logs
-          --namespace {{ "{{" }} $labels.namespace }} --selector app.kubernetes.io/name=application-operator
+        description: 'A reconcile has been running for {{ "{{" }} $value | humanizeDuration }}. Begin with: kubectl
+          logs --namespace {{ "{{" }} $labels.namespace }} --selector app.kubernetes.io/name=application-operator
           --prefix --tail=1000'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationoperatorstuck
         summary: A reconcile hangs
@@ -158,8 +158,8 @@ spec:
         severity: warning
     - alert: ApplicationOperatorCertificateUnreadable
       annotations:
-        description: 'The old one is served on until it expires. Begin with: kubectl get secrets --namespace
-          {{ "{{" }} $labels.namespace }}'
+        description: 'The operator keeps serving the old certificate, which will expire. Begin with: kubectl
+          get secrets --namespace {{ "{{" }} $labels.namespace }}'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationoperatorcertificateunreadable
         summary: A new certificate cannot be read
       expr: increase(certwatcher_read_certificate_errors_total{job=~"application-operator-metrics.*"}[15m])
@@ -179,10 +179,10 @@ spec:
         severity: warning
     - alert: ApplicationsThrottled
       annotations:
-        description: 'Another client keeps undoing what the operator writes, which has slowed down. Begin
-          with: kubectl get appl --all-namespaces --output wide'
+        description: 'Another client keeps reverting the operator''s writes, so the operator writes less
+          often. Begin with: kubectl get appl --all-namespaces --output wide'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationsthrottled
-        summary: '{{ "{{" }} $value }} Applications are being undone: {{ "{{" }} $labels.reason }}'
+        summary: 'Writes for {{ "{{" }} $value }} Applications keep being reverted: {{ "{{" }} $labels.reason }}'
       expr: max by (namespace, reason) (last_over_time(application_operator_application_conditions{condition="Synced",reason=~"Throttled|OrderContested"}[2m]))
         > 0
       for: 10m
@@ -190,8 +190,8 @@ spec:
         severity: warning
     - alert: ApplicationsFailed
       annotations:
-        description: 'They do not roll out, or the API server refuses them. Begin with: kubectl get appl
-          --all-namespaces --output wide'
+        description: 'Their rollouts are stuck, or the API server rejects their children. Begin with: kubectl
+          get appl --all-namespaces --output wide'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationsfailed
         summary: '{{ "{{" }} $value }} Applications have failed'
       expr: max by (namespace) (last_over_time(application_operator_applications{phase="Failed"}[2m]))
@@ -201,8 +201,8 @@ spec:
         severity: warning
     - alert: ApplicationsUnavailable
       annotations:
-        description: 'For a quarter of an hour, there have been Deployments with too few of them. Begin
-          with: kubectl get appl --all-namespaces'
+        description: 'Some Deployments have had too few available pods for most of the last 15 minutes.
+          Begin with: kubectl get appl --all-namespaces'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationsunavailable
         summary: Applications lack available pods
       expr: count_over_time((max by (namespace) (application_operator_application_conditions{condition="Available",status="False",reason="MinimumReplicasUnavailable"})
@@ -216,7 +216,7 @@ spec:
           changes are not applied. Begin with: kubectl get appl --all-namespaces --output
           wide'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationfieldscontested
-        summary: '{{ "{{" }} $value }} Applications held up by a conflict'
+        summary: '{{ "{{" }} $value }} Applications are blocked by a conflict'
       expr: max by (namespace) (last_over_time(application_operator_application_conditions{condition="Synced",status="False",reason="FieldConflict"}[2m]))
         > 0
       for: 1h
@@ -224,9 +224,9 @@ spec:
         severity: warning
     - alert: ApplicationDriftKeepsComing
       annotations:
-        description: '{{ "{{" }} $value | printf "%.0f" }} times in an hour the operator has repaired what somebody
-          changed or deleted. Begin with: kubectl logs --namespace {{ "{{" }} $labels.namespace }}
-          --selector app.kubernetes.io/name=application-operator --prefix --tail=1000'
+        description: 'In the last hour, the operator restored a changed or deleted child {{ "{{" }} $value | printf
+          "%.0f" }} times. Begin with: kubectl logs --namespace {{ "{{" }} $labels.namespace }} --selector
+          app.kubernetes.io/name=application-operator --prefix --tail=1000'
         runbook_url: {{ .Values.monitoring.runbooks }}#applicationdriftkeepscoming
         summary: A {{ "{{" }} $labels.kind }} keeps being changed back
       expr: sum by (namespace, kind) (increase(application_operator_drift_repaired_total[1h]))
@@ -487,7 +487,7 @@ data:
         {
           "id": 7,
           "title": "Applies sent",
-          "description": "At rest there are none.",
+          "description": "The operator sends no applies while nothing changes.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -521,7 +521,7 @@ data:
         {
           "id": 8,
           "title": "Applies elided",
-          "description": "Reconciles that found nothing to do, or nothing that could be done.",
+          "description": "Applies that were skipped because they would change nothing, would conflict, or have to wait.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",

@@ -74,5 +74,5 @@ spec:
   - expression: "!variables.belongs || !variables.selector"
     reason: Forbidden
     messageExpression: |-
-      "the selector of Service " + object.metadata.name + " leads to the pods of Application " + params.metadata.name +
-      ", whose operator puts it back: make a Service of your own instead"
+      "the selector of Service " + object.metadata.name + " matches the pods of Application " + params.metadata.name +
+      ", and the operator restores it: create a separate Service instead"

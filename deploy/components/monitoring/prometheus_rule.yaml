@@ -24,8 +24,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: "No operator answers"
-        description: "Nothing that an Application asks for is applied; pods that run are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
+        summary: "The operator is down"
+        description: "Changes to Applications are not applied. Running pods are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
         runbook_url: "#applicationoperatordown"
     - alert: ApplicationOperatorWithoutLeader
       expr: sum by (namespace) (leader_election_master_status{name="application-operator.application.mycompany.io"}) == 0
@@ -33,8 +33,8 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: "No operator leads in {{ $labels.namespace }}"
-        description: "There are replicas, but none applies anything. Begin with: kubectl get lease --namespace {{ $labels.namespace }} --output yaml"
+        summary: "The operator has no leader in {{ $labels.namespace }}"
+        description: "Replicas are running, but none is the leader, so no changes are applied. Begin with: kubectl get lease --namespace {{ $labels.namespace }} --output yaml"
         runbook_url: "#applicationoperatorwithoutleader"
   # These alerts are not urgent. Only the leader exports Application counts: last_over_time bridges the gap during a change
   # of leader, and max avoids counting twice while both leaders have series.
@@ -65,7 +65,7 @@ spec:
         severity: warning
       annotations:
         summary: "A reconcile hangs"
-        description: "One has been running for {{ $value | humanizeDuration }}. Begin with: kubectl logs --namespace {{ $labels.namespace }} --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
+        description: "A reconcile has been running for {{ $value | humanizeDuration }}. Begin with: kubectl logs --namespace {{ $labels.namespace }} --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationoperatorstuck"
     - alert: ApplicationOperatorCertificateUnreadable
       expr: increase(certwatcher_read_certificate_errors_total{job=~"application-operator-metrics.*"}[15m]) > 0
@@ -74,7 +74,7 @@ spec:
         severity: warning
       annotations:
         summary: "A new certificate cannot be read"
-        description: "The old one is served on until it expires. Begin with: kubectl get secrets --namespace {{ $labels.namespace }}"
+        description: "The operator keeps serving the old certificate, which will expire. Begin with: kubectl get secrets --namespace {{ $labels.namespace }}"
         runbook_url: "#applicationoperatorcertificateunreadable"
     - alert: ApplicationsNotSynced
       expr: max by (namespace, reason) (last_over_time(application_operator_application_conditions{condition="Synced",status="False",reason!~"FieldConflict|Paused|Terminating|Throttled|OrderContested"}[2m])) > 0
@@ -92,8 +92,8 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "{{ $value }} Applications are being undone: {{ $labels.reason }}"
-        description: "Another client keeps undoing what the operator writes, which has slowed down. Begin with: kubectl get appl --all-namespaces --output wide"
+        summary: "Writes for {{ $value }} Applications keep being reverted: {{ $labels.reason }}"
+        description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
     - alert: ApplicationsFailed
       expr: max by (namespace) (last_over_time(application_operator_applications{phase="Failed"}[2m])) > 0
@@ -102,7 +102,7 @@ spec:
         severity: warning
       annotations:
         summary: "{{ $value }} Applications have failed"
-        description: "They do not roll out, or the API server refuses them. Begin with: kubectl get appl --all-namespaces --output wide"
+        description: "Their rollouts are stuck, or the API server rejects their children. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsfailed"
     - alert: ApplicationsUnavailable
       # Counts the minutes, out of the last 15, in which an Application was unavailable. Normal pod starts leave gaps and stay
@@ -113,7 +113,7 @@ spec:
         severity: warning
       annotations:
         summary: "Applications lack available pods"
-        description: "For a quarter of an hour, there have been Deployments with too few of them. Begin with: kubectl get appl --all-namespaces"
+        description: "Some Deployments have had too few available pods for most of the last 15 minutes. Begin with: kubectl get appl --all-namespaces"
         runbook_url: "#applicationsunavailable"
     - alert: ApplicationFieldsContested
       expr: max by (namespace) (last_over_time(application_operator_application_conditions{condition="Synced",status="False",reason="FieldConflict"}[2m])) > 0
@@ -121,7 +121,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "{{ $value }} Applications held up by a conflict"
+        summary: "{{ $value }} Applications are blocked by a conflict"
         description: "For an hour, other managers have owned fields that these Applications set, so their changes are not applied. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationfieldscontested"
     - alert: ApplicationDriftKeepsComing
@@ -131,5 +131,5 @@ spec:
         severity: info
       annotations:
         summary: "A {{ $labels.kind }} keeps being changed back"
-        description: '{{ $value | printf "%.0f" }} times in an hour the operator has repaired what somebody changed or deleted. Begin with: kubectl logs --namespace {{ $labels.namespace }} --selector app.kubernetes.io/name=application-operator --prefix --tail=1000'
+        description: 'In the last hour, the operator restored a changed or deleted child {{ $value | printf "%.0f" }} times. Begin with: kubectl logs --namespace {{ $labels.namespace }} --selector app.kubernetes.io/name=application-operator --prefix --tail=1000'
         runbook_url: "#applicationdriftkeepscoming"

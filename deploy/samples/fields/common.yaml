@@ -15,6 +15,6 @@ spec:
     requests: {cpu: 100m, memory: 64Mi}
   readinessProbe:
     httpGet: {path: /, port: app}
-  conflictPolicy: Abort  # Abort or Yield: what happens while another manager owns a field with another value
-  deletionPolicy: Delete # Delete or Orphan: what becomes of the children when the Application goes
-  paused: false          # true: the children are left alone, status is still reported
+  conflictPolicy: Abort  # Abort or Yield: how to handle a field that another manager owns with a different value
+  deletionPolicy: Delete # Delete or Orphan: whether the children are deleted with the Application
+  paused: false          # true: the operator does not write the children, but still reports the status

@@ -9,7 +9,7 @@ spec:
         spec:
           terminationGracePeriodSeconds: 60
           containers:
-          - name: app              # the container of spec.image: this adds to it
+          - name: app              # adds fields to the container that runs spec.image
             securityContext: {runAsNonRoot: true}
             lifecycle: {preStop: {sleep: {seconds: 5}}}
           - name: exporter         # any other name adds a container

@@ -48,7 +48,7 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
-    - description: The most important problem, or that there is none
+    - description: The most important problem, if there is one
       jsonPath: .status.message
       name: Message
       priority: 1
@@ -1864,8 +1864,9 @@ spec:
                 nullable: true
                 type: string
                 x-kubernetes-validations:
-                - message: spec.portName must be lower case letters, digits or single
-                    '-' between them, and have a letter
+                - message: spec.portName must consist of lower case letters and digits,
+                    optionally separated by single hyphens, and contain at least one
+                    letter
                   rule: self == '' || self.matches('^([a-z0-9]+-)*[a-z0-9]+$') &&
                     self.matches('[a-z]')
               readinessProbe:
@@ -2205,9 +2206,9 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                 type: object
                 x-kubernetes-validations:
-                - message: 'spec.resources.claims cannot be used: set resources.claims
-                    of the container in spec.deployment, beside the resourceClaims
-                    of its pods'
+                - message: 'spec.resources.claims cannot be used: set the container''s
+                    resources.claims in spec.deployment, together with the pod''s
+                    resourceClaims'
                   rule: '!has(self.claims) || self.claims.size() == 0'
               route:
                 description: route creates a Gateway API HTTPRoute to the Service.
@@ -2650,16 +2651,16 @@ spec:
                 set spec.expose, or remove spec.service'
               rule: '!has(self.service) || has(self.expose)'
             - message: 'spec.servicePort needs spec.expose and spec.port: it is the
-                port of the Service that leads to spec.port; set both, or remove spec.servicePort'
+                port of the Service that forwards to spec.port; set both, or remove
+                spec.servicePort'
               rule: '!has(self.servicePort) || has(self.expose) && has(self.port)'
-            - message: 'spec.portName needs spec.port: set the port that has this
-                name, or remove spec.portName'
+            - message: 'spec.portName needs spec.port: set spec.port, or remove spec.portName'
               rule: '!has(self.portName) || has(self.port)'
             - message: 'spec.autoscaling and spec.replicas both decide the number
                 of pods: keep one of the two'
               rule: '!has(self.autoscaling) || !has(self.replicas)'
-            - message: 'spec.route needs spec.expose and spec.port: it leads to that
-                port of the Service; set both, or remove spec.route'
+            - message: 'spec.route needs spec.expose and spec.port: the route sends
+                requests to that port of the Service; set both, or remove spec.route'
               rule: '!has(self.route) || has(self.expose) && has(self.port)'
           status:
             default:
@@ -3036,9 +3037,9 @@ spec:
         - spec
         type: object
         x-kubernetes-validations:
-        - message: 'spec.selector cannot be set, changed or removed while there is
-            a Deployment, whose selector cannot be changed: keep it as it is, or create
-            another Application'
+        - message: 'spec.selector cannot be set, changed or removed while the Deployment
+            exists, because its selector is immutable: keep spec.selector unchanged,
+            or create another Application'
           rule: '!has(oldSelf.status) || !has(oldSelf.status.deploymentStatus) ||
             has(oldSelf.spec.selector) == has(self.spec.selector) && (!has(self.spec.selector)
             || self.spec.selector == oldSelf.spec.selector)'

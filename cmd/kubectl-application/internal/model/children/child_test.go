@@ -31,11 +31,11 @@ func TestSkipReason(t *testing.T) {
 		"no controller":               {want: "exists already and does not belong to this Application, so it is not changed: delete it, annotate it with application.mycompany.io/adopt=web to have it adopted"},
 		"no controller, with consent": {consents: true},
 		"different selector": {selector: map[string]any{"app": "web"}, want: `exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. ` +
-			`It cannot be adopted: its selector is "app=web" where the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
+			`It cannot be adopted: its selector is "app=web" but the Application's is "app=web,owner=application-operator", and the selector of a Deployment cannot be changed`},
 		"different selector, with consent":     {consents: true, selector: map[string]any{"app": "web"}, want: `has the annotation application.mycompany.io/adopt but cannot be adopted: its selector is "app=web"`},
 		"another controller":                   {owner: &foreign, want: "exists already and is controlled by Site shop, so it is not changed"},
 		"another controller, with consent":     {owner: &foreign, consents: true, want: "has the annotation application.mycompany.io/adopt but cannot be adopted: it is already controlled by Site shop"},
-		"controlled by an earlier Application": {owner: &earlier, want: "belongs to an earlier Application of this name"},
+		"controlled by an earlier Application": {owner: &earlier, want: "belongs to an earlier Application with the same name"},
 	} {
 		live := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "apps/v1", "kind": "Deployment"}}
 		live.SetName("web")
