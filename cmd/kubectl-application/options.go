@@ -26,7 +26,7 @@ Options:
 {{flagUsages .LocalFlags | trimTrailingWhitespaces}}
 {{end}}{{if .HasAvailableSubCommands}}
 
-"{{.CommandPath}} COMMAND --help" tells more about a command.{{end}}
+"{{.CommandPath}} COMMAND --help" describes a command.{{end}}
 "{{.Root.CommandPath}} options" lists the options that choose a cluster, a namespace and a user, as in kubectl.
 `
 
@@ -49,7 +49,7 @@ func newOptionsCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:               "options",
 		Short:             "List the options that all commands have",
-		Long:              "List the options that all commands have: kubectl's options for cluster, namespace and user, and whether to use colours.",
+		Long:              "List the options that all commands accept: kubectl's options for the cluster, the namespace and the user, and --color.",
 		Example:           "  kubectl application options",
 		Args:              cobra.NoArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,

@@ -36,8 +36,8 @@ func newRootCommand(f *cli.Factory) *cobra.Command {
 		Short:       "Release Applications, and see and move the ownership of fields",
 		Long: `Release Applications, see who owns which field of any object, and predict and end the conflicts of Server-Side Apply.
 
-The API server records in metadata.managedFields which field manager owns which field of an object. These commands read that
-record with your own rights.`,
+The API server records in metadata.managedFields which field manager owns which field of an object. These commands read
+those entries with your own permissions.`,
 		Version:       versionString(),
 		Args:          knownCommand,
 		SilenceErrors: true,
@@ -66,7 +66,7 @@ record with your own rights.`,
 	group("Ownership of any object", owners.NewCommand(f), conflicts.NewCommand(f), transfer.NewCommand(f))
 	group("End the conflicts of an Application",
 		resolve.NewCommand(f), keep.NewCommand(f), take.NewCommand(f), give.NewCommand(f))
-	group("Adopt and leave", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
+	group("Adopt, export and uninstall", importer.NewCommand(f), adopt.NewCommand(f), exporter.NewCommand(f), uninstall.NewCommand(f))
 	group("Other", newOptionsCommand(), newVersionCommand(f))
 	return root
 }

@@ -8,13 +8,13 @@ spec:
   homepage: "<homepage>"
   shortDescription: Shows who owns which field of an Application
   description: |
-    Shows which field manager owns which field of an Application of
-    application.mycompany.io, and of the Deployment and Service that
-    application-operator makes of it by Server-Side Apply: as YAML with the owners
-    beside each line, as data, or as a page. It shows the state of an Application
-    and what to do next, resolves conflicts either way, shows what an apply
-    would change before it does, and hands single fields over. It also shows the
-    owners of any other object, and predicts and ends its conflicts.
+    Shows which field manager owns each field of an Application
+    (application.mycompany.io) and of the Deployment and Service that
+    application-operator creates for it: as annotated YAML, as JSON, or as a web
+    page. It also shows an Application's status with suggested next steps,
+    previews an apply, resolves conflicts, and transfers fields between
+    managers. For any other object, it shows the owners, and predicts and
+    resolves conflicts.
   caveats: |
     For completion, kubectl looks for another name of the plugin on PATH:
       cd "${KREW_ROOT:-$HOME/.krew}/bin" && ln -s kubectl-application kubectl_complete-application

@@ -14,7 +14,7 @@ import (
 func (f *Factory) Autoscalers(ctx context.Context, c *kube.Client) []*unstructured.Unstructured {
 	found, err := c.All(ctx, kube.AutoscalerKind)
 	if err != nil {
-		fmt.Fprintf(f.ErrOut, "Warning: an autoscaler that has not scaled yet is not taken into account: %v\n", err)
+		fmt.Fprintf(f.ErrOut, "Warning: cannot list autoscalers, so any that has not scaled yet is ignored: %v\n", err)
 	}
 	return found
 }

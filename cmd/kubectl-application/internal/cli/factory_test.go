@@ -61,7 +61,7 @@ func TestClientExplainsUnreachableServer(t *testing.T) {
 	server.Close()
 	address := strings.TrimPrefix(server.URL, "http://")
 	for cluster, want := range map[string]string{
-		"server: " + server.URL: "the API server at " + address + " does not answer: check that it runs and that --context chooses the right cluster: ",
+		"server: " + server.URL: "the API server at " + address + " does not respond: check that it is running and that --context selects the right cluster: ",
 		"server: https://there.example, proxy-url: " + server.URL: "the proxy for the API server at there.example does not work: " +
 			"check HTTPS_PROXY, NO_PROXY, and proxy-url in the kubeconfig: ",
 	} {

@@ -59,7 +59,7 @@ func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, 
 		}
 		return o.Factory.Watch(cmd.Context(), scope, o.kinds.List, separator, func() error { return show(cmd.Context(), c, args) })
 	}
-	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Show it again after each change.")
+	cmd.Flags().BoolVarP(&o.watch, "watch", "w", false, "Print the output again after each change.")
 	o.AddScope(cmd)
 	if len(o.Formats) > 0 {
 		AddRedact(cmd, &o.Redact)
@@ -70,7 +70,7 @@ func (o *ReportOptions) Bind(cmd *cobra.Command, show func(ctx context.Context, 
 
 // addOutput adds --output. An empty value selects the default format, as in kubectl get.
 func (o *ReportOptions) addOutput(cmd *cobra.Command) {
-	AddOutput(cmd, &o.Format, o.Formats, "How to print: "+strings.Join(o.Formats, ", ")+".")
+	AddOutput(cmd, &o.Format, o.Formats, "Output format: "+strings.Join(o.Formats, ", ")+".")
 	initial, validate := o.Format, cmd.PreRunE
 	cmd.PreRunE = func(cmd *cobra.Command, args []string) error {
 		o.Format = cmp.Or(o.Format, initial)
@@ -88,7 +88,7 @@ func (o *ReportOptions) AddScope(cmd *cobra.Command) {
 func (o *ReportOptions) client(args []string) (*kube.Client, error) {
 	switch {
 	case o.AllNamespaces && len(args) > 0:
-		return nil, errors.New("a name and --all-namespaces exclude each other: an Application has its name in one namespace")
+		return nil, errors.New("a name and --all-namespaces exclude each other: a name is unique only within a namespace")
 	case o.Selector != "" && len(args) > 0:
 		return nil, errors.New("a name and --selector exclude each other")
 	}

@@ -73,7 +73,7 @@ func (c *Client) explain(err error, resource schema.GroupResource, namespace str
 		return explained(err, "this cluster does not serve %s, so the operator is not installed in it: "+
 			"choose another cluster with --context, or install the operator as deploy/docs/install.md describes", resource)
 	case isAbsentKind(err):
-		return explained(err, "this cluster does not serve %s: see \"%s\" for what it does serve", resource, command("", "api-resources"))
+		return explained(err, "this cluster does not serve %s: list the served resources with \"%s\"", resource, command("", "api-resources"))
 	case apierrors.IsForbidden(err):
 		right := missingRight.FindStringSubmatch(err.Error())
 		if right == nil {
@@ -87,14 +87,14 @@ func (c *Client) explain(err error, resource schema.GroupResource, namespace str
 		return fmt.Errorf("you may not %s %s%s: ask for a role that allows the verb %q on the resource %q of API group %q, and check it with \"%s\": %w",
 			verb, resource, inNamespace(namespace), verb, resource.Resource, resource.Group, command(namespace, check...), err)
 	case apierrors.IsUnauthorized(err):
-		return fmt.Errorf("the API server does not know you: log in again, or choose another user with --context or --user: %w", err)
+		return fmt.Errorf("the API server rejected your credentials: log in again, or choose another user with --context or --user: %w", err)
 	case apierrors.IsNotFound(err) && errors.As(err, &status) && status.Status().Details != nil:
 		missing, advice := status.Status().Details, ""
 		resource := schema.GroupResource{Group: missing.Group, Resource: missing.Kind}
 		if namespace != "" {
 			advice = ", or choose another namespace with --namespace"
 		}
-		return explained(err, "%s %q not found%s: list what there is with \"%s\"%s",
+		return explained(err, "%s %q not found%s: list the existing objects with \"%s\"%s",
 			resource, missing.Name, inNamespace(namespace), command(namespace, "get", resource.String()), advice)
 	}
 	return ExplainConfig(err)
@@ -136,7 +136,7 @@ func ExplainConfig(err error) error {
 				return fmt.Errorf("the proxy for the API server at %s does not work: check HTTPS_PROXY, NO_PROXY, and proxy-url in the kubeconfig: %w",
 					address.Host, err)
 			}
-			return fmt.Errorf("the API server at %s does not answer: check that it runs and that --context chooses the right cluster: %w",
+			return fmt.Errorf("the API server at %s does not respond: check that it is running and that --context selects the right cluster: %w",
 				address.Host, err)
 		}
 	}

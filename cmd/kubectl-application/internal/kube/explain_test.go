@@ -52,7 +52,7 @@ func TestExplainAddsAdviceToErrors(t *testing.T) {
 		{
 			name: "a timeout",
 			err:  &url.Error{Op: "Get", URL: "https://a", Err: context.DeadlineExceeded},
-			want: `the API server at a does not answer: check that it runs and that --context chooses the right cluster: Get "https://a": context deadline exceeded`,
+			want: `the API server at a does not respond: check that it is running and that --context selects the right cluster: Get "https://a": context deadline exceeded`,
 		},
 		{
 			name: "missing rights in all namespaces",
@@ -63,12 +63,12 @@ func TestExplainAddsAdviceToErrors(t *testing.T) {
 			name:      "absent object",
 			err:       apierrors.NewNotFound(deployments, "web"),
 			namespace: "shop",
-			want:      `deployments.apps "web" not found in namespace "shop": list what there is with "kubectl get deployments.apps --namespace=shop --as=jane", or choose another namespace with --namespace`,
+			want:      `deployments.apps "web" not found in namespace "shop": list the existing objects with "kubectl get deployments.apps --namespace=shop --as=jane", or choose another namespace with --namespace`,
 		},
 		{
 			name: "absent object without a namespace",
 			err:  apierrors.NewNotFound(schema.GroupResource{Resource: "nodes"}, "a"),
-			want: `nodes "a" not found: list what there is with "kubectl get nodes --as=jane"`,
+			want: `nodes "a" not found: list the existing objects with "kubectl get nodes --as=jane"`,
 		},
 		{
 			name:      "a 404 without details from a proxy",
@@ -80,12 +80,12 @@ func TestExplainAddsAdviceToErrors(t *testing.T) {
 			name:     "no such kind",
 			err:      &meta.NoKindMatchError{GroupKind: schema.GroupKind{Group: "example.com", Kind: "Gadget"}},
 			resource: schema.GroupResource{Group: "example.com", Resource: "gadgets"},
-			want:     `this cluster does not serve gadgets.example.com: see "kubectl api-resources --as=jane" for what it does serve`,
+			want:     `this cluster does not serve gadgets.example.com: list the served resources with "kubectl api-resources --as=jane"`,
 		},
 		{
 			name: "not logged in",
 			err:  apierrors.NewUnauthorized("Unauthorized"),
-			want: "the API server does not know you: log in again, or choose another user with --context or --user: Unauthorized",
+			want: "the API server rejected your credentials: log in again, or choose another user with --context or --user: Unauthorized",
 		},
 		{
 			name: "no configuration",

@@ -36,7 +36,7 @@ func applicationName(arg string) (string, error) {
 	}
 	full, partial := schema.ParseResourceArg(strings.ToLower(resource))
 	if name == "" || strings.Contains(name, "/") || !isApplication(partial) && (full == nil || !isApplication(full.GroupResource())) {
-		return "", fmt.Errorf("%q is no Application: write its name, or %s/NAME", arg, ApplicationResource)
+		return "", fmt.Errorf("%q is not an Application: write its name, or %s/NAME", arg, ApplicationResource)
 	}
 	return name, nil
 }

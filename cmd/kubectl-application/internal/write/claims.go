@@ -67,7 +67,7 @@ func (c *Claims) Run(ctx context.Context, name string) error {
 	case w.options.DryRun == cli.DryRunClient:
 		return result
 	case w.options.DryRun == cli.DryRunServer:
-		w.Println("The API server would accept it. Nothing was changed (server dry run).")
+		w.Println("The API server would accept the change. Nothing was changed (server dry run).")
 		return result
 	default:
 		w.Println("Done.")
@@ -154,7 +154,7 @@ func (c *Claims) sendAll(ctx context.Context, plan *claims.Plan) error {
 			err = w.send(ctx, patchOf(change), c.replanner(plan, change))
 		}
 		if err != nil && len(done) > 0 && !w.options.IsDryRun() {
-			return fmt.Errorf("%s was changed as agreed, but then: %w", strings.Join(done, " and "), err)
+			return fmt.Errorf("%s was changed as confirmed, but a later step failed: %w", strings.Join(done, " and "), err)
 		} else if err != nil {
 			return err
 		}

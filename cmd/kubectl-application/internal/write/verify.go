@@ -46,7 +46,7 @@ func (p *patch) verifyClaims(response *unstructured.Unstructured) error {
 			return fmt.Errorf("%s of %s still belongs to %s: %w", firstPath(left), nameOf(p.live), owner, errDiscarded)
 		}
 		if missing := planned.Fields(m).Difference(before.Fields(m)).Difference(stored.Fields(m)); !missing.Empty() {
-			return fmt.Errorf("%s of %s did not go to %s: %w", firstPath(missing), nameOf(p.live), owner, errDiscarded)
+			return fmt.Errorf("%s of %s was not assigned to %s: %w", firstPath(missing), nameOf(p.live), owner, errDiscarded)
 		}
 	}
 	return nil

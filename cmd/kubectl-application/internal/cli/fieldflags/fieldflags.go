@@ -34,7 +34,7 @@ func (f *Flags) AddField(cmd *cobra.Command, complete cobra.CompletionFunc) {
 	cmd.Flags().StringArrayVar(&f.Fields, "field", nil,
 		`Path of the field, as "kubectl application owners" and "conflicts" print it. May be given several times.`)
 	cmd.Flags().Var(objectFlag{&f.Object}, "object",
-		"The object that has the field. Required for fields of the Application's status, and if several children have such a field.")
+		"The object that has the field. Required for fields of the Application's status, and for paths that exist in several children.")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("field", complete))
 	cli.CompleteChoices(cmd, "object", objectNames)
 }

@@ -32,11 +32,12 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "adopt (NAME... | --all)",
 		Short: "Let existing Applications adopt their restored Deployments and Services",
-		Long: `Let existing Applications adopt the Deployments and Services that a restore from a backup has left without owner references. To create the
-Application as well, use "import --adopt".
+		Long: `Let existing Applications adopt the Deployments and Services that a restore from a backup has left without owner
+references. To create the Application as well, use "import --adopt".
 
-The command lists the objects and asks once. It then gives consent on them, waits for the operator, takes the fields of the spec from the
-restore tool so that the next release causes no conflict, and removes the consent. After an interruption, run it again.
+The command lists the objects and asks once. It then adds the consent annotation to them, waits for the operator, takes
+the fields of the spec from the restore tool so that the next release causes no conflict, and removes the consent. After
+an interruption, run it again.
 
 The exit code is 1 if an adoption is not finished.`,
 		Example: `  # Finish the restore of a namespace

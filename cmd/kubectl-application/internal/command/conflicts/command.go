@@ -31,18 +31,21 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := o.Bind(&cobra.Command{
 		Use:   "conflicts [NAME | --filename=FILE --field-manager=MANAGER]",
 		Short: "Show or predict field conflicts, and the commands that end them",
-		Long: `Show each field of an Application's children that another field manager owns with a different value: both values, the owner, since when,
-and the commands that end the conflict. Without NAME, all Applications of the namespace are checked.
+		Long: `Show each field of an Application's children that another field manager owns with a different value: both values, the
+owner, the time of its last write, and the commands that end the conflict. Without NAME, all Applications of the
+namespace are checked.
 
-The result is computed from the objects with the operator's own code, so it is also correct while the operator is down. Two kinds of
-conflicts are listed only if the operator has reported them: those in the Application's status, and those that only a rejection by the API
-server reveals, such as a memory request above another manager's limit.
+The result is computed from the objects with the operator's own code, so it is also correct while the operator is down.
+Two kinds of conflicts are listed only if the operator has reported them: conflicts over fields of the Application's
+status, and conflicts that only a rejection by the API server reveals, such as a memory request above another manager's
+limit.
 
-With --filename or --kustomize, it predicts a Server-Side Apply of any objects by --field-manager, and needs no operator. It lists the
-fields that would conflict, from an unforced dry run, and those that the manager stops applying but that other owners keep. Without the right
-to patch, the result is an estimate. Hooks are skipped, and the values of Secrets are hidden. Nothing is changed.
+With --filename or --kustomize, it predicts a Server-Side Apply of any objects by --field-manager, and needs no
+operator. It lists the fields that would conflict, from an unforced dry run, and the leftovers: fields that the manager
+stops applying but that other owners keep. Without permission to patch, the result is an estimate. Hooks are skipped,
+and the values of Secrets are hidden. Nothing is changed.
 
-The exit code is 0 if nothing was found, 1 if something was, and 2 if the result is unknown.`,
+The exit code is 0 if there are no conflicts or leftovers, 1 if there are, and 2 if the result is unknown.`,
 		Example: `  # The conflicts of the Application web, and their remedies
   kubectl application conflicts web
 
@@ -66,7 +69,7 @@ The exit code is 0 if nothing was found, 1 if something was, and 2 if the result
 func (o *options) validate(cmd *cobra.Command, args []string) error {
 	switch fromFiles := len(o.input.Names()) > 0; {
 	case fromFiles != (o.manager != ""):
-		return errors.New("--filename or --kustomize, and --field-manager, need each other: name the manifests and the manager that applies them")
+		return errors.New("--field-manager and --filename (or --kustomize) must be used together: name the manifests and the manager that applies them")
 	case fromFiles && (len(args) > 0 || o.Scope != kube.Scope{} || cmd.Flags().Changed("watch")):
 		return errors.New("manifests cannot be combined with a name, --all-namespaces, --selector or --watch")
 	}

@@ -53,7 +53,7 @@ func (o *options) ofFiles(ctx context.Context, c *kube.Client) (found []conflict
 		fmt.Fprintf(o.Factory.ErrOut, "Checked %s; %d more would be created.\n", words.Count(len(found), "object"), missing)
 	}
 	if estimates > 0 {
-		fmt.Fprintf(o.Factory.ErrOut, "Warning: the result is an estimate for %s that you may not patch, because the dry run needs that right.\n",
+		fmt.Fprintf(o.Factory.ErrOut, "Warning: the result is an estimate for %s that you may not patch, because the dry run needs that permission.\n",
 			words.Count(estimates, "object"))
 	}
 	return found, failed

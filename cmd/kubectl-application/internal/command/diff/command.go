@@ -38,23 +38,23 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f}
 	cmd := &cobra.Command{
 		Use:   "diff (NAME | -f FILE)",
-		Short: "Show what an Application would change in its Deployment and Service",
-		Long: `Show what applying the Applications in a file would change in their Deployments and Services, or, for NAME, what the operator has not
-applied yet. Nothing is changed.
+		Short: "Preview the changes to an Application's children",
+		Long: `Show how applying the Applications in a file would change their children. For NAME, show the changes that the operator
+has not applied yet. Nothing is changed.
 
-The command builds the same apply configurations as the operator, and sends them to the API server as unforced dry runs, as the
-operator's field manager. Lines that begin with # list the conflicts and what they block, and the fields that the operator would give
-up with the values that they fall back to.
+The command builds the same apply configurations as the operator, and sends them to the API server as unforced dry runs,
+as the operator's field manager. Lines that begin with # list the conflicts, the updates that they block, and the fields
+that the operator would release, with their resulting values.
 
-The result depends on how you apply the file: kubectl apply keeps fields that others have set in the Application, and with --server-side
-it decides that by field managers. By default, diff assumes the way in which the Application was applied before, also by a GitOps tool,
-and says so in a comment.
+The result depends on how you apply the file: client-side apply keeps fields that other tools have set in the
+Application, while --server-side decides by field ownership. By default, diff assumes the method that you or a GitOps
+tool used for this Application before, and names it in a comment.
 
-You need the rights to patch the Deployment and the Service, and to create them if they do not exist yet. KUBECTL_EXTERNAL_DIFF sets the
-program that compares them, as for kubectl diff.
+You need permission to patch the Deployment and the Service, and to create them if they do not exist yet.
+KUBECTL_EXTERNAL_DIFF sets the program that compares them, as for kubectl diff.
 
-The exit code is 0 if nothing would change and nothing is contested, 1 if something would change or is contested, and 2 if that could
-not be found out.`,
+The exit code is 0 if nothing would change and there is no conflict, 1 if there are changes or conflicts, and 2 if the
+result is unknown.`,
 		Example: `  # What would this edit change?
   kubectl application diff -f app.yaml
 
@@ -72,9 +72,9 @@ not be found out.`,
 	flags := cmd.Flags()
 	o.input.AddFlags(cmd, "Applications")
 	flags.StringVar(&o.chosen.Manager, fieldManagerFlag, "",
-		"The field manager that the file is applied by. Default: the one that has applied most of the Application's spec, or else kubectl.")
+		"The field manager that applies the file. Default: the manager that has applied most of the Application's spec, or else kubectl.")
 	flags.BoolVar(&o.serverSide, serverSideFlag, false,
-		"Assume kubectl apply --server-side, or with =false plain kubectl apply. Default: whichever was used for this Application before.")
+		"Assume Server-Side Apply; --server-side=false assumes client-side apply. Default: the method that was used for this Application before.")
 	cli.AddRedact(cmd, &o.redact)
 	cli.CompleteNothing(cmd, fieldManagerFlag)
 	return cli.UseDiffExitCodes(cmd)
@@ -85,7 +85,7 @@ func (o *options) run(ctx context.Context, args []string) error {
 		return errors.New("name either an Application or, with --filename, a file")
 	}
 	if o.chosen.Mode != "" && len(o.input.Names()) == 0 {
-		return fmt.Errorf("--%s is about how a file is applied: name one with --filename", serverSideFlag)
+		return fmt.Errorf("--%s applies only to files: name one with --filename", serverSideFlag)
 	}
 	c, err := o.factory.Client()
 	if err != nil {

@@ -21,11 +21,11 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	return &cobra.Command{
 		Use:   "export NAME",
 		Short: "Print the Deployment and the Service of an Application as plain manifests",
-		Long: `Print the live Deployment and Service of an Application as plain manifests, without the operator's labels and owner references, and without
-the API server's defaults.
+		Long: `Print the live Deployment and Service of an Application as plain manifests, without the operator's labels and owner
+references, and without the API server's defaults.
 
-Nothing is changed. Standard error has the commands that delete the Application and keep its Deployment and Service, and what to do first if
-the Application comes from Git or a chart.`,
+Nothing is changed. Standard error shows the commands that delete the Application and keep its Deployment and Service,
+and the steps to take first if the Application comes from Git or a chart.`,
 		Example: `  # Continue without the Application
   kubectl application export web > web.yaml`,
 		Args:              cobra.ExactArgs(1),
@@ -72,7 +72,7 @@ func run(ctx context.Context, f *cli.Factory, name string) error {
 func withoutDefaults(ctx context.Context, f *cli.Factory, create defaults.Create, child *unstructured.Unstructured) *unstructured.Unstructured {
 	plain, err := defaults.Without(ctx, child, create)
 	if err != nil {
-		fmt.Fprintf(f.ErrOut, "Warning: defaults of the API server are left in %s %s, since it did not tell them in a dry run: %s\n",
+		fmt.Fprintf(f.ErrOut, "Warning: %s %s still has the API server's defaults, because the dry run that identifies them failed: %s\n",
 			child.GetKind(), child.GetName(), printable.Line(err.Error(), 1024))
 		return child
 	}

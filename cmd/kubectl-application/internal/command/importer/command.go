@@ -78,8 +78,8 @@ fields: a changed value may conflict, and a removed field stays.`,
 	flags.DurationVar(&o.timeout, "timeout", defaultTimeout,
 		"With --adopt, how long to wait for the operator, for all objects together. After that, the remaining step is printed.")
 	flags.StringVar(&o.fieldManager, fieldManagerFlag, "",
-		"With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller, "+
-			"or helm, whose first upgrade then needs --take-ownership. Default: kubectl.")
+		"With --adopt, the field manager that will apply the Application's file from now on, such as argocd-controller or helm. "+
+			"Helm's first upgrade then needs --take-ownership. Default: kubectl.")
 	o.AddYes(cmd)
 	cli.CompleteChoices(cmd, "dry-run", []string{cli.DryRunServer, cli.DryRunNone})
 	cli.CompleteNothing(cmd, fieldManagerFlag, "timeout")

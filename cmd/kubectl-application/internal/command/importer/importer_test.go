@@ -87,8 +87,8 @@ func TestInvalidInputIsExplained(t *testing.T) {
 		"2048 is not a valid Application name":                    {args: []string{"-f-"}, name: "2048", containers: "{name: app, image: a}"},
 		"the Deployment has no container":                         {args: []string{"-f-"}},
 		"there is no such field; did you mean image?":             {args: []string{"-f-"}, containers: "{name: app, imag: a}"},
-		"tell their entries apart by name":                        {args: []string{"-f-"}, containers: "{name: app, image: a, env: [{name: A}, {name: A}]}"},
-		"does not answer":                                         {args: []string{"-f-", "--dry-run=server", "--server=" + stopped.URL}, containers: "{name: app, image: a}"},
+		"the entries of this list are identified by name":         {args: []string{"-f-"}, containers: "{name: app, image: a, env: [{name: A}, {name: A}]}"},
+		"does not respond":                                        {args: []string{"-f-", "--dry-run=server", "--server=" + stopped.URL}, containers: "{name: app, image: a}"},
 	} {
 		_, _, err := run(t, fmt.Sprintf(deployment, cmp.Or(tc.name, "web"), tc.containers), tc.args...)
 		if err == nil || !strings.Contains(err.Error(), message) {

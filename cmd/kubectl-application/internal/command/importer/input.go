@@ -46,10 +46,10 @@ func (o *options) fromFiles(ctx context.Context, c *kube.Client) ([]*importing.S
 	}
 	optional, services := manifests.Unused(sources)
 	for _, object := range optional {
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s belongs to no imported Deployment.\n", manifest.Object{Unstructured: object})
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s does not belong to any imported Deployment.\n", manifest.Object{Unstructured: object})
 	}
 	for _, service := range services {
-		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s selects the pods of no imported Deployment.\n", manifest.Object{Unstructured: service})
+		fmt.Fprintf(o.factory.ErrOut, "Skipped: %s does not select the pods of any imported Deployment.\n", manifest.Object{Unstructured: service})
 	}
 	return sources, nil
 }

@@ -29,20 +29,23 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "keep NAME (--all | --manager MANAGER | --field PATH)",
 		Short: "Copy the live values of conflicting fields into the spec",
-		Long: `Copy the live values of conflicting fields into the spec of the Application. If it comes from a file or from Git, change it there, too.
+		Long: `Copy the live values of conflicting fields into the spec of the Application. If it comes from a file or from Git, change
+it there, too.
 
-The claim that a kubectl command left on these fields is dropped, so that the next release goes out. If Argo CD or Flux tracks the
-Application, the claim moves to the manager application-kept instead, which protects the value until it is in Git. Any other manager keeps
-its claim: take the field if that manager has stopped writing it, and otherwise set conflictPolicy Yield.
+The claim that a kubectl command left on these fields is dropped, so that the next release can roll out. If Argo CD or
+Flux tracks the Application, the claim moves to the manager application-kept instead, which protects the value until it
+is in Git. Any other manager keeps its claim: take the field if that manager has stopped writing it, and otherwise set
+conflictPolicy Yield.
 
-With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec and left to their owners. A field
-without another owner would lose its value, so it is rejected: see "kubectl application release".
+With --unset, and for a replica count that an autoscaler sets, the fields are removed from the spec and left to their
+owners. A field without another owner would lose its value, so it is rejected: see "kubectl application give".
 
-The command prints its plan and asks first. Each patch fails if its object has changed since. An Event records who ran the command.`,
+The command prints its plan and asks for confirmation. A patch fails if its object has changed since the plan. An Event
+records who ran the command.`,
 		Example: `  # Keep the live values of all conflicting fields
   kubectl application keep web --all
 
-  # Leave the number of pods to others from now on
+  # Leave the replica count to other managers from now on
   kubectl application keep web --field=.spec.replicas --unset`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: f.CompleteNames,

@@ -22,19 +22,20 @@ import (
 
 const long = `Show who owns which field.
 
-The output is the objects as YAML, with the managers of each field beside its line: the operation with which they wrote it (Apply is
-Server-Side Apply, Update any other write), the subresource, and how long ago they last wrote. Managers that agree on a value own the
-field together. "nobody" marks a field without an owner, usually a default of the API server. Lines without a comment are either
-structure, or fields that never have owners, such as the name.
+The output is the objects as YAML, with the managers of each field beside its line. Each manager is followed by its
+operation (Apply is Server-Side Apply, Update any other write), the subresource, and the age of its last write. Managers
+that wrote the same value share the field. "nobody" marks a field without an owner, usually a default of the API server.
+Lines without a comment are either structure, or fields that never have owners, such as the name.
 
-NAME is an Application; its children are shown, unless --object says otherwise. TYPE/NAME is any object of the cluster.
+NAME is an Application; its children are shown, unless --object selects one object. TYPE/NAME is any object of the
+cluster.
 With --type, all objects of a type are listed, as a table with a row for each manager.
 With --filename, objects are read from files, which must include managedFields, and no cluster is needed.`
 
 const example = `  # Who owns the fields of the Deployment and the Service of the Application web?
   kubectl application owners web
 
-  # Only of the Application's status
+  # The owners of the Application's status fields
   kubectl application owners web --object=status
 
   # What does this manager own?
@@ -53,7 +54,7 @@ const example = `  # Who owns the fields of the Deployment and the Service of th
   # As data: path, value and owners of every field
   kubectl application owners web --output=json | jq '.items[].fields[] | select(.owners == null) | .path'
 
-  # As a page to send to somebody; it shows no values of variables and Secrets
+  # As an HTML page to share; the values of variables and Secrets are hidden
   kubectl application owners web --output=html > web.html`
 
 type options struct {
@@ -103,8 +104,8 @@ func newCommand(o *options) *cobra.Command {
 	cli.AddOutput(command, &o.output, []string{outputTable, outputJSON, outputYAML, outputHTML},
 		"Print a row for each manager (table), data (json, yaml) or a self-contained page (html) instead of YAML with comments.")
 	flags.StringVar(&o.filter.Manager, "manager", "", "Show only the fields of the managers with this name, in which * stands for any text.")
-	flags.StringVar(&o.filter.Field, "field", "", "Show only this field and what is in it. Its path is written as the operator prints it.")
-	cli.AddRedact(command, &o.filter.Redact, "Also hides those of Secrets.", "On by default for html.")
+	flags.StringVar(&o.filter.Field, "field", "", "Show only this field and its subfields. Write the path as the operator prints it.")
+	cli.AddRedact(command, &o.filter.Redact, "Also hides the data of Secrets.", "On by default for html.")
 
 	flags.StringSliceVar(&o.types, "type", nil, "List all objects of these types, as in kubectl get.")
 	flags.BoolVarP(&o.scope.AllNamespaces, "all-namespaces", "A", false, "With --type, list the objects of all namespaces.")

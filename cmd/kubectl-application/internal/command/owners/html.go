@@ -34,7 +34,7 @@ func (o *options) writePage(ctx context.Context, subjects []*owners.Subject) err
 		}
 		p.Applications = append(p.Applications, app)
 	}
-	p.Title = "Who owns what: " + strings.Join(names, ", ")
+	p.Title = "Field owners: " + strings.Join(names, ", ")
 	return page.Write(o.factory.Out, p)
 }
 

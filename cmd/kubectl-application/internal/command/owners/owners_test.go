@@ -151,7 +151,7 @@ func TestErrorsNameTheNextStep(t *testing.T) {
 		{args: []string{"-f", "-"}, input: "a: [", want: "standard input: "},
 		{args: []string{"-f", "-"}, input: "{apiVersion: v1, kind: A, metadata: {name: a}}\n---\n{a: b}", want: "standard input, document 2: it has no kind"},
 		{args: []string{"-f", "testdata/list.yaml", "--field=.spec.nope"}, want: "there is no field .spec.nope in Secret pool and HorizontalPodAutoscaler web and Gadget a: list the paths of all fields with --output=json"},
-		{args: []string{"-f", "testdata/list.yaml", "--manager=nope"}, want: `their managers are "kubectl-create", "old-tool"`},
+		{args: []string{"-f", "testdata/list.yaml", "--manager=nope"}, want: `the managers are "kubectl-create", "old-tool"`},
 		{args: []string{"-f", "testdata/list.yaml", "--manager=old-tool", "--field=.type"}, want: `no manager "old-tool" owns field .type`},
 	} {
 		out, _, err := run(t, test.input, test.args...)

@@ -20,7 +20,7 @@ func (o *options) readFiles() ([]*owners.Subject, error) {
 		for _, object := range objects {
 			var notes []string
 			if len(object.GetManagedFields()) == 0 {
-				notes = append(notes, "kubectl get leaves managedFields out unless it is told --show-managed-fields.")
+				notes = append(notes, "kubectl get omits managedFields unless you pass --show-managed-fields.")
 			}
 			subjects = append(subjects, owners.New(object.Unstructured, notes...))
 		}

@@ -27,13 +27,13 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{factory: f, format: manifestview.YAML}
 	cmd := &cobra.Command{
 		Use:   "render -f FILE",
-		Short: "Show what the operator applies for an Application, without a cluster",
-		Long: `Show the apply configurations that the operator builds from the Applications in a file. They have only the fields that it owns on
-the Deployment and the Service. This needs no cluster.
+		Short: "Print the apply configurations of an Application, without a cluster",
+		Long: `Show the apply configurations that the operator builds from the Applications in a file. They have only the fields that
+the operator owns on the Deployment and the Service. This needs no cluster.
 
-"kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference only if the
-file has the Application's uid, which the API server assigns. Do not apply output without it to an existing child: the child would lose
-its owner.`,
+"kubectl apply --server-side --field-manager=application-operator" accepts the output. The output has an owner reference
+only if the file has the Application's uid, which the API server assigns. Do not apply output without that reference to
+an existing child: the child would lose its owner.`,
 		Example: `  # What will the operator apply for this file?
   kubectl application render -f app.yaml
 
@@ -41,7 +41,7 @@ its owner.`,
   kubectl get applications.application.mycompany.io web --output=yaml | kubectl application render -f -`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
-				return fmt.Errorf("%q: render takes no name, but a file, with --filename. Of what is in the cluster, kubectl writes one: "+
+				return fmt.Errorf("%q: render needs a file in --filename, not a name. For an Application in the cluster, run: "+
 					"kubectl get %s NAME --output=yaml | kubectl application render --filename=-", args[0], kube.ApplicationResource)
 			}
 			return nil
@@ -50,8 +50,8 @@ its owner.`,
 		RunE:              func(*cobra.Command, []string) error { return o.run() },
 	}
 	o.input.AddFlags(cmd, "Applications")
-	cli.AddOutput(cmd, &o.format, manifestview.Formats, "How to print: "+strings.Join(manifestview.Formats, ", ")+".")
-	cli.AddRedact(cmd, &o.redact, "The output cannot be applied then.")
+	cli.AddOutput(cmd, &o.format, manifestview.Formats, "Output format: "+strings.Join(manifestview.Formats, ", ")+".")
+	cli.AddRedact(cmd, &o.redact, "Redacted output must not be applied.")
 	return cmd
 }
 

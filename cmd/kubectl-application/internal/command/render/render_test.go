@@ -87,10 +87,10 @@ spec:
 
 func TestInvalidInputIsExplained(t *testing.T) {
 	for message, args := range map[string][]string{
-		"no file: name one with --filename":       {},
-		"--output=xml: must be one of yaml, json": {"--filename=-", "--output=xml"},
-		`"web": render takes no name, but a file`: {"web", "--filename=-"},
-		`unknown field "spec.imagee"`:             {"--filename=-"},
+		"no file: name one with --filename":                    {},
+		"--output=xml: must be one of yaml, json":              {"--filename=-", "--output=xml"},
+		`"web": render needs a file in --filename, not a name`: {"web", "--filename=-"},
+		`unknown field "spec.imagee"`:                          {"--filename=-"},
 	} {
 		_, _, err := run(t, strings.Replace(simple, "image:", "imagee:", 1), args...)
 		if err == nil || !strings.Contains(err.Error(), message) {

@@ -31,7 +31,7 @@ is changed before the last answer.`,
 		Example: `  # Decide field by field
   kubectl application resolve web
 
-  # See what would change
+  # Preview the changes
   kubectl application resolve web --dry-run=client`,
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: f.CompleteNames,

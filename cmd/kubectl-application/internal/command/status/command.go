@@ -16,15 +16,16 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/statusview"
 )
 
-const long = `Show the state of an Application: its pods, whether its children match the spec, conflicts, warnings about the next release, the last
-Events, and the next command to run. Without NAME, list the Applications of the namespace, problems first.
+const long = `Show the state of an Application: its pods, whether its children match the spec, conflicts, warnings about the next
+release, the last Events, and the next command to run. Without NAME, list the Applications of the namespace, problems
+first.
 
 Conflicts are computed from the objects, so they are also correct while the operator is down.
 
-The exit code is 0 if all Applications shown are in sync with their spec, 1 if one is not, and 2 if that could not be found out.
-Warnings do not change it.`
+The exit code is 0 if all Applications shown are in sync with their spec, 1 if one is not, and 2 if the result is
+unknown. Warnings do not change it.`
 
-const example = `  # Is the Application web in sync, and what is there to do?
+const example = `  # Is the Application web in sync, and what is the next step?
   kubectl application status web
 
   # Which Applications need attention?
@@ -40,7 +41,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	o := &options{cli.ReportOptions{Factory: f, Formats: statusview.Formats, ShowsPods: func(args []string) bool { return len(args) > 0 }}}
 	return cli.UseDiffExitCodes(o.Bind(&cobra.Command{
 		Use:     "status [NAME]",
-		Short:   "Show the state of an Application, and what to do next",
+		Short:   "Show the state of an Application, and the next step",
 		Long:    long,
 		Example: example,
 	}, o.show))

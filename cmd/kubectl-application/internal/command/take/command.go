@@ -33,15 +33,15 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "take (NAME... | --all-applications | -l SELECTOR) (--all | --shared | --manager MANAGER | --field PATH)",
 		Short: "Take fields from other managers, so that the spec's values apply",
-		Long: `Take fields of a child, or of the status, from the managers that own them, so that the operator applies the Application's values
-without a conflict. A field may be a whole map or list.
+		Long: `Take fields of a child, or of the status, from the managers that own them, so that the operator applies the
+Application's values without a conflict. A field may be a whole map or list.
 
-The fields are removed from the other managers' entries in metadata.managedFields. That patch changes no value, and fails if the object has
-changed since the plan. The operator's next apply sets the values, without force. A manager that keeps writing a field conflicts again: use
-conflictPolicy Yield for it.
+The fields are removed from the other managers' entries in metadata.managedFields. That patch changes no value, and
+fails if the object has changed since the plan. The operator's next apply sets the values, without force. A manager that
+keeps writing a field conflicts again: use conflictPolicy Yield for it.
 
-The command prints its plan and asks first. An Event records who ran it. For several Applications it prints one line each and asks once;
-after an interruption, run it again.`,
+The command prints its plan and asks for confirmation. An Event records who ran it. For several Applications it prints
+one line each and asks once; after an interruption, run it again.`,
 		Example: `  # Restore the spec's values of all conflicting fields
   kubectl application take web --all
 

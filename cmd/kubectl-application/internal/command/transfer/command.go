@@ -32,25 +32,26 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "transfer TYPE/NAME... --from=OLD --to=NEW [--field PATH]",
 		Short: "Move the ownership of fields of any object to another manager",
-		Long: `Move the ownership of fields from one field manager to another, on objects of any kind. No value changes. Without --field, all fields
-of OLD move, except for the status.
+		Long: `Move the ownership of fields from one field manager to another, on objects of any kind. No value changes. Without
+--field, all fields of OLD move, except for the status.
 
-The next Server-Side Apply of NEW then decides the values without a conflict, and deletes each transferred field that it omits. Pass NEW's
-manifests with --filename or --kustomize to see which fields those are.
+The next Server-Side Apply of NEW then decides the values without a conflict, and deletes each transferred field that it
+omits. Pass NEW's manifests with --filename or --kustomize to see which fields those are.
 
-The command prints its plan and asks first. Each object gets one patch of metadata.managedFields, which fails if its owners have changed.`,
+The command prints its plan and asks for confirmation. Each object gets one patch of metadata.managedFields, which fails
+if its owners have changed.`,
 		Example: `  # Let Helm overwrite a value that was edited by hand
   kubectl application transfer configmap/settings --from=kubectl-edit --to=helm --field=.data.level
 
-  # Hand everything over from client-side apply, and see what Helm would then delete
+  # Transfer all fields from client-side apply, and list the fields that Helm would then delete
   kubectl application transfer deployment/web service/web --from=kubectl-client-side-apply --to=helm -f rendered.yaml`,
 		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, args []string) error { return o.run(cmd.Context(), args) },
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.from, "from", "", "The field manager that gives the fields up.")
-	flags.StringVar(&o.to, "to", "", "The field manager that is to apply them.")
+	flags.StringVar(&o.from, "from", "", "The field manager that loses the fields.")
+	flags.StringVar(&o.to, "to", "", "The field manager that receives the fields, and applies them from now on.")
 	flags.StringArrayVar(&o.fields, "field", nil, "Path of a field, which includes everything within it. May be given several times.")
 	cli.CompleteNothing(cmd, "from", "to", "field")
 	o.input.AddFlags(cmd, "the manifests of the new manager")
@@ -124,7 +125,7 @@ func (o *options) preview(c *kube.Client, transfer *claims.Transfer, manifests [
 	}
 	omitted, err := transfer.OmittedBy(c, manifests[n].Unstructured)
 	if err != nil { // the error may quote a secret value, so it is not wrapped
-		return fmt.Errorf("%s does not fit its kind: check it with kubectl apply --dry-run=server", manifests[n].Origin)
+		return fmt.Errorf("%s does not match the schema of its kind: check it with kubectl apply --dry-run=server", manifests[n].Origin)
 	}
 	view.WarnOfOmitted(transfer, omitted)
 	return nil

@@ -16,12 +16,12 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/treeview"
 )
 
-const long = `Show an Application, its Deployment and Service, and the ReplicaSets and Pods of the Deployment: how many pods are ready, the state, and
-the number of contested fields.
+const long = `Show an Application, its Deployment and Service, and the ReplicaSets and Pods of the Deployment: how many pods are
+ready, the state, and the number of conflicting fields.
 
 CONFLICTS is the number of fields that another manager owns with a value that differs from the spec.
-"kubectl application status" has the details. ReplicaSets without pods are only counted. Without NAME, all Applications of the namespace
-are shown.`
+"kubectl application status" has the details. ReplicaSets without pods are only counted. Without NAME, all Applications
+of the namespace are shown.`
 
 const example = `  # The Application web and all its objects
   kubectl application tree web

@@ -16,16 +16,17 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/model/state"
 )
 
-const long = `Show Applications in a browser: which need attention, their contested fields with the commands that end each conflict, their children,
-who owns which field, and the last Events. The page updates itself until this command ends.
+const long = `Show Applications in a browser: which need attention, their conflicting fields with the commands that end each conflict,
+their children, who owns which field, and the last Events. The page updates itself until this command ends.
 
-The page is read-only and uses your own rights. It is served only on this machine, at an address that cannot be guessed. Anyone on this
-machine who knows the address sees what you see. Without NAME, the page begins with a list, problems first.`
+The page is read-only and uses your own permissions. It is served only on this machine, at an address that cannot be
+guessed. Anyone on this machine who knows the address can read the page. Without NAME, the page begins with a list,
+problems first.`
 
 const example = `  # The Applications of a namespace
   kubectl application ui --namespace=shop
 
-  # One of them
+  # One Application
   kubectl application ui web`
 
 // headerTimeout bounds how long a browser may take to send the request headers.
@@ -76,7 +77,7 @@ func serve(ctx context.Context, f *cli.Factory, s *server, path string) error {
 		return err
 	}
 	fmt.Fprintf(f.Out, "http://%s/%s/%s\n", listener.Addr(), s.token, path)
-	fmt.Fprintln(f.ErrOut, "Open this address in a browser on this machine. Ctrl-C ends it.")
+	fmt.Fprintln(f.ErrOut, "Open this address in a browser on this machine. Press Ctrl-C to stop the server.")
 
 	server := &http.Server{Handler: s.handler(), ReadHeaderTimeout: headerTimeout, BaseContext: func(net.Listener) context.Context { return ctx }}
 	defer context.AfterFunc(ctx, func() { _ = server.Close() })()

@@ -55,7 +55,7 @@ func (s *server) handler() http.Handler {
 		w.Header().Set("X-Content-Type-Options", "nosniff")
 		// Guard against DNS rebinding: another site could resolve its own name to 127.0.0.1 and read the responses.
 		if host := hostOf(r); host != "127.0.0.1" && host != "localhost" {
-			http.Error(w, "this is served as 127.0.0.1 only", http.StatusForbidden)
+			http.Error(w, "this page is served only to the hosts 127.0.0.1 and localhost", http.StatusForbidden)
 			return
 		}
 		mux.ServeHTTP(w, r)
@@ -142,7 +142,7 @@ func (s *server) render(p page.Page, err error) ([]byte, error) {
 	}
 	p.Live, p.Cluster = true, s.cluster
 	if err != nil {
-		p.Trouble = "Not all of this is up to date: " + err.Error()
+		p.Trouble = "This page may be outdated or incomplete: " + err.Error()
 	}
 	var b bytes.Buffer
 	err = page.Write(&b, p)

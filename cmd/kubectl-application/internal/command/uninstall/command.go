@@ -12,22 +12,23 @@ import (
 	"mycompany.io/application-operator/cmd/kubectl-application/internal/view/uninstallview"
 )
 
-const long = `Show what would be lost if you uninstalled the operator now. Deleting its CustomResourceDefinition deletes all Applications of the
-cluster, and their children as well, unless they are to be kept. Below the list are the commands that keep or delete them.
+const long = `List the objects that would be lost if you uninstalled the operator now. Deleting its CustomResourceDefinition deletes
+all Applications of the cluster, and their children as well, unless deletionPolicy is Orphan. The list is followed by
+the commands that keep or delete the children.
 
-After you have deleted Applications, the list shows which of their children the garbage collector has not deleted yet. This needs the
-CustomResourceDefinition.
+After you have deleted Applications, the list shows which of their children the garbage collector has not deleted yet.
+This needs the CustomResourceDefinition.
 
-An operator of one namespace can be removed without deleting the definition: with --namespace, the list and the commands are about that
-namespace only.
+An operator of one namespace can be removed without deleting the CustomResourceDefinition: with --namespace, the list
+and the commands cover that namespace only.
 
-Nothing is changed. With --check, the exit code is 0 if nothing would be lost, 1 if something would be lost or the removal would have to
-wait, and 2 if that could not be found out.`
+Nothing is changed. With --check, the exit code is 0 if nothing would be lost, 1 if something would be lost or the
+removal would have to wait, and 2 if the result is unknown.`
 
 const example = `  # What would be deleted with the operator?
   kubectl application uninstall
 
-  # Remove it together with all Deployments and Services of Applications; to keep these, add --cascade=orphan to the first command
+  # Remove the operator, all Applications and their children; to keep the children, add --cascade=orphan to the first command
   kubectl delete applications.application.mycompany.io --all --all-namespaces
   until kubectl application uninstall --check; do sleep 5; done
   kubectl delete -k .    # the overlay that you installed with
@@ -40,7 +41,7 @@ func NewCommand(f *cli.Factory) *cobra.Command {
 	check := false
 	cmd := &cobra.Command{
 		Use:               "uninstall",
-		Short:             "Show what would be lost with the operator, and how to keep it",
+		Short:             "List the objects that an uninstall would delete, and how to keep them",
 		Long:              long,
 		Example:           example,
 		Args:              cobra.NoArgs,

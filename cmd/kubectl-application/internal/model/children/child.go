@@ -69,7 +69,7 @@ func DesiredIntent(app *v1alpha1.Application, object appobject.ID) (*ownership.I
 	}
 	intents, err := desired.Intents(appobject.TypesOf(object), app)
 	if invalid := (*partial.InvalidError)(nil); errors.As(err, &invalid) {
-		return nil, fmt.Errorf("the spec of Application %s is invalid, and the operator applies nothing of it: %w", app.Name, err)
+		return nil, fmt.Errorf("the spec of Application %s is invalid, so the operator does not apply it: %w", app.Name, err)
 	}
 	return intents[object.GroupVersionKind().Kind], err
 }

@@ -103,7 +103,7 @@ func beginRewrite(child *children.Child) (*ownership.Rewrite, error) {
 	case child.Intent == nil:
 		return nil, refuse("the Application has no %s", child.Object.GroupVersionKind().Kind)
 	case child.Live == nil:
-		return nil, refuse("there is no %s yet, so nobody owns a field of it", child.Reference())
+		return nil, refuse("there is no %s yet, so its fields have no owners", child.Reference())
 	}
 	if skipReason := child.SkipReason(); skipReason != "" {
 		return nil, refuse("%s %s", child.Reference(), skipReason)
@@ -147,11 +147,11 @@ func parseField(child *children.Child, text string) (fieldpath.Path, error) {
 			err, words.DidYouMean(text, leaves(child.Intent.Fields())))
 	}
 	if slices.ContainsFunc(path, func(element fieldpath.PathElement) bool { return element.Index != nil }) {
-		return nil, refuse("%s: an entry of a list cannot be named by its place: use its keys, as in [name=\"app\"], or name the whole list",
+		return nil, refuse("%s: a list item cannot be selected by its index: use its keys, as in [name=\"app\"], or name the whole list",
 			words.Path(path))
 	}
 	if ownership.IsKey(path) {
-		return nil, refuse("%s is the key of a list item: all that have a part in the item own it together", words.Path(path))
+		return nil, refuse("%s is the key of a list item: it is shared by all managers that own a field of the item", words.Path(path))
 	}
 	return path, nil
 }

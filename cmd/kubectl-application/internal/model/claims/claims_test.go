@@ -284,21 +284,21 @@ func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 		plan   func(*children.Child) (*Change, error)
 		want   string
 	}{
-		"take of an invalid path":              {plan: take("replicas"), want: `nothing can be at "replicas": paths look like .spec.template`},
+		"take of an invalid path":              {plan: take("replicas"), want: `the schema has no field or list item at "replicas": paths look like .spec.template`},
 		"take of a list item's key":            {plan: take(app + ".name"), want: `is the key of a list item`},
 		"take with a negative index":           {plan: take(".spec.template.spec.containers[-1].image"), want: `no key at "-1].image"`},
 		"take with a huge index":               {plan: take(".spec.template.spec.containers[9223372036854775807].image"), want: `use its keys, as in [name="app"]`},
-		"take with a valid index":              {plan: take(".spec.template.spec.containers[0].env[0].value"), want: `.spec.template.spec.containers[0].env[0].value: an entry of a list cannot be named by its place`},
+		"take with a valid index":              {plan: take(".spec.template.spec.containers[0].env[0].value"), want: `.spec.template.spec.containers[0].env[0].value: a list item cannot be selected by its index`},
 		"take of an unset short field":         {plan: take(app + ".imagePullPolicy"), want: "the spec does not set " + app + ".imagePullPolicy of deployment/web, so the operator would not own it: set .spec.imagePullPolicy of the Application first"},
 		"take of an unset partial field":       {plan: take(".spec.paused"), want: "set .spec.deployment.spec.paused of the Application first"},
-		"take of a field that no spec can set": {plan: take(".metadata.finalizers"), want: "no field of the Application's spec is about it, and it stays with those who own it"},
+		"take of a field that no spec can set": {plan: take(".metadata.finalizers"), want: "the Application's spec cannot set this field, so it stays with its current owners"},
 		"take on a missing child":              {change: func(c *children.Child) { c.Live = nil }, plan: take(replicas), want: "there is no deployment/web yet"},
 		"take on an undesired child":           {change: func(c *children.Child) { c.Intent = nil }, plan: take(replicas), want: "the Application has no Deployment"},
 		"take on an uncontrolled child":        {change: func(c *children.Child) { c.Live.SetOwnerReferences(nil) }, plan: take(replicas), want: "deployment/web exists already and does not belong to this Application"},
 		"take on a terminating child":          {change: func(c *children.Child) { c.Live.SetDeletionTimestamp(&metav1.Time{Time: fieldserver.Timestamp}) }, plan: take(replicas), want: "is being deleted"},
-		"give of replicas without --to":        {plan: give(nil, replicas), want: "the operator would own it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
-		"give of the image without --to":       {plan: give(nil, image), want: "since .spec.image cannot be removed from the Application"},
-		"give of args without --to":            {plan: give(nil, app+".args"), want: "name who shall have it with --to, and then remove .spec.args from the Application"},
+		"give of replicas without --to":        {plan: give(nil, replicas), want: "the operator would claim it again at once: remove .spec.replicas from the Application, and the operator hands it over"},
+		"give of the image without --to":       {plan: give(nil, image), want: "because .spec.image cannot be removed from the Application"},
+		"give of args without --to":            {plan: give(nil, app+".args"), want: "name the new owner with --to, and then remove .spec.args from the Application"},
 		"give of a shared field without --to": {change: func(c *children.Child) {
 			shared := entriesOf(c)[0]
 			entries := c.Live.GetManagedFields()
@@ -309,14 +309,14 @@ func TestInvalidTakeOrGiveIsRejected(t *testing.T) {
 					c.Live.SetManagedFields(append(entries, copied))
 				}
 			}
-		}, plan: give(nil, replicas), want: `remove .spec.replicas from the Application, and the operator lets go of it; the value stays, since "sharer" (Apply) owns it as well`},
-		"give of a label without --to":    {plan: give(nil, ".metadata.labels.app"), want: "no field of the Application's spec is about it, so the two will share it"},
-		"give of another manager's field": {plan: give(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so there is nothing to release: it belongs to "helm" (Apply)`},
-		"give of an unowned field":        {plan: give(&Recipient{Name: "x"}, ".spec.paused"), want: "nobody does"},
+		}, plan: give(nil, replicas), want: `remove .spec.replicas from the Application, and the operator releases it; the value stays, because "sharer" (Apply) also owns it`},
+		"give of a label without --to":    {plan: give(nil, ".metadata.labels.app"), want: "the field does not come from the Application's spec, so the new owner will share it with the operator"},
+		"give of another manager's field": {plan: give(&Recipient{Name: "x"}, app+".imagePullPolicy"), want: `the operator does not own ` + app + `.imagePullPolicy of deployment/web, so it cannot give the field away: it belongs to "helm" (Apply)`},
+		"give of an unowned field":        {plan: give(&Recipient{Name: "x"}, ".spec.paused"), want: "it has no owner"},
 		"give to the operator":            {plan: give(&Recipient{Name: "application-operator-handover"}, replicas), want: "is the operator itself"},
 		"give to an empty name":           {plan: give(&Recipient{}, replicas), want: `"" is not a valid manager name`},
 		"give to an overlong name":        {plan: give(&Recipient{Name: strings.Repeat("x", 129)}, replicas), want: "1 to 128 bytes"},
-		"give to a name with two entries": {plan: give(&Recipient{Name: "twice"}, replicas), want: `"twice" writes in several ways, as "twice" (Apply) and "twice" (Update): choose one with --to-operation`},
+		"give to a name with two entries": {plan: give(&Recipient{Name: "twice"}, replicas), want: `"twice" has several entries in managedFields ("twice" (Apply) and "twice" (Update)): choose one with --to-operation`},
 		"give to a name with a newline":   {plan: give(&Recipient{Name: "a\nb"}, replicas), want: "is not a valid manager name"},
 	} {
 		t.Run(name, func(t *testing.T) {

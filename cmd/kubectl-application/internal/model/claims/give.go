@@ -69,10 +69,10 @@ func Give(child *children.Child, fields []string, to *Recipient) (*Change, error
 			return nil, err
 		}
 		if within := leavesBelow(owned, path); len(within) > 0 {
-			return nil, refuse("%s is no single field: name one of %s", words.Path(path), strings.Join(within, ", "))
+			return nil, refuse("%s is not a single field: name one of %s", words.Path(path), strings.Join(within, ", "))
 		}
 		if !owned.Has(path) {
-			return nil, refuse("the operator does not own %s of %s, so there is nothing to release: %s",
+			return nil, refuse("the operator does not own %s of %s, so it cannot give the field away: %s",
 				words.Path(path), child.Reference(), ownedBy(managed, path))
 		}
 		change := FieldChange{Path: path, Live: child.LiveAt(path), Desired: child.DesiredAt(path)}
@@ -80,7 +80,7 @@ func Give(child *children.Child, fields []string, to *Recipient) (*Change, error
 		claim := claimOn(path, owned)
 		switch {
 		case isDesired && recipient == nil:
-			return nil, refuse("the Application wants %s of %s, so the operator would own it again at once: %s",
+			return nil, refuse("the spec sets %s of %s, so the operator would claim it again at once: %s",
 				words.Path(path), child.Reference(), adviceForDesiredField(child, managed, path))
 		case recipient != nil:
 			if !managed.Fields(*recipient).Has(path) {
@@ -152,7 +152,7 @@ func (r *Recipient) Manager(managed managedfields.Entries) (*managedfields.Manag
 			return &candidate, nil
 		}
 	}
-	return nil, refuse("%q writes in several ways, as %s: choose one with --to-operation", r.Name, words.Managers(candidates))
+	return nil, refuse("%q has several entries in managedFields (%s): choose one with --to-operation", r.Name, words.Managers(candidates))
 }
 
 func ownedBy(managed managedfields.Entries, path fieldpath.Path) string {
@@ -161,14 +161,14 @@ func ownedBy(managed managedfields.Entries, path fieldpath.Path) string {
 		owners = append(owners, entry.Manager)
 	}
 	if len(owners) == 0 {
-		return "nobody does"
+		return "it has no owner"
 	}
 	return "it belongs to " + words.Managers(owners)
 }
 
 // adviceForDesiredField returns the next step for a user who gives away a field of the spec without naming a recipient.
 func adviceForDesiredField(child *children.Child, managed managedfields.Entries, path fieldpath.Path) string {
-	advice := "name who shall have it with --to"
+	advice := "name the new owner with --to"
 	source, exists := child.Source(path)
 	exists = exists && source.Held && source.Copied
 	var others []managedfields.Manager
@@ -179,17 +179,19 @@ func adviceForDesiredField(child *children.Child, managed managedfields.Entries,
 	}
 	switch {
 	case exists && source.Removable && len(others) > 0:
-		return fmt.Sprintf("remove %s from the Application, and the operator lets go of it; the value stays, since %s owns it as well",
+		return fmt.Sprintf("remove %s from the Application, and the operator releases it; the value stays, because %s also owns it",
 			words.Path(source.Path), words.Managers(others))
 	case !exists:
-		return advice + "; no field of the Application's spec is about it, so the two will share it"
+		return advice + "; the field does not come from the Application's spec, so the new owner will share it with the operator"
 	case !source.Removable:
-		return fmt.Sprintf("%s, and the two will share it, since %s cannot be removed from the Application", advice, words.Path(source.Path))
+		return fmt.Sprintf("%s; it will share the field with the operator, because %s cannot be removed from the Application",
+			advice, words.Path(source.Path))
 	case path.Equals(fieldpath.MakePathOrDie("spec", "replicas")):
-		return fmt.Sprintf("remove %s from the Application, and the operator hands it over: the number stays until somebody else writes it. Or %s",
+		return fmt.Sprintf("remove %s from the Application, and the operator hands it over: the replica count stays until another manager changes it. Or %s",
 			words.Path(source.Path), advice)
 	default:
-		return fmt.Sprintf("%s, and then remove %s from the Application. Without another owner the value would go with the spec's, or fall back to the API server's default",
+		return fmt.Sprintf("%s, and then remove %s from the Application. "+
+			"Without another owner, the field would be removed or reset to the API server's default",
 			advice, words.Path(source.Path))
 	}
 }

@@ -44,7 +44,7 @@ func (r Request) Plan(ctx context.Context, c *kube.Client, s *state.State) (*Pla
 	case s.Invalid != nil:
 		return nil, s.Invalid
 	case !s.App.DeletionTimestamp.IsZero():
-		return nil, refuse("Application %s is being deleted: the operator applies nothing any more", s.App.Name)
+		return nil, refuse("Application %s is being deleted, so the operator no longer applies its spec", s.App.Name)
 	}
 	changes, err := r.Changes(ctx, c, s)
 	if err != nil {

@@ -39,7 +39,7 @@ func CheckManager(s *state.State, selection *children.Selection) (warning string
 	for _, other := range known {
 		quoted = append(quoted, fmt.Sprintf("%q", other))
 	}
-	message := fmt.Sprintf("no manager %q owns anything of the objects of Application %s: the other managers there are %s",
+	message := fmt.Sprintf("manager %q owns no field in the objects of Application %s: their other managers are %s",
 		name, s.App.Name, cmp.Or(strings.Join(quoted, ", "), "none"))
 	suggestion := words.DidYouMean(name, known)
 	if len(conflicting) > 0 || suggestion != "" && !isDroppedByPlugin(name) {
@@ -94,7 +94,7 @@ func CheckFields(s *state.State, selection *children.Selection) error {
 				return err
 			}
 			if child.LiveAt(path) == nil && child.DesiredAt(path) == nil {
-				return refuse("%s has no field %s, and the Application wants none%s",
+				return refuse("%s has no field %s, and the spec does not set it%s",
 					child.Reference(), words.Path(path), words.DidYouMean(path.String(), leaves(knownFields(child))))
 			}
 		}

@@ -18,10 +18,10 @@ func TestCheckFields(t *testing.T) {
 	for field, want := range map[string]string{
 		image: "", replicas: "", app + ".imagePullPolicy": "",
 		".spec.template.spec.containers[name=app].image": "",
-		".spec.template.spec.containers[0].image":        "an entry of a list cannot be named by its place",
+		".spec.template.spec.containers[0].image":        "a list item cannot be selected by its index",
 		app + `.env[name="AA"].value`:                    "did you mean " + variable + "?",
 		app + ".imag":                                    "did you mean " + image + "?",
-		".spec.paused":                                   "deployment/web has no field .spec.paused, and the Application wants none",
+		".spec.paused":                                   "deployment/web has no field .spec.paused, and the spec does not set it",
 	} {
 		if err := CheckFields(s, childtest.Select(field)); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: %v", field, err)
@@ -31,15 +31,15 @@ func TestCheckFields(t *testing.T) {
 
 func TestCheckManager(t *testing.T) {
 	const sharing, conflicting = "spec: {replicas: 3}", theirs
-	const none = ` owns anything of the objects of Application web: the other managers there are "helm"`
+	const none = ` owns no field in the objects of Application web: their other managers are "helm"`
 	for name, tc := range map[string]struct{ helm, manager, warning, err string }{
 		"no manager":                             {helm: conflicting},
 		"an owner":                               {helm: conflicting, manager: "helm"},
-		"a misspelt owner":                       {helm: sharing, manager: "hlem", err: `no manager "hlem"` + none + "; did you mean helm?"},
-		"a former owner":                         {helm: sharing, manager: "terraform", warning: `no manager "terraform"` + none},
-		"an unknown name beside a conflict":      {helm: conflicting, manager: "terraform", err: `no manager "terraform"` + none},
-		"a kubectl command beside a conflict":    {helm: conflicting, manager: "kubectl-edit", err: `no manager "kubectl-edit"` + none},
-		"the manager of hotfixes, a second time": {helm: sharing, manager: "application-kept", warning: `no manager "application-kept"` + none},
+		"a misspelt owner":                       {helm: sharing, manager: "hlem", err: `manager "hlem"` + none + "; did you mean helm?"},
+		"a former owner":                         {helm: sharing, manager: "terraform", warning: `manager "terraform"` + none},
+		"an unknown name beside a conflict":      {helm: conflicting, manager: "terraform", err: `manager "terraform"` + none},
+		"a kubectl command beside a conflict":    {helm: conflicting, manager: "kubectl-edit", err: `manager "kubectl-edit"` + none},
+		"the manager of hotfixes, a second time": {helm: sharing, manager: "application-kept", warning: `manager "application-kept"` + none},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := childtest.StateOf(t, childtest.New(t).Overwrite("helm", tc.helm).Child(ourSpec))

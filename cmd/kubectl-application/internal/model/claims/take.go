@@ -229,7 +229,7 @@ func (t *taker) checkTaken(text string) error {
 func adviceForUnsetField(child *children.Child, path fieldpath.Path) string {
 	source, exists := child.Source(path)
 	if !exists {
-		return "no field of the Application's spec is about it, and it stays with those who own it"
+		return "the Application's spec cannot set this field, so it stays with its current owners"
 	}
 	return fmt.Sprintf("set %s of the Application first, or remove the field with --remove", words.Path(source.Path))
 }

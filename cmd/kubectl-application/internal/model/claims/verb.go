@@ -18,7 +18,7 @@ type Verb struct {
 // The kinds of changes.
 var (
 	VerbTake = Verb{Action: "Take", Reason: "FieldTaken", past: "took"}
-	VerbGive = Verb{Action: "Release", Reason: "FieldReleased", past: "released"}
+	VerbGive = Verb{Action: "Release", Reason: "FieldReleased", past: "gave"}
 	VerbKeep = Verb{Action: "Keep", Reason: "FieldKept", past: "changed"}
 )
 

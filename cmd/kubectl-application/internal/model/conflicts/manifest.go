@@ -77,13 +77,13 @@ func (c Report) forecastNotes() (notes []string) {
 	}
 	first := &c.Conflicts[0]
 	if conflicts > 0 && c.forces {
-		notes = append(notes, fmt.Sprintf("%s: the apply would overwrite %s of other managers, because this tool forces",
+		notes = append(notes, fmt.Sprintf("%s: the apply would overwrite %s of other managers, because this tool applies with force",
 			first.Reference(), words.Count(conflicts, "field")))
 	} else if conflicts > 0 {
 		notes = append(notes, fmt.Sprintf("%s: the apply would fail with %s", first.Reference(), words.Count(conflicts, "conflict")))
 	}
 	if left := len(c.Conflicts) - conflicts; left > 0 {
-		notes = append(notes, fmt.Sprintf("%s: %s that left the manifest would stay", first.Reference(), words.Count(left, "field")))
+		notes = append(notes, fmt.Sprintf("%s: %s removed from the manifest would stay in the object", first.Reference(), words.Count(left, "field")))
 	}
 	if isScaled {
 		notes = append(notes, "An autoscaler sets the replicas, and will do so again: leave them out of the manifest")

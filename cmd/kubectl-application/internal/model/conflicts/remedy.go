@@ -171,7 +171,7 @@ func (r *remedies) commands(target shell.Target, name string, conflicts []Confli
 	if ofChildren > len(r.left) {
 		title := "To keep the live values"
 		if len(r.left) > 0 {
-			title += " (but for " + fieldsOf(r.left) + ", which the spec cannot follow)"
+			title += " (except " + fieldsOf(r.left) + ", which the spec cannot express)"
 		}
 		all = append(all, [2]string{title, command("keep", name, "--all")})
 	}

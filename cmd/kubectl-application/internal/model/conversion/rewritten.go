@@ -35,7 +35,7 @@ func (c *converter) omitControllerAnnotations(kind *desired.Kind, managed manage
 		for _, name := range slices.Sorted(maps.Keys(annotations)) {
 			if writer := rewriter(managed, append(place.path.Copy(), fieldpath.FieldNameElement(name))); writer != "" {
 				delete(annotations, name)
-				c.note(field, "%s the annotation %s: it is for %s to write.", place.keep, name, writer)
+				c.note(field, "%s the annotation %s, which is not in the spec because %s manages it.", place.keep, name, writer)
 			}
 		}
 	}
@@ -76,7 +76,7 @@ func (c *converter) omitReloaderVariables(container map[string]any) {
 	for _, variable := range variables {
 		content, _ := variable.(map[string]any)
 		if name, _ := content["name"].(string); reloaderVariable.MatchString(name) {
-			c.note("env", "Container %v keeps the variable %s: it is for Reloader to write.", container["name"], name)
+			c.note("env", "Container %v keeps the variable %s, which is not in the spec because Reloader manages it.", container["name"], name)
 		} else {
 			remainder = append(remainder, variable)
 		}

@@ -91,14 +91,17 @@ func (c *converter) mainContainer() (map[string]any, error) {
 		why  string
 		fits func(container map[string]any) bool
 	}{
-		{"as the pods' annotation kubectl.kubernetes.io/default-container says", func(container map[string]any) bool { return container["name"] == marked }},
-		{"which is called like the Deployment", func(container map[string]any) bool { return container["name"] == c.deployment.GetName() }},
-		{"to which the Service leads", c.isServed},
-		{"the first", func(map[string]any) bool { return true }},
+		{"the annotation kubectl.kubernetes.io/default-container names it", func(container map[string]any) bool {
+			return container["name"] == marked
+		}},
+		{"it has the Deployment's name", func(container map[string]any) bool { return container["name"] == c.deployment.GetName() }},
+		{"the Service targets its port", c.isServed},
+		{"it is the first", func(map[string]any) bool { return true }},
 	} {
 		for _, container := range all {
 			if choice.fits(container) {
-				c.note("image", "Of %d containers %v is the main one, %s. The others are in spec.deployment.", len(all), container["name"], choice.why)
+				c.note("image", "The pods have %d containers. %v is the main container, because %s. The others are in spec.deployment.",
+					len(all), container["name"], choice.why)
 				return container, nil
 			}
 		}

@@ -154,7 +154,7 @@ func (c *converter) cleanService(object *unstructured.Unstructured, content map[
 		switch {
 		case port["nodePort"] == nil, isOwned("ports", portKey(port), "nodePort"):
 		case spec["type"] == string(corev1.ServiceTypeNodePort):
-			c.note("service", "Node port %v stays, since clients may know it. Remove it if any other would do.", port["nodePort"])
+			c.note("service", "Node port %v is kept, because clients may depend on it. Remove it if any port will do.", port["nodePort"])
 		default:
 			delete(port, "nodePort")
 		}

@@ -108,5 +108,5 @@ func (s *Schema) suggest(path string) string {
 	if nearest := words.DidYouMean(names[len(names)-1], slices.Sorted(maps.Keys(parent.Properties))); nearest != "" {
 		return nearest
 	}
-	return "; if the operator knows it, update this plugin"
+	return "; if the operator supports this field, update the plugin"
 }

@@ -113,7 +113,7 @@ func (s *search) findDefaults(ctx context.Context, fields []fieldpath.Path) erro
 		}
 		fields = filter(fields, func(f fieldpath.Path) bool { return !slices.ContainsFunc(missed, f.Equals) })
 	}
-	return errors.New("the API server went on asking for more fields")
+	return errors.New("the dry runs reached their limit before all required fields were found")
 }
 
 // mayBeConditional reports whether a field may be missing from a response only because another field was left out. That

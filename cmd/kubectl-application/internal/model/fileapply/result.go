@@ -64,7 +64,7 @@ func Predict(ctx context.Context, c *kube.Client, manifest *unstructured.Unstruc
 	if r.Method.Mode == ClientSide {
 		r.Application, err = appliedClientSide(ctx, c, live, config)
 		if !r.IsChosen && !r.IsRecorded {
-			r.Warning = "it has not been applied so far, so diff assumes that fields which the file leaves out stay. Helm 3 would remove them"
+			r.Warning = "the Application has no record of an earlier apply, so diff assumes that fields missing from the file stay. Helm 3 would remove them"
 		}
 	} else {
 		err = r.applyServerSide(ctx, c, live, config)
@@ -97,8 +97,8 @@ func (r *Result) applyServerSide(ctx context.Context, c *kube.Client, live, conf
 		if err != nil {
 			return err
 		}
-		r.Warning = fmt.Sprintf("fields of the Application itself are owned by others, so an apply as %q would conflict: %s. "+
-			"Shown is what comes of it if the file wins; if another manager applies the file, name it with --field-manager", r.Method.Manager, list(found))
+		r.Warning = fmt.Sprintf("other managers own fields of the Application itself, so an apply as %q would conflict: %s. "+
+			"This diff assumes --force-conflicts; if another manager applies the file, name it with --field-manager", r.Method.Manager, list(found))
 	}
 	r.Application, err = overwritten(live, intent)
 	return err

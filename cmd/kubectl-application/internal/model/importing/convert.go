@@ -45,7 +45,7 @@ func (s *Source) convert(ctx context.Context, create defaults.Create, schema *cr
 		result.Notes = append(result.Notes, conversion.Note{Text: "The spec has no replicas, because an autoscaler controls the replica count."})
 	}
 	for _, other := range s.others {
-		text := fmt.Sprintf("Service %s leads to the same pods but is not part of the Application. Keep it and its manifest.", other.GetName())
+		text := fmt.Sprintf("Service %s selects the same pods but is not part of the Application. Keep it and its manifest.", other.GetName())
 		result.Notes = append(result.Notes, conversion.Note{Text: text})
 	}
 	result.Notes = append(result.Notes, s.trackerNotes()...)

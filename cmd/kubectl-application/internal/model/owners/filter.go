@@ -67,7 +67,7 @@ func (f Filter) nothingLeft(subjects []*Subject, known []string) error {
 		return fmt.Errorf("there is no field %s in %s: list the paths of all fields with --output=json, and write one as in .spec.template.spec.containers[name=\"app\"].image%s",
 			printable.Text(f.Field), where, words.DidYouMean(f.Field, known))
 	default:
-		return fmt.Errorf("no manager %q owns anything in %s: their managers are %s%s",
+		return fmt.Errorf("manager %q owns no field in %s: the managers are %s%s",
 			f.Manager, where, QuoteAll(managers), words.DidYouMean(f.Manager, managers))
 	}
 }

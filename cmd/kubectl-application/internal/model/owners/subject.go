@@ -71,7 +71,7 @@ func ReadOne(ctx context.Context, c *kube.Client, name string, id appobject.ID) 
 	s := New(object, notesAbout(application, object, id)...)
 	s.Application = app
 	if id == appobject.Status && !s.Tree.KeepField(".status") {
-		return nil, fmt.Errorf("%s has no status yet: the operator writes it, so see whether it runs", s.Name())
+		return nil, fmt.Errorf("%s has no status yet: check that the operator is running", s.Name())
 	}
 	return s, nil
 }
@@ -120,7 +120,7 @@ func explainMissingChild(err error, id appobject.ID, app *v1alpha1.Application) 
 
 func noChildrenReason(app *v1alpha1.Application) string {
 	if app.Status.Message == "" {
-		return ": the operator has not reported on it either, so see whether it runs"
+		return ", and it has no status: check that the operator is running"
 	}
-	return ". The operator says: " + app.Status.Message
+	return ". Its status message is: " + app.Status.Message
 }

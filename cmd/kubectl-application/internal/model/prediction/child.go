@@ -94,7 +94,7 @@ func Child(ctx context.Context, c *kube.Client, read func() (*children.Child, er
 		case apierrors.IsConflict(err) && attempt < maxAttempts:
 			continue
 		case apierrors.IsConflict(err):
-			return nil, fmt.Errorf("%s in namespace %s changes all the time: try again later", child.Reference(), c.Namespace)
+			return nil, fmt.Errorf("%s in namespace %s keeps changing: try again later", child.Reference(), c.Namespace)
 		case err != nil:
 			return outcome, fmt.Errorf("%s: %w", child.Reference(), err)
 		}
@@ -126,7 +126,7 @@ func predict(ctx context.Context, c *kube.Client, child *children.Child, pinned 
 	outcome.Conflicts, outcome.plan = plan.Conflicts, plan
 	switch {
 	case plan.Blocked && slices.ContainsFunc(plan.Conflicts, ownership.Conflict.IsFirm):
-		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is in conflict, and not even conflictPolicy Yield gives that up"
+		outcome.Effect, outcome.Reason = LeftAlone, "a whole container is in conflict, which conflictPolicy Yield cannot yield"
 		return outcome, nil
 	case plan.Blocked:
 		outcome.Effect, outcome.Reason = LeftAlone, "updates are blocked by conflicts, under conflictPolicy Abort"
@@ -158,9 +158,9 @@ func (o *Outcome) detectNoOp(plan *plan.Plan) error {
 	if err := errors.Join(errBefore, errAfter); err != nil || !bytes.Equal(before, after) {
 		return err
 	}
-	o.Effect, o.Reason = Unchanged, "an apply would only change who owns its fields"
+	o.Effect, o.Reason = Unchanged, "an apply would change only the ownership of its fields"
 	if changed := leaves(plan.Difference.Changed); len(changed) > 0 {
-		o.Reason = "a webhook or policy changes at each write, or the API server ignores, what the Application wants of " + strings.Join(changed, " and ")
+		o.Reason = "a webhook or policy overrides, or the API server ignores, the desired value of " + strings.Join(changed, " and ")
 	}
 	return nil
 }
@@ -245,7 +245,7 @@ func setBlocking(child *unstructured.Unstructured, app *v1alpha1.Application, bl
 // explainRejection adds to a validation error that it concerns the operator's apply, not the user's file.
 func explainRejection(err error) error {
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) {
-		return fmt.Errorf("the API server would refuse what the operator applies: %w", err)
+		return fmt.Errorf("the API server would reject the operator's apply: %w", err)
 	}
 	return err
 }
@@ -272,7 +272,7 @@ func effectOfRelease(outcome *Outcome, path fieldpath.Path, managed managedfield
 		return "", err
 	}
 	if handedOver.Has(path) {
-		return fmt.Sprintf("keeps its value, held by %q until somebody else writes it", handover.Name), nil
+		return fmt.Sprintf("keeps its value, which %q owns until another manager writes it", handover.Name), nil
 	}
 	if !exists {
 		return "is removed", nil

@@ -54,7 +54,7 @@ func add(application *unstructured.Unstructured, field desired.Source, value any
 
 func checkValue(field desired.Source, value any) error {
 	if text, _ := value.(string); len(field.Values) > 0 && !slices.Contains(field.Values, text) {
-		return fmt.Errorf("%s cannot be %s: it is one of %s", words.Path(field.Path), words.Value(value, "nothing"), strings.Join(field.Values, ", "))
+		return fmt.Errorf("%s cannot be %s: it must be one of %s", words.Path(field.Path), words.Value(value, "nothing"), strings.Join(field.Values, ", "))
 	}
 	if value == nil || !field.Settable {
 		return fmt.Errorf("%s cannot be set to the value of another field", words.Path(field.Path))

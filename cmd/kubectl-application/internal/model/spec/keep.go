@@ -181,8 +181,8 @@ func (k *Kept) unsetShared(child *children.Child, selection *children.Selection,
 			return err
 		}
 		if lost := lostBetween(child, after); len(lost) > 0 {
-			return fmt.Errorf("only the operator owns %s of %s, so the value would go with the spec's, or fall back to the API server's default: "+
-				"first give it to another manager with \"kubectl application release --to\"", words.Path(lost[0]), child.Reference())
+			return fmt.Errorf("only the operator owns %s of %s, so the field would be removed or reset to the API server's default: "+
+				"first give it to another manager with \"kubectl application give --to\"", words.Path(lost[0]), child.Reference())
 		}
 		k.add(edit)
 	}

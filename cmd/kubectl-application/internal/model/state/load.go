@@ -146,7 +146,7 @@ func listObjects(
 
 // errNotGiven marks a desired child that is missing from the objects passed to FromObjects. The child may still exist
 // in the cluster.
-var errNotGiven = errors.New("no file has it")
+var errNotGiven = errors.New("it is not in the given files")
 
 // FromObjects finds the children of an Application among objects from files, and needs no cluster.
 func FromObjects(application *unstructured.Unstructured, objects []*unstructured.Unstructured) (*State, error) {

@@ -44,16 +44,16 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 	case s.App.Spec.Paused:
 		return do("unpause the Application", "patch", application, "--type=merge", `--patch={"spec":{"paused":false}}`)
 	case s.App.Status.ObservedGeneration != s.App.Generation:
-		return do("wait for the operator, which has not reported on this spec yet; if that times out, see whether the operator runs",
+		return do("wait for the operator, which has not reported on this spec yet; if that times out, check that the operator is running",
 			"wait", "--for=condition=Ready", application)
 	case !r.InSync:
-		return do("see what is yet to be applied, and what the API server says to it", "application", "diff", name)
+		return do("see the pending changes, and whether the API server accepts them", "application", "diff", name)
 	case len(r.Pods) > 0 && r.Rollout == state.Stuck && s.Deployment.Status.Replicas > s.Deployment.Status.UpdatedReplicas:
 		return do("correct the spec, or return to the revision whose pods still run", "application", "rollback", name)
 	case len(r.Pods) > 0 && r.Pods[0].Container != "":
-		return do("read why the container ended", "logs", "pod/"+r.Pods[0].Pod, "--container="+r.Pods[0].Container)
+		return do("see why the container terminated", "logs", "pod/"+r.Pods[0].Pod, "--container="+r.Pods[0].Container)
 	case len(r.Pods) > 0:
-		return do("see what keeps the pod from running", "describe", "pod/"+r.Pods[0].Pod)
+		return do("see why the pod is not running", "describe", "pod/"+r.Pods[0].Pod)
 	case len(r.Warnings) > 0:
 		return &r.Warnings[0].Remedy
 	case (r.Rollout == state.Stuck || r.Rollout == state.NotAvailable) && unready(s.Pods) != "":
@@ -63,15 +63,15 @@ func next(target shell.Target, s *state.State, r *Report) *Next {
 	case r.Rollout == state.Paused && isPausedBySpec(s):
 		return do("remove the pause from spec.deployment, to resume the rollout", "edit", application)
 	case r.Rollout == state.Paused:
-		return do("resume the rollout, which somebody has paused", "rollout", "resume", "deployment/"+name)
+		return do("resume the paused rollout", "rollout", "resume", "deployment/"+name)
 	case state.HasRouteReason(r.Reachable):
-		return do("see the Gateway's answer to the route", "describe", "httproute/"+name)
+		return do("see whether the Gateway has accepted the route", "describe", "httproute/"+name)
 	case r.Reachable != nil && r.Reachable.Reason == v1alpha1.ReasonLoadBalancerPending:
 		return do("see why the load balancer has no address", "describe", "service/"+s.App.ServiceName())
 	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue && slices.ContainsFunc(r.Conflicts, isOfService):
 		return do("decide which values of the Service stay", "application", "resolve", name)
 	case r.Reachable != nil && r.Reachable.Status != metav1.ConditionTrue:
-		return do("see who has set the selector and the ports of the Service", "application", "owners", name, "--object=service", "--field=.spec")
+		return do("see which managers own the selector and the ports of the Service", "application", "owners", name, "--object=service", "--field=.spec")
 	case r.Rollout == state.RollingOut:
 		return do("watch the rollout", "rollout", "status", "deployment/"+name)
 	case r.Waiting != "" && unready(s.Pods) != "":
@@ -117,8 +117,8 @@ func nextForSkippedChild(child *children.Child, do func(string, ...string) *Next
 	if child.Verdict(consenting).MayTouch() && adoption.LooksRestored(child.Live, child.App) {
 		return do("finish the restore", "application", "adopt", child.App.Name)
 	} else if child.Verdict(consenting).MayTouch() {
-		return do(fmt.Sprintf("let the Application take over %s, which exists already", child.Reference()),
+		return do(fmt.Sprintf("let the Application adopt the existing %s", child.Reference()),
 			"annotate", child.Reference(), v1alpha1.AnnotationAdopt+"="+child.App.Name)
 	}
-	return do(fmt.Sprintf("see whose %s is, which exists already", child.Reference()), "describe", child.Reference())
+	return do(fmt.Sprintf("see who owns the existing %s", child.Reference()), "describe", child.Reference())
 }

@@ -56,7 +56,7 @@ func GitOps(object metav1.Object) *Tool {
 func Warnings(object *unstructured.Unstructured) []string {
 	var sentences []string
 	for _, t := range Of(object) {
-		sentences = append(sentences, fmt.Sprintf("%s keeps track of %s %s, and deletes it once it leaves its source: give it the annotation %q there first.",
+		sentences = append(sentences, fmt.Sprintf("%s tracks %s %s, and deletes it when its manifest is removed: first add the annotation %q to that manifest.",
 			t.Name, object.GetKind(), object.GetName(), t.KeepAnnotation))
 	}
 	return sentences

@@ -173,7 +173,7 @@ func markForeign(app *v1alpha1.Application, object metav1.Object, status string)
 	if metav1.IsControlledBy(object, app) {
 		return status
 	}
-	return "not the Application's: " + status
+	return "not controlled by the Application: " + status
 }
 
 func replicaSetRows(found *state.State) []Row {

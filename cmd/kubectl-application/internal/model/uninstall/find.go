@@ -95,10 +95,10 @@ func confirmNoCRD(ctx context.Context, c *kube.Client) error {
 	definitions := &metav1.PartialObjectMetadataList{}
 	definitions.SetGroupVersionKind(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
 	if err := c.List(ctx, definitions, client.MatchingFields{"metadata.name": kube.ApplicationResource.String()}); err != nil {
-		return fmt.Errorf("looking for the definition of Applications: %w", err)
+		return fmt.Errorf("looking for the CRD of Applications: %w", err)
 	}
 	if len(definitions.Items) > 0 {
-		return errors.New("the API server does not list Applications at the moment, although it has their definition: repeat the command")
+		return errors.New("the API server cannot list Applications at the moment, although their CRD exists: repeat the command")
 	}
 	return nil
 }

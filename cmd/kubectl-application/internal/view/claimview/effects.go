@@ -42,7 +42,7 @@ func (p Printer) previewUnblocked(unblocked claims.Unblocked) {
 	for _, path := range unblocked.Fields[:min(len(unblocked.Fields), maxShown)] {
 		then := p.value(path, child.DesiredAt(path))
 		if p.hides(path) && child.DesiredAt(path) != nil {
-			then = "another"
+			then = "a different value"
 		}
 		fmt.Fprintf(out, "  %s: %s -> %s\n", words.Path(path), p.value(path, child.LiveAt(path)), then)
 	}

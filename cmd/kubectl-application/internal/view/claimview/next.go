@@ -69,14 +69,16 @@ func (p Printer) nextOfGive(plan *claims.Plan, change *claims.Change, field *cla
 	if spec.Unset(plan.State.Application, child, field.Path) != nil {
 		how := p.Factory.Target(child.App.Namespace).Kubectl(
 			"application", "keep", child.App.Name, "--unset", "--object="+string(child.Object), "--field="+field.Path.String())
-		fmt.Fprintf(out, "%s is shared. Remove it from the Application, and the operator lets go of it; the value stays:\n  %s\n",
+		fmt.Fprintf(out, "%s is shared. Remove it from the Application, and the operator releases it; the value stays:\n  %s\n",
 			words.Path(field.Path), how)
 		return
 	}
-	fmt.Fprintf(out, "%s is shared, as long as all want the same value: it cannot be removed from the Application's spec. ", words.Path(field.Path))
+	fmt.Fprintf(out, "%s cannot be removed from the Application's spec, so it stays shared while all its owners apply the same value. ",
+		words.Path(field.Path))
 	if child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
-		fmt.Fprintln(out, "Under conflictPolicy Yield the operator leaves it to whoever writes another value.")
+		fmt.Fprintln(out, "Under conflictPolicy Yield, the operator yields it to any manager that writes another value.")
 		return
 	}
-	fmt.Fprintln(out, "Under conflictPolicy Abort another value is a conflict; with conflictPolicy Yield the operator leaves the field to whoever writes another value.")
+	fmt.Fprintln(out, "Under conflictPolicy Abort, another value causes a conflict. "+
+		"With conflictPolicy Yield, the operator would yield the field instead.")
 }

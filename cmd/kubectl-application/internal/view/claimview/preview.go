@@ -105,7 +105,7 @@ func (p Printer) previewField(b *strings.Builder, change *claims.Change, field *
 		if !reflect.DeepEqual(field.Live, field.Desired) {
 			then = p.value(field.Path, field.Desired) + ", by its next apply"
 			if p.hides(field.Path) {
-				then = "another, by its next apply"
+				then = "a different value, by its next apply"
 			}
 		}
 	}

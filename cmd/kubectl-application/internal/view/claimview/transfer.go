@@ -18,18 +18,18 @@ func (p Printer) PreviewTransfer(reference string, t *claims.Transfer) {
 // WarnWithoutManifest warns that the recipient's next apply may delete transferred fields. Call it after
 // PreviewTransfer if the recipient's manifest is unknown.
 func (p Printer) WarnWithoutManifest(t *claims.Transfer) {
-	p.list(fmt.Sprintf("Warning: the next apply of %q deletes each of them that it omits. "+
-		"With the object's manifest in --filename, they are named.", t.To.Name))
+	p.list(fmt.Sprintf("Warning: the next apply of %q deletes each of these fields that it omits. "+
+		"To list those fields, pass the object's manifest with --filename.", t.To.Name))
 }
 
 // WarnOfOmitted lists the transferred fields that the recipient's manifest omits. Call it after PreviewTransfer.
 func (p Printer) WarnOfOmitted(t *claims.Transfer, omitted []string) {
 	if len(omitted) == 0 {
-		p.list("The manifest has all of them, so its next apply deletes none.")
+		p.list("The manifest has all these fields, so its next apply deletes none.")
 		return
 	}
-	p.list(fmt.Sprintf("Warning: the manifest omits these, so the next apply of %q deletes them or resets them to their defaults, "+
-		"unless others own them too:", t.To.Name), omitted...)
+	p.list(fmt.Sprintf("Warning: the manifest omits these fields, so the next apply of %q deletes them or resets them to their defaults, "+
+		"unless other managers own them too:", t.To.Name), omitted...)
 }
 
 func (p Printer) list(title string, fields ...string) {

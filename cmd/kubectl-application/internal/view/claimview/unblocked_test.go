@@ -26,7 +26,7 @@ func TestPreviewListsEditsThatAConflictHasBlocked(t *testing.T) {
 `
 	)
 	hidden := strings.NewReplacer(`value: "ours" -> <none>`, `value: *** -> <none>`,
-		`value: <none> -> "secret"`, `value: <none> -> another`).Replace(all)
+		`value: <none> -> "secret"`, `value: <none> -> a different value`).Replace(all)
 	for name, tc := range map[string]struct {
 		spec       string
 		others     string

@@ -37,7 +37,7 @@ func (p *Printer) Warn(subject *fileapply.Result) {
 	case !app.DeletionTimestamp.IsZero():
 		fmt.Fprintf(errOut, "Warning: %s is being deleted: the operator applies nothing any more.\n", name)
 	case app.Spec.Paused:
-		fmt.Fprintf(errOut, "Warning: %s is paused: what is shown happens once spec.paused is false.\n", name)
+		fmt.Fprintf(errOut, "Warning: %s is paused: these changes are applied once spec.paused is false.\n", name)
 	}
 }
 

@@ -38,15 +38,15 @@ func (o *report) comments(target shell.Target, hide bool) string {
 		comment(&b, "#   conflict: %s%s, owned by %s%s", field.Field, o.values(field.Conflicts[0].Path, hide), words.Owners(field), o.yieldNote())
 	}
 	if len(o.Conflicts) > 0 {
-		when := "what would end that"
+		when := "to see the remedies"
 		if o.fromFile {
-			when = "what would end that, once the file is applied"
+			when = "to see the remedies, once the file is applied"
 		}
 		command := target.Kubectl("application", "conflicts", o.Child.App.Name)
 		comment(&b, "#   %s: %s", when, command)
 	}
 	for _, field := range o.Released {
-		comment(&b, "#   given up: %s %s%s", field.Field, field.Effect, o.value(field.Path, hide))
+		comment(&b, "#   released: %s %s%s", field.Field, field.Effect, o.value(field.Path, hide))
 	}
 	return b.String()
 }
@@ -59,7 +59,7 @@ func comment(b *strings.Builder, format string, args ...any) {
 // yieldNote returns the remark that a conflicting field is yielded, or "" if it is not.
 func (o *report) yieldNote() string {
 	if o.Effect != prediction.LeftAlone && o.Child.App.Spec.ConflictPolicy == v1alpha1.ConflictYield {
-		return ", and is left to that, under conflictPolicy Yield"
+		return ", and is yielded under conflictPolicy Yield"
 	}
 	return ""
 }
@@ -69,7 +69,7 @@ func (o *report) values(path fieldpath.Path, hide bool) string {
 	if hide && redact.Hides(path) {
 		return ""
 	}
-	return fmt.Sprintf(" is %s, wanted %s",
+	return fmt.Sprintf(" is %s, desired %s",
 		redact.Text(hide, path, o.Child.LiveAt(path), "absent"), redact.Text(hide, path, o.Child.DesiredAt(path), "absent"))
 }
 

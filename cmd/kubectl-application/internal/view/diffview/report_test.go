@@ -117,7 +117,7 @@ func TestExternalProgramGetsBothSidesAndMayExitWith1(t *testing.T) {
 	for script, want := range map[string]string{
 		"cat \"$2\"/* \"$3\"/*; echo \"$1\"; exit 1": "before\nafter\n--flag\n",
 		"exit 0": "",
-		"exit 3": `error: running "` + program + ` --flag", as KUBECTL_EXTERNAL_DIFF says: exit status 3`,
+		"exit 3": `error: running "` + program + ` --flag" from KUBECTL_EXTERNAL_DIFF: exit status 3`,
 	} {
 		if err := os.WriteFile(program, []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
 			t.Fatal(err)

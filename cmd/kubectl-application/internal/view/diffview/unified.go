@@ -39,7 +39,7 @@ func (d *differ) write(ctx context.Context, name string, before, after []byte) e
 func (d *differ) run(ctx context.Context, name string, before, after []byte) error {
 	folder, err := os.MkdirTemp("", "kubectl-application-")
 	if err != nil {
-		return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
+		return fmt.Errorf("creating temporary files for %s: %w", ExternalVariable, err)
 	}
 	defer os.RemoveAll(folder)
 	file := strings.ReplaceAll(name, "/", ".") + ".yaml"
@@ -50,10 +50,10 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 	words := strings.Fields(d.external)
 	for _, side := range sides {
 		if err := os.Mkdir(side.folder, 0o700); err != nil {
-			return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
+			return fmt.Errorf("creating temporary files for %s: %w", ExternalVariable, err)
 		}
 		if err := os.WriteFile(filepath.Join(side.folder, file), side.content, 0o600); err != nil {
-			return fmt.Errorf("making room for %s: %w", ExternalVariable, err)
+			return fmt.Errorf("creating temporary files for %s: %w", ExternalVariable, err)
 		}
 		words = append(words, side.folder)
 	}
@@ -67,7 +67,7 @@ func (d *differ) run(ctx context.Context, name string, before, after []byte) err
 		return nil // as for diff(1), exit code 1 only means that the files differ
 	}
 	if err != nil {
-		return fmt.Errorf("running %q, as %s says: %w", d.external, ExternalVariable, err)
+		return fmt.Errorf("running %q from %s: %w", d.external, ExternalVariable, err)
 	}
 	return nil
 }

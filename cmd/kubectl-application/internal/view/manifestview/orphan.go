@@ -13,7 +13,7 @@ import (
 func OrphanSteps(out io.Writer, target shell.Target, name string) {
 	policy := target.Kubectl("patch", spec.Reference(name), "--type=merge", `--patch={"spec":{"deletionPolicy":"Orphan"}}`)
 	remove := target.Kubectl("delete", spec.Reference(name), "--cascade=orphan")
-	fmt.Fprintf(out, "To remove the Application, release the operator's claims, and keep what runs:\n  %s\n  %s\n", policy, remove)
-	fmt.Fprintln(out, "If it comes from Git or a chart, set deletionPolicy: Orphan there instead. "+
+	fmt.Fprintf(out, "To remove the Application, release the operator's claims, and keep its children running:\n  %s\n  %s\n", policy, remove)
+	fmt.Fprintln(out, "If the Application comes from Git or a chart, set deletionPolicy: Orphan there instead. "+
 		"Replace it by these manifests only after that has been applied. Argo CD must also prune in the background.")
 }

@@ -14,8 +14,8 @@ import (
 )
 
 // withoutOwner is the comment that explains a missing owner reference: only the API server knows an Application's UID.
-const withoutOwner = `# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see that, render what
-# "kubectl get applications.application.mycompany.io %s --output=yaml" prints.
+const withoutOwner = `# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see the reference,
+# render the output of "kubectl get applications.application.mycompany.io %s --output=yaml".
 `
 
 // The output formats.

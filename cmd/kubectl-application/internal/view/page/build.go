@@ -73,10 +73,10 @@ func (b *builder) object(o Object) object {
 	v := object{Object: o}
 	v.Notes = slices.Clone(o.Notes)
 	if !o.Tree.Tracked {
-		v.Notes = append(v.Notes, "It has no managedFields, so nothing is on record about its owners.")
+		v.Notes = append(v.Notes, "The object has no managedFields, so its owners are unknown.")
 	}
 	for _, problem := range o.Tree.Problems {
-		v.Notes = append(v.Notes, fmt.Sprintf("Not readable, and left out: %s", problem))
+		v.Notes = append(v.Notes, fmt.Sprintf("Skipped an unreadable managedFields entry: %s", problem))
 	}
 	var lines []line
 	for _, l := range yamlview.Lines(o.Tree) {

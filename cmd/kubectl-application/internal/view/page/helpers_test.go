@@ -44,7 +44,7 @@ func example(t testing.TB) page.Page {
 	shown := fields(t)
 	shown.Redact()
 	return page.Page{
-		Title: "Who owns what: Deployment web in namespace shop",
+		Title: "Field owners: Deployment web in namespace shop",
 		Objects: []page.Object{{Name: "Deployment web", Namespace: "shop",
 			Reference: "deployment/web", Notes: []string{"A note."}, Tree: shown}},
 		Applications: []page.Application{application("web", "Deployment", ".spec.replicas", "hpa", "scale")},

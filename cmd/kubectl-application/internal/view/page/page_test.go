@@ -137,7 +137,7 @@ func TestConflictsAreShownAboveTheObjects(t *testing.T) {
 		}
 	}
 	marked := lineOf(t, parse(t, source), "  replicas: 4")
-	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the Application wants 3") {
+	if attribute(marked, "id") != "contested-0" || !hasClass(marked, "contested") || !strings.Contains(text(marked), "the desired value is 3") {
 		t.Errorf("the conflicting line is not marked: %s", text(marked))
 	}
 	p.Applications[0].ConflictDetails, p.Applications[0].InSync = conflicts.Report{}, true

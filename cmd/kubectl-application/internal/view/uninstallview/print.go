@@ -32,7 +32,8 @@ func Print(out io.Writer, terminal cli.Terminal, target shell.Target, losses []u
 		return err
 	}
 	if !slices.ContainsFunc(losses, uninstall.Loss.Exists) {
-		_, err := fmt.Fprintln(out, "\nThese Applications are gone. Wait until the garbage collector has deleted their children. Where the definition is gone, too, it\ncannot: delete them yourself, or remove their ownerReferences to keep them.")
+		_, err := fmt.Fprintln(out, "\nThese Applications are gone. Wait until the garbage collector has deleted their children.\n"+
+			"If the CustomResourceDefinition is gone too, it cannot: delete them yourself, or remove their ownerReferences to keep them.")
 		return err
 	}
 	all := []string{"delete", "applications.application.mycompany.io", "--all"}
@@ -42,9 +43,9 @@ func Print(out io.Writer, terminal cli.Terminal, target shell.Target, losses []u
 	keep := target.Kubectl(append(all, "--cascade=orphan")...)
 	remove := target.Kubectl(all...)
 	_, err := fmt.Fprintf(out, `
-While the operator still runs, delete the Applications, and keep what they run:
+While the operator still runs, delete the Applications, and keep their children:
   %s
-or delete that as well, except what is kept anyway:
+or delete the children as well, unless deletionPolicy is Orphan:
   %s
 `, keep, remove)
 	return err

@@ -22,17 +22,17 @@ func TestPrintListsLossesAndCommandsForTheScope(t *testing.T) {
 		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
 shop        web           deployment/web, service/web   deleted
 
-While the operator still runs, delete the Applications, and keep what they run:
+While the operator still runs, delete the Applications, and keep their children:
   kubectl delete applications.application.mycompany.io --all --all-namespaces --cascade=orphan --context=test
-or delete that as well, except what is kept anyway:
+or delete the children as well, unless deletionPolicy is Orphan:
   kubectl delete applications.application.mycompany.io --all --all-namespaces --context=test
 `: {losses: []uninstall.Loss{web}},
 		`NAMESPACE   APPLICATION   CHILDREN                      WOULD BE   WAITS FOR
 shop        web           deployment/web, service/web   deleted
 
-While the operator still runs, delete the Applications, and keep what they run:
+While the operator still runs, delete the Applications, and keep their children:
   kubectl delete applications.application.mycompany.io --all --cascade=orphan --namespace=shop --context=test
-or delete that as well, except what is kept anyway:
+or delete the children as well, unless deletionPolicy is Orphan:
   kubectl delete applications.application.mycompany.io --all --namespace=shop --context=test
 `: {namespace: "shop", losses: []uninstall.Loss{web}},
 	} {

@@ -77,13 +77,13 @@ func (p *printer) title(title Title, lines []Line) {
 		p.comment("%s", note)
 	}
 	for _, problem := range p.tree.Problems {
-		p.comment("Not readable, and left out: %s", problem)
+		p.comment("Skipped an unreadable managedFields entry: %s", problem)
 	}
 	switch {
 	case !p.tree.Tracked:
-		p.comment("It has no managedFields, so nothing is on record about its owners.")
+		p.comment("The object has no managedFields, so its owners are unknown.")
 	case slices.ContainsFunc(lines, func(l Line) bool { return p.hasLabel(l.Node) && l.Node.State == fieldtree.Unowned }):
-		p.comment("%s: no manager owns the field; as a rule it is a default of the API server.", Nobody)
+		p.comment("%s: no manager owns the field; it is usually a default of the API server.", Nobody)
 	}
 }
 

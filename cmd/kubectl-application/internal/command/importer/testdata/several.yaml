@@ -1,5 +1,5 @@
-# Argo CD keeps track of Deployment argocd-server, and deletes it once it leaves its source: give it the
-# annotation "argocd.argoproj.io/sync-options: Prune=false" there first.
+# Argo CD tracks Deployment argocd-server, and deletes it when its manifest is removed: first add the
+# annotation "argocd.argoproj.io/sync-options: Prune=false" to that manifest.
 # The Deployment gets the labels app.kubernetes.io/instance=argocd-server,
 # app.kubernetes.io/managed-by=application-operator, app=argocd-server, owner=application-operator.
 # The Service gets the labels app.kubernetes.io/instance=argocd-server,
@@ -87,7 +87,7 @@ spec:
         protocol: TCP
         targetPort: 8080
 ---
-# Service nginx-internal leads to the same pods but is not part of the Application. Keep it and its manifest.
+# Service nginx-internal selects the same pods but is not part of the Application. Keep it and its manifest.
 # The Deployment gets the labels app.kubernetes.io/instance=nginx,
 # app.kubernetes.io/managed-by=application-operator, app.kubernetes.io/name=nginx, owner=application-operator.
 # The Service gets the labels app.kubernetes.io/instance=nginx,

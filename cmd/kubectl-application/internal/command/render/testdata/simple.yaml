@@ -1,5 +1,5 @@
-# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see that, render what
-# "kubectl get applications.application.mycompany.io web --output=yaml" prints.
+# The operator also sets metadata.ownerReferences, which needs the Application's uid. To see the reference,
+# render the output of "kubectl get applications.application.mycompany.io web --output=yaml".
 apiVersion: apps/v1
 kind: Deployment
 metadata:

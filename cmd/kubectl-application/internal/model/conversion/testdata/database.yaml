@@ -3,8 +3,8 @@ kind: Application
 metadata:
   name: postgres
 spec:
-  # Of 2 containers postgres is the main one, which is called like the Deployment. The others are in
-  # spec.deployment.
+  # The pods have 2 containers. postgres is the main container, because it has the Deployment's name. The
+  # others are in spec.deployment.
   image: postgres:17.6
   containerName: postgres
   env:

@@ -3,8 +3,8 @@ kind: Application
 metadata:
   name: reviews
 spec:
-  # Of 2 containers reviews is the main one, as the pods' annotation kubectl.kubernetes.io/default-container
-  # says. The others are in spec.deployment.
+  # The pods have 2 containers. reviews is the main container, because the annotation
+  # kubectl.kubernetes.io/default-container names it. The others are in spec.deployment.
   image: docker.io/istio/examples-bookinfo-reviews-v2:1.20.3
   containerName: reviews
   env:

@@ -3,8 +3,8 @@ kind: Application
 metadata:
   name: prometheus
 spec:
-  # Of 2 containers prometheus is the main one, which is called like the Deployment. The others are in
-  # spec.deployment.
+  # The pods have 2 containers. prometheus is the main container, because it has the Deployment's name. The
+  # others are in spec.deployment.
   image: quay.io/prometheus/prometheus:v3.5.0
   containerName: prometheus
   args:

@@ -3,7 +3,8 @@ kind: Application
 metadata:
   name: harbor-registry
 spec:
-  # Of 2 containers registry is the main one, to which the Service leads. The others are in spec.deployment.
+  # The pods have 2 containers. registry is the main container, because the Service targets its port. The
+  # others are in spec.deployment.
   image: goharbor/registry-photon:v2.13.2
   containerName: registry
   port: 5000

@@ -5,7 +5,8 @@ metadata:
 spec:
   image: shop:1
   containerName: server
-  # Container server keeps the variable STAKATER_DB_SECRET: it is for Reloader to write.
+  # Container server keeps the variable STAKATER_DB_SECRET, which is not in the spec because Reloader manages
+  # it.
   env:
   - name: MODE
     value: live
@@ -16,11 +17,13 @@ spec:
   selector:
     matchLabels:
       app: web
-  # The Deployment keeps the annotation field.cattle.io/publicEndpoints: it is for Rancher to write.
-  # The pods keep the annotation cattle.io/timestamp: it is for Rancher to write.
-  # The pods keep the annotation reloader.stakater.com/last-reloaded-from: it is for Reloader to write.
-  # The pods keep the annotation vso.secrets.hashicorp.com/restartedAt: it is for "vault-secrets-operator"
-  # (Update) to write.
+  # The Deployment keeps the annotation field.cattle.io/publicEndpoints, which is not in the spec because
+  # Rancher manages it.
+  # The pods keep the annotation cattle.io/timestamp, which is not in the spec because Rancher manages it.
+  # The pods keep the annotation reloader.stakater.com/last-reloaded-from, which is not in the spec because
+  # Reloader manages it.
+  # The pods keep the annotation vso.secrets.hashicorp.com/restartedAt, which is not in the spec because
+  # "vault-secrets-operator" (Update) manages it.
   deployment:
     metadata:
       annotations:

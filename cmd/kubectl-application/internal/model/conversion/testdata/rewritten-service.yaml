@@ -11,9 +11,10 @@ spec:
   selector:
     matchLabels:
       app: web
-  # The Service keeps the annotation cloud.google.com/neg-status: it is for GKE to write.
-  # The Service keeps the annotation metallb.io/ip-allocated-from-pool: it is for "controller" (Update) to
-  # write.
+  # The Service keeps the annotation cloud.google.com/neg-status, which is not in the spec because GKE manages
+  # it.
+  # The Service keeps the annotation metallb.io/ip-allocated-from-pool, which is not in the spec because
+  # "controller" (Update) manages it.
   service:
     metadata:
       annotations:

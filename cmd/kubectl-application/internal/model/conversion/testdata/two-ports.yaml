@@ -3,7 +3,8 @@ kind: Application
 metadata:
   name: two-ports
 spec:
-  # Of 2 containers b is the main one, to which the Service leads. The others are in spec.deployment.
+  # The pods have 2 containers. b is the main container, because the Service targets its port. The others are
+  # in spec.deployment.
   image: registry.example/e:2
   containerName: b
   port: 81
