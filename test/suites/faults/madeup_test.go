@@ -45,7 +45,7 @@ var _ = Describe("Forged managedFields entries that are too large to decode", fu
 		givenSynced(ctx, []string{name}, "{image: registry.example/web:1, replicas: 3, deletionPolicy: Orphan}")
 		deployment := must(takeSnapshot(ctx)).deployments[name]
 		setEntries(ctx, deployment, madeUp("apps/v1"))
-		Eventually(ctx, message).Should(ContainSubstring(`too large to be read, above all the entry of "made-up"`))
+		Eventually(ctx, message).Should(ContainSubstring(`too large to read; the largest entry belongs to "made-up"`))
 		mark := now()
 		apply(ctx, name, "{image: registry.example/web:2, deletionPolicy: Orphan}")
 		Eventually(ctx, syncedStates).Should(ConsistOf("False/" + v1alpha1.ReasonApplyFailed))

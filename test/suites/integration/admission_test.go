@@ -66,7 +66,7 @@ var _ = Describe("Admission control of the children", func() {
 
 		By("correcting the image and removing spec.replicas in the same edit")
 		write(ctx, "{image: new.example/web:1}")
-		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
+		Eventually(ctx, application).Should(beForbidden("Deployment", "first correct the violation"))
 
 		By("making the two edits separately, as the message advises")
 		given(ctx, "{image: new.example/web:1, replicas: 3}")
@@ -84,7 +84,7 @@ var _ = Describe("Admission control of the children", func() {
 
 		const recreating = "{image: new.example/web:1, deployment: {spec: {strategy: {type: Recreate}}}}"
 		write(ctx, recreating)
-		Eventually(ctx, application).Should(beForbidden("Deployment", "correct that first"))
+		Eventually(ctx, application).Should(beForbidden("Deployment", "first correct the violation"))
 		given(ctx, "{image: new.example/web:1}")
 		given(ctx, recreating)
 	})
@@ -289,7 +289,7 @@ var _ = Describe("Admission control of the children", func() {
 		}).Should(HaveLen(2))
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(haveCondition("Synced", "True", "Synced", ContainSubstring(
-			`no owner on record: .spec.template.spec.containers[name="mesh"]. They are left over from an earlier spec, or set by a webhook or policy`)))
+			`that no manager owns: .spec.template.spec.containers[name="mesh"]. They are left over from an earlier spec, or set by a webhook or policy`)))
 		expectQuietRestart(ctx)
 	})
 

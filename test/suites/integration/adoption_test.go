@@ -202,8 +202,8 @@ spec:
 		dropManager(ctx, "ops", deploymentStub())
 		dropManager(ctx, "ops", serviceStub())
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, And(
-			ContainSubstring(`no owner on record: %s`, appField(`env[name="OLD"]`)),
-			ContainSubstring(`no owner on record: .spec.ports[port=90,protocol="TCP"]`))))
+			ContainSubstring(`that no manager owns: %s`, appField(`env[name="OLD"]`)),
+			ContainSubstring(`that no manager owns: .spec.ports[port=90,protocol="TCP"]`))))
 		waitForQuiet()
 		mark := auditMark()
 		touch(ctx, "again")
@@ -211,7 +211,7 @@ spec:
 		edit(ctx, "ops", serviceStub(), "{spec: {ports: [{port: 90, $patch: delete}]}}")
 		editApp(ctx, "ops", "env: [{name: OLD, $patch: delete}]")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced,
-			Not(ContainSubstring("no owner on record"))))
+			Not(ContainSubstring("that no manager owns"))))
 	})
 
 	It("loses its client-side apply leftovers under --legacy-field-managers=kubectl-client-side-apply", func(ctx SpecContext) {

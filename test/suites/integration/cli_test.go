@@ -21,7 +21,7 @@ import (
 var _ = Describe("The operator binary", func() {
 	It("logs an error and keeps waiting when the API server is unreachable", func(ctx SpecContext) {
 		session := runOperator(ctx, "--kubeconfig="+writeKubeconfig("https://127.0.0.1:1"))
-		Eventually(session.Err).Should(gbytes.Say("the API server https://127.0.0.1:1 does not answer.*connection refused"))
+		Eventually(session.Err).Should(gbytes.Say("the API server https://127.0.0.1:1 is unavailable.*connection refused"))
 		Eventually(session.Interrupt()).Should(gexec.Exit(0))
 	})
 
@@ -33,7 +33,7 @@ var _ = Describe("The operator binary", func() {
 		kubeconfig, err := env.KubeconfigFor("nobody")
 		Expect(err).NotTo(HaveOccurred())
 		expectOneLineError(runOperator(ctx, "--kubeconfig="+kubeconfig), And(
-			ContainSubstring("the operator's user lacks rights"),
+			ContainSubstring("the operator's user lacks permissions"),
 			ContainSubstring(`User "nobody" cannot list resource "applications"`),
 			ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
 	})

@@ -179,7 +179,7 @@ var _ = Describe("Another manager's field that cannot coexist with a desired fie
 			By("switching to Abort and following the advice in the message")
 			write(ctx, "{image: registry.example/web:1, "+spec+"}")
 			Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict, ContainSubstring(
-				"For each field, leave only the entry of the spec in the live list, or ")))
+				"For each field, remove the duplicates from the live list, keeping the entry that matches the spec, or ")))
 			if end != nil {
 				end(ctx)
 			} else {

@@ -44,8 +44,8 @@ var _ = Describe("An existing workload with its own names and labels", func() {
 		before, serviceBefore := mustGet(ctx, deployment), mustGet(ctx, service)
 		write(ctx, `{image: "registry.example/catalog:1"}`)
 		Eventually(ctx, application).Should(haveResourceExists("Deployment",
-			ContainSubstring(`its selector is "app.kubernetes.io/name=catalog"`), ContainSubstring("set spec.selector to it"),
-			ContainSubstring(`"app" would run beside ["server"]: set spec.containerName`)))
+			ContainSubstring(`its selector is "app.kubernetes.io/name=catalog"`), ContainSubstring("set spec.selector to the Deployment's selector"),
+			ContainSubstring(`"app" would be added to the existing containers ["server"]: set spec.containerName`)))
 		waitForQuiet()
 		Expect(snapshot(mustGet(ctx, deployment))).To(Equal(snapshot(before)))
 

@@ -120,7 +120,7 @@ var _ = Describe("An operator that lacks a permission", func() {
 			kubeconfig, err := env.KubeconfigFor(harness.OperatorUser)
 			Expect(err).NotTo(HaveOccurred())
 			expectOneLineError(runOperator(ctx, "--kubeconfig="+kubeconfig), And(
-				ContainSubstring("the operator's user lacks rights"),
+				ContainSubstring("the operator's user lacks permissions"),
 				ContainSubstring(fmt.Sprintf("cannot %s resource %q", verb, resource)),
 				ContainSubstring("kubectl apply --server-side -k deploy/rbac")))
 

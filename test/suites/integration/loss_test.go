@@ -99,7 +99,7 @@ var _ = DescribeTable("A spec that uses the operator's own ServiceAccount is rej
 	before := mustGet(ctx, deployment)
 	write(ctx, spec)
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionStalled, metav1.ConditionTrue, v1alpha1.ReasonInvalid,
-		ContainSubstring("spec.deployment.spec.template.spec.%s: it is the operator's own ServiceAccount", field)))
+		ContainSubstring("spec.deployment.spec.template.spec.%s: this is the operator's own ServiceAccount", field)))
 	Expect(mustGet(ctx, deployment)).To(Equal(before))
 },
 	Entry("when set in serviceAccountName", "serviceAccountName"),

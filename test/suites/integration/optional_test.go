@@ -74,7 +74,7 @@ func expectFullChild(ctx SpecContext, k optionalKind) {
 	By("removing the child from the spec during a pause, then resuming while the operator is down")
 	write(ctx, spec("paused: true"))
 	Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused,
-		ContainSubstring(kind.Kind+" web is no longer wanted")))
+		ContainSubstring(kind.Kind+" web is no longer in the spec")))
 	whileOperatorIsDown(ctx, func() { write(ctx, spec("")) })
 	eventuallyGone(ctx, target())
 	Eventually(ctx, application).Should(And(beSynced(), HaveField("Status.OptionalChildren", BeEmpty())))
@@ -175,7 +175,7 @@ var _ = Describe("spec.route", func() {
 		Eventually(ctx, application).Should(HaveField("Status.Conflicts", HaveLen(1)))
 		write(ctx, spec(82, "a.example", "NodePort"))
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonFieldConflict,
-			ContainSubstring("until HTTPRoute web can follow")))
+			ContainSubstring("until HTTPRoute web can be updated too")))
 		expectPort(81)
 		given(ctx, spec(82, "b.example", "NodePort"))
 		expectPort(82)
@@ -250,7 +250,7 @@ var _ = Describe("spec.autoscaling", func() {
 		Expect(podSpec(ctx).Containers[0].Image).To(Equal("registry.example/web:2"))
 		Expect(env.Client.Delete(ctx, applicationStub())).To(Succeed())
 		Eventually(ctx, application).Should(HaveField("Status.Message",
-			ContainSubstring("waits for the operator to release HorizontalPodAutoscaler web")))
+			ContainSubstring("waits for the operator to orphan HorizontalPodAutoscaler web")))
 		grantGet()
 		grantList()
 		eventuallyGone(ctx, applicationStub())

@@ -342,7 +342,7 @@ var _ = Describe("deletionPolicy Orphan", func() {
 		consentTo(ctx, web, "deployment/web")
 		write(ctx, "{image: registry.example/web:1}")
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "True", v1alpha1.ReasonSynced, ContainSubstring(
-			"Deployment web has fields with no owner on record: %s. They", appField(`env[name="OLD"]`))))
+			"Deployment web has fields that no manager owns: %s. They", appField(`env[name="OLD"]`))))
 	})
 
 	DescribeTable("lets a new Application of the same name adopt the orphans without a rollout",

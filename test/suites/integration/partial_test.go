@@ -112,7 +112,7 @@ var _ = Describe("A partial Deployment or Service", func() {
 			"spec.deployment.spec.replicas: spec.replicas sets this field as well: keep one of the two"),
 		Entry("fields that are reserved for the operator", "deployment: {metadata: {name: other}, spec: {selector: {matchLabels: {app: other}}}}",
 			"spec.deployment.metadata.name: the operator or Kubernetes sets it: remove it; "+
-				"spec.deployment.spec.selector: spec.selector says what selects the pods: remove it"),
+				"spec.deployment.spec.selector: the selector is set through the Application's spec.selector: remove it"),
 		Entry("errors in both partial objects", "deployment: {spec: {minReadySeconds: ten}}, service: {spec: {typ: NodePort}}",
 			"spec.deployment.spec.minReadySeconds: it must be a number, not a string; spec.service.spec.typ: there is no such field; did you mean type?"),
 	)

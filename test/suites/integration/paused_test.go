@@ -33,7 +33,7 @@ var _ = Describe("A paused Application", func() {
 		write(ctx, paused)
 		Eventually(ctx, application).Should(haveCondition(v1alpha1.ConditionSynced, "False", v1alpha1.ReasonPaused, Equal(
 			"Deployment web differs from the spec and is left as it is, since spec.paused is true: set it to false to apply the spec. "+
-				"Service web is no longer wanted and is not deleted, since spec.paused is true: set it to false to have it deleted")))
+				"Service web is no longer in the spec and is not deleted, since spec.paused is true: set it to false to have it deleted")))
 		rollOut(ctx)
 		Eventually(ctx, application).Should(HaveField("Status.DeploymentStatus.AvailableReplicas", BeEquivalentTo(2)))
 		Expect(service(ctx)).To(beControlledBy(mustGet(ctx, application)), "the Service should not be deleted during the pause")

@@ -19,7 +19,7 @@ const badName = "metadata.name becomes the name of a Service and the value of a 
 const badImage = "spec.image must not begin or end with white space"
 
 // fixedSelector is the message of the CRD rule that forbids changing spec.selector.
-const fixedSelector = "spec.selector cannot be set, changed or removed while there is a Deployment, whose selector cannot be changed: keep it as it is, or create another Application"
+const fixedSelector = "spec.selector cannot be set, changed or removed while the Deployment exists, because its selector is immutable: keep spec.selector unchanged, or create another Application"
 
 // fixedServiceName is the message of the CRD rule that forbids changing spec.serviceName.
 const fixedServiceName = "spec.serviceName cannot be changed while spec.expose is set, because a Service cannot be renamed: keep it, or first remove spec.expose, which deletes the Service"
@@ -41,8 +41,8 @@ var invalidSpecs = []invalidSpec{
 	{"expose is set without a port", "expose: ClusterIP",
 		"spec.expose needs spec.port, or ports in spec.service.spec.ports: set the port that the Service should expose, or remove spec.expose"},
 	{"servicePort is set without port", "expose: ClusterIP, service: {}, servicePort: 80",
-		"spec.servicePort needs spec.expose and spec.port: it is the port of the Service that leads to spec.port; set both, or remove spec.servicePort"},
-	{"portName is set without port", "portName: http", "spec.portName needs spec.port: set the port that has this name, or remove spec.portName"},
+		"spec.servicePort needs spec.expose and spec.port: it is the port of the Service that forwards to spec.port; set both, or remove spec.servicePort"},
+	{"portName is set without port", "portName: http", "spec.portName needs spec.port: set spec.port, or remove spec.portName"},
 	{"replicas and autoscaling are both set", "replicas: 1, autoscaling: {maxReplicas: 2}", "spec.autoscaling and spec.replicas both decide the number of pods: keep one of the two"},
 	{"minReplicas is above maxReplicas", "autoscaling: {minReplicas: 3, maxReplicas: 2}", "spec.autoscaling.minReplicas is above maxReplicas: lower the first or raise the second"},
 	{"autoscaling has both a CPU target and metrics", "autoscaling: {maxReplicas: 2, targetCPUUtilizationPercentage: 50, metrics: [{type: Pods}]}",
@@ -53,11 +53,11 @@ var invalidSpecs = []invalidSpec{
 	{"the eviction policy is unknown", "disruptionBudget: {unhealthyPodEvictionPolicy: Never}",
 		`spec.disruptionBudget.unhealthyPodEvictionPolicy must be one of "AlwaysAllow", "IfHealthyBudget", ""`},
 	{"route is set without expose", "route: {parentRefs: [{name: a}]}",
-		"spec.route needs spec.expose and spec.port: it leads to that port of the Service; set both, or remove spec.route"},
+		"spec.route needs spec.expose and spec.port: the route sends requests to that port of the Service; set both, or remove spec.route"},
 	{"the route's path prefix is relative", "port: 80, expose: ClusterIP, route: {parentRefs: [{name: a}], pathPrefix: a}", "spec.route.pathPrefix must begin with /"},
 	{"serviceName is invalid", "port: 80, expose: ClusterIP, serviceName: Front",
 		"spec.serviceName must be lower case letters, digits or '-', begin with a letter and end with a letter or digit"},
-	{"portName is invalid", "port: 80, portName: 80-", "spec.portName must be lower case letters, digits or single '-' between them, and have a letter"},
+	{"portName is invalid", "port: 80, portName: 80-", "spec.portName must consist of lower case letters and digits, optionally separated by single hyphens, and contain at least one letter"},
 	{"containerName is invalid", "containerName: App", "spec.containerName must be lower case letters, digits or '-', and begin and end with a letter or digit"},
 	{"the selector's matchLabels is empty", "selector: {matchLabels: {}}", "spec.selector.matchLabels in body should have at least 1 properties"},
 	{"the selector has no matchLabels", "selector: {matchExpressions: [{key: a, operator: Exists}]}", "spec.selector.matchLabels: Required value"},
@@ -95,7 +95,7 @@ var invalidSpecs = []invalidSpec{
 	{"an envFrom entry has two sources", "envFrom: [{configMapRef: {name: a}, secretRef: {name: a}}]",
 		"each entry of spec.envFrom needs exactly one of configMapRef and secretRef"},
 	{"resources.claims is set", "resources: {claims: [{name: gpu}]}",
-		"spec.resources.claims cannot be used: set resources.claims of the container in spec.deployment, beside the resourceClaims of its pods"},
+		"spec.resources.claims cannot be used: set the container's resources.claims in spec.deployment, together with the pod's resourceClaims"},
 	{"a liveness probe has a negative number", "livenessProbe: {tcpSocket: {port: 1}, failureThreshold: -1}",
 		"spec.livenessProbe has a negative number: delays, periods and thresholds are 0 or more"},
 	{"a readiness probe has a negative number", "readinessProbe: {tcpSocket: {port: 1}, initialDelaySeconds: -1}",

@@ -18,7 +18,7 @@ import (
 	"mycompany.io/application-operator/test/support/cluster"
 )
 
-const handedOver = `.spec.replicas keeps its value, held by "application-operator-handover" until somebody else writes it: 2`
+const handedOver = `.spec.replicas keeps its value, which "application-operator-handover" owns until another manager writes it: 2`
 
 var _ = Describe("The diff command", func() {
 	diffFile := func(ctx context.Context, spec string, args ...string) result {
@@ -60,14 +60,14 @@ var _ = Describe("The diff command", func() {
 		}
 	},
 		Entry("a new image", ourSpec, strings.Replace(ourSpec, "web:ours", "web:next", 1),
-			"deployment/web in namespace ", " would be changed\n", "\n-        image: registry.example/web:ours\n+        image: registry.example/web:next\n", "not: given up", "not: service/web", "not: resourceVersion"),
+			"deployment/web in namespace ", " would be changed\n", "\n-        image: registry.example/web:ours\n+        image: registry.example/web:next\n", "not: released", "not: service/web", "not: resourceVersion"),
 		Entry("adding a Service", ourSpec, strings.Replace(ourSpec, "}]}", "}], port: 80, expose: NodePort}", 1),
 			"# service/web in namespace ", " would be created\n", "\n@@ -0,0 +1,", "\n+  type: NodePort\n", "not: clusterIP", "not: nodePort"),
 		Entry("removing the Service", "{image: 'registry.example/web:1', port: 80, expose: ClusterIP}", "{image: 'registry.example/web:1', port: 80}",
 			"# service/web in namespace ", " would be deleted\n", "\n-  type: ClusterIP\n", "not: deployment/web"),
-		Entry("removing replicas from the spec, which hands the count over", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "given up: "+handedOver, "not: replicas: 1"),
+		Entry("removing replicas from the spec, which hands the count over", ourSpec, strings.Replace(ourSpec, "replicas: 2, ", "", 1), "released: "+handedOver, "not: replicas: 1"),
 		Entry("removing a variable", ourSpec, "{image: 'registry.example/web:ours', replicas: 2, env: [{name: FIRST, value: x}]}",
-			`given up: `+modeField+" is removed\n", "\n-        - name: MODE\n"),
+			`released: `+modeField+" is removed\n", "\n-        - name: MODE\n"),
 		Entry("a strategy type that excludes the defaulted rollingUpdate", ourSpec, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, deployment: {spec: {strategy: {type: Recreate}}}", 1),
 			"\n-  replicas: 2\n+  replicas: 3\n", "\n-    rollingUpdate:\n", "\n+    type: Recreate\n"),
 		Entry("removing a field that the API server then defaults", strings.Replace(ourSpec, "replicas", "imagePullPolicy: Never, replicas", 1), ourSpec,
@@ -124,8 +124,8 @@ var _ = Describe("The diff command", func() {
 				how = "# Application web in namespace " + namespace + " after \"kubectl apply --server-side --field-manager=author\"\n"
 			}
 			Expect(r.stdout).To(Equal(how + "# deployment/web in namespace " + namespace + " would be left as it is, because updates are blocked by conflicts, under conflictPolicy Abort\n" +
-				"#   conflict: .spec.replicas is 5, wanted 2, owned by \"kubectl\" (Update, subresource scale)\n" +
-				"#   what would end that" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
+				"#   conflict: .spec.replicas is 5, desired 2, owned by \"kubectl\" (Update, subresource scale)\n" +
+				"#   to see the remedies" + when + ": kubectl application conflicts web --namespace=" + namespace + "\n"))
 		}
 	})
 
@@ -151,7 +151,7 @@ var _ = Describe("The diff command", func() {
 		r := diffFile(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, imagePullPolicy: Always, conflictPolicy: Yield", 1))
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(And(ContainSubstring("# deployment/web in namespace "+namespace+" would be changed\n"),
-			ContainSubstring(`#   conflict: .spec.replicas is 5, wanted 3, owned by "kubectl" (Update, subresource scale), and is left to that, under conflictPolicy Yield`),
+			ContainSubstring(`#   conflict: .spec.replicas is 5, desired 3, owned by "kubectl" (Update, subresource scale), and is yielded under conflictPolicy Yield`),
 			ContainSubstring("\n+        imagePullPolicy: Always\n"), Not(ContainSubstring("\n-  replicas"))))
 	})
 
@@ -201,7 +201,7 @@ var _ = Describe("The diff command", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionTrue))
 		r := pluginWithInput(ctx, manifest("{image: 'registry.example/web:1'}"), "diff", "--filename=-")
 		Expect(r.code).To(BeZero())
-		Expect(r.stderr).To(ContainSubstring("it has not been applied so far"))
+		Expect(r.stderr).To(ContainSubstring("the Application has no record of an earlier apply"))
 	})
 
 	It("predicts a client-side apply after a server-side apply with --server-side=false", func(ctx SpecContext) {
@@ -211,7 +211,7 @@ var _ = Describe("The diff command", func() {
 		Expect(diffFile(ctx, without, "--server-side=false")).To(Equal(result{}), "without an earlier client-side apply, no field is removed")
 		r := plugin(ctx, "diff", "web", "--server-side")
 		Expect(r.code).To(Equal(2))
-		Expect(r.stderr).To(ContainSubstring("--server-side is about how a file is applied: name one with --filename"))
+		Expect(r.stderr).To(ContainSubstring("--server-side applies only to files: name one with --filename"))
 	})
 
 	It("warns of a conflict on the Application itself, and shows the result of a forced apply", func(ctx SpecContext) {
@@ -227,7 +227,7 @@ var _ = Describe("The diff command", func() {
 		applySpec(ctx, strings.Replace(ourSpec, "replicas: 2", "replicas: 3, paused: true", 1))
 		r := plugin(ctx, "diff", "web")
 		Expect(r.code).To(Equal(1))
-		Expect(r.stderr).To(ContainSubstring("is paused: what is shown happens once spec.paused is false"))
+		Expect(r.stderr).To(ContainSubstring("is paused: these changes are applied once spec.paused is false"))
 		Expect(r.stdout).To(ContainSubstring("\n+  replicas: 3\n"))
 	})
 
@@ -236,7 +236,7 @@ var _ = Describe("The diff command", func() {
 		r := diffFile(ctx, ourSpec)
 		Expect(r.code).To(Equal(1), r.stderr)
 		Expect(r.stdout).To(ContainSubstring("would be left as it is, because it exists already and does not belong to this Application, so it is not changed: delete it, or give the Application another name. " +
-			`It cannot be adopted: its selector is "app=web" where the Application's is "app=web,owner=application-operator"`))
+			`It cannot be adopted: its selector is "app=web" but the Application's is "app=web,owner=application-operator"`))
 	})
 
 	It("hides the values of variables with --redact, but shows that they differ", func(ctx SpecContext) {

@@ -46,7 +46,7 @@ var _ = Describe("The diff command predicts that the operator delays the change 
 		By("blocking the route")
 		mustKubectl(ctx, "patch", "httproute/web", "--type=merge", `--patch={"spec": {"hostnames": ["b.example"]}}`)
 		awaitConflicts(ctx)
-		expectWaiting(ctx, routed+", servicePort: 81", 1, "Service web", "is not updated until HTTPRoute web can follow")
+		expectWaiting(ctx, routed+", servicePort: 81", 1, "Service web", "is not updated until HTTPRoute web can be updated too")
 
 		By("blocking the Service instead")
 		agreed := strings.Replace(routed, "a.example", "b.example", 1)

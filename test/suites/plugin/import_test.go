@@ -127,7 +127,7 @@ var _ = Describe("The import command", func() {
 			ContainSubstring("Adopting service/web changes nothing in its spec.")))
 		Expect(shown.stdout).To(And(ContainSubstring("\n  containerName: server\n"),
 			ContainSubstring("\n  port: 8080\n"), ContainSubstring("\n  servicePort: 80\n"),
-			ContainSubstring("protocol: TCP"), ContainSubstring("Helm keeps track of Deployment web")))
+			ContainSubstring("protocol: TCP"), ContainSubstring("Helm tracks Deployment web")))
 		for _, absent := range []string{"terminationMessagePath", "progressDeadlineSeconds", "clusterIP", "defaultMode", "last-applied", "revision"} {
 			Expect(shown.stdout).NotTo(ContainSubstring(absent))
 		}
@@ -204,8 +204,8 @@ var _ = Describe("The import command", func() {
 		adopted := plugin(ctx, "import", "deployment/web", "--adopt", "--yes")
 		Expect(adopted.code).To(BeZero(), adopted.stderr)
 		Expect(adopted.stdout).To(And(ContainSubstring("- name: LEVEL\n"), Not(ContainSubstring("monday")),
-			ContainSubstring("The pods keep the annotation cattle.io/timestamp: it is for Rancher to write."),
-			ContainSubstring("Container server keeps the variable STAKATER_DB_SECRET: it is for Reloader to write.")))
+			ContainSubstring("The pods keep the annotation cattle.io/timestamp, which is not in the spec because Rancher manages it."),
+			ContainSubstring("Container server keeps the variable STAKATER_DB_SECRET, which is not in the spec because Reloader manages it.")))
 		Expect(adopted.stderr).To(And(ContainSubstring("Adopting deployment/web changes nothing"),
 			ContainSubstring("Adopting service/web changes nothing"),
 			ContainSubstring("kubectl-set"), Not(ContainSubstring("Reloader")), Not(ContainSubstring("vault"))))

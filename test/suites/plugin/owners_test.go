@@ -190,13 +190,13 @@ var _ = Describe("The owners command", func() {
 			args []string
 			want string
 		}{
-			{[]string{"owners", "absent"}, `applications.application.mycompany.io "absent" not found in namespace "` + namespace + `": list what there is with "kubectl get applications.application.mycompany.io --namespace=` + namespace + `"`},
+			{[]string{"owners", "absent"}, `applications.application.mycompany.io "absent" not found in namespace "` + namespace + `": list the existing objects with "kubectl get applications.application.mycompany.io --namespace=` + namespace + `"`},
 			{[]string{"owners", "web", "--object=service"}, "there is no Service of Application web, because its spec does not set expose"},
-			{[]string{"owners", "gizmo/web"}, `this cluster does not serve gizmo: see "kubectl api-resources"`},
-			{[]string{"owners", "node/absent"}, `nodes "absent" not found: list what there is with "kubectl get nodes"`},
+			{[]string{"owners", "gizmo/web"}, `this cluster does not serve gizmo: list the served resources with "kubectl api-resources"`},
+			{[]string{"owners", "node/absent"}, `nodes "absent" not found: list the existing objects with "kubectl get nodes"`},
 			{[]string{"owners", "web", "--as=nobody"}, `you may not get applications.application.mycompany.io in namespace "` + namespace + `": ask for a role that allows the verb "get" on the resource "applications" of API group "application.mycompany.io"`},
 			{[]string{"owners", "deployment/web", "--as=nobody"}, `you may not get deployments.apps in namespace "` + namespace + `"`},
-			{[]string{"owners", "web", "--server=https://127.0.0.1:1"}, "the API server at 127.0.0.1:1 does not answer: check that it runs and that --context chooses the right cluster"},
+			{[]string{"owners", "web", "--server=https://127.0.0.1:1"}, "the API server at 127.0.0.1:1 does not respond: check that it is running and that --context selects the right cluster"},
 		} {
 			r := plugin(ctx, test.args...)
 			Expect(r.code).To(Equal(1))

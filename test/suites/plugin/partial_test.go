@@ -195,7 +195,7 @@ var _ = Describe("A field of spec.deployment or spec.service", func() {
 		Eventually(ctx, synced).Should(Equal(metav1.ConditionFalse))
 		r := plugin(ctx, "conflicts")
 		Expect(r.code).To(BeZero(), r.stderr)
-		const problem = "the spec of Application web is invalid, and the operator applies nothing of it: spec.deployment.spec.template.spec.contianers: "
+		const problem = "the spec of Application web is invalid, so the operator does not apply it: spec.deployment.spec.template.spec.contianers: "
 		Expect(r.stderr).To(And(HavePrefix("Warning: in namespace "+namespace+", "+problem),
 			ContainSubstring("containers"), HaveSuffix("No conflicts.\n")))
 		for _, command := range []string{"diff", "take"} {

@@ -298,7 +298,7 @@ var _ = Describe("A field that a mutating webhook changes on each write", func()
 		r := plugin(ctx, "diff", "web") // concurrent writes of the Deployment controller must not show either
 		Expect(r.code).To(BeZero(), r.stdout)
 		Expect(r.stdout).To(BeEmpty())
-		Expect(r.stderr).To(ContainSubstring("a webhook or policy changes at each write"))
+		Expect(r.stderr).To(ContainSubstring("a webhook or policy overrides"))
 		Expect(r.stderr).To(ContainSubstring(imageField))
 	})
 })

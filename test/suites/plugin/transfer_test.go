@@ -160,7 +160,7 @@ var _ = Describe("The take command", func() {
 		r := prompt.reply("y")
 		Expect(r.code).To(Equal(1))
 		Expect(r.stderr).To(And(
-			ContainSubstring("deployment/web was changed as agreed, but then: service/web has changed meanwhile"),
+			ContainSubstring("deployment/web was changed as confirmed, but a later step failed: service/web has changed meanwhile"),
 			ContainSubstring("service/web has changed meanwhile, so it was not patched")))
 		Eventually(ctx, liveValue).WithArguments(imageField).Should(Equal("registry.example/web:ours"))
 		Expect(theService(ctx).Spec.Type).To(BeEquivalentTo("LoadBalancer"))
@@ -227,7 +227,7 @@ var _ = Describe("The give command", func() {
 		Expect(r.code).To(BeZero(), r.stderr)
 		Expect(ownersOf(theDeployment(ctx), field)).To(ConsistOf("application-operator Apply", "gitops Apply"))
 		Eventually(ctx, eventsOf).WithArguments("FieldReleased").Should(
-			ConsistOf(HaveField("Note", fmt.Sprintf(`admin released fields of Deployment web: %s to "gitops" (Apply)`, field))))
+			ConsistOf(HaveField("Note", fmt.Sprintf(`admin gave fields of Deployment web: %s to "gitops" (Apply)`, field))))
 
 		By("pasting the command that it prints")
 		Expect(paste(ctx, lastLine(r.stdout)).code).To(BeZero())
@@ -261,7 +261,8 @@ var _ = Describe("The give command", func() {
 		givenSynced(ctx, ourSpec)
 		r := give(ctx, "--field="+imageField, "--to=gitops")
 		Expect(r.code).To(BeZero())
-		Expect(r.stdout).To(ContainSubstring("it cannot be removed from the Application's spec. Under conflictPolicy Abort another value is a conflict"))
+		Expect(r.stdout).To(ContainSubstring("cannot be removed from the Application's spec, so it stays shared while all its owners " +
+			"apply the same value. Under conflictPolicy Abort, another value causes a conflict"))
 	})
 
 	It("drops the operator's claim at once, and keeps the value, if the field has left a paused spec", func(ctx SpecContext) {
@@ -285,7 +286,7 @@ var _ = Describe("The give command", func() {
 			args          []string
 		}{
 			{"replicas without --to", "remove .spec.replicas from the Application, and the operator hands it over", []string{"--field=.spec.replicas"}},
-			{"a variable without --to", "name who shall have it with --to, and then remove .spec.env[name=\"MODE\"].value from the Application", []string{"--field=" + modeField}},
+			{"a variable without --to", "name the new owner with --to, and then remove .spec.env[name=\"MODE\"].value from the Application", []string{"--field=" + modeField}},
 			{"a field that is not the operator's", "the operator does not own .spec.paused", []string{"--field=.spec.paused", "--to=gitops"}},
 			{"the operator as recipient", "is the operator itself", []string{"--field=.spec.replicas", "--to=application-operator"}},
 			{"an unknown operation", "must be Apply or Update", []string{"--field=.spec.replicas", "--to=gitops", "--to-operation=Force"}},

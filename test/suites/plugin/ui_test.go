@@ -76,17 +76,17 @@ var _ = Describe("kubectl application ui", func() {
 		Eventually(pages).Should(Receive())
 		scaled := time.Now()
 		scale(ctx, "hpa", 5)
-		Eventually(pages).Should(Receive(And(ContainSubstring("the Application wants 2"), ContainSubstring("kubectl application take web --all"))))
+		Eventually(pages).Should(Receive(And(ContainSubstring("the desired value is 2"), ContainSubstring("kubectl application take web --all"))))
 		AddReportEntry("a change was shown after", time.Since(scaled).String())
 
 		By("crashing the API server")
 		Expect(env.StopAPIServer()).To(Succeed())
-		Eventually(pages).Should(Receive(And(ContainSubstring("Not all of this is up to date"), ContainSubstring("the Application wants 2"))))
+		Eventually(pages).Should(Receive(And(ContainSubstring("This page may be outdated or incomplete"), ContainSubstring("the desired value is 2"))))
 		Expect(env.StartAPIServer(ctx)).To(Succeed())
-		Eventually(pages).Should(Receive(And(Not(ContainSubstring("Not all of this is up to date")), ContainSubstring("the Application wants 2"))))
+		Eventually(pages).Should(Receive(And(Not(ContainSubstring("This page may be outdated or incomplete")), ContainSubstring("the desired value is 2"))))
 		Expect(plugin(ctx, "keep", "web", "--all", "--yes").code).To(BeZero())
 		Eventually(pages).Should(Receive(And(ContainSubstring("kubectl application take web --shared"),
-			Not(ContainSubstring("the Application wants 2")))))
+			Not(ContainSubstring("the desired value is 2")))))
 	})
 
 	It("fails if the user may not read the Application", func(ctx SpecContext) {

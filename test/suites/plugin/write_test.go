@@ -49,7 +49,7 @@ var _ = Describe("The commands that change ownership", func() {
 		} {
 			r := plugin(ctx, append(args, "--yes")...)
 			Expect(r.code).To(Equal(1), "%s: %s", args, r.stdout)
-			Expect(r.stderr).To(MatchRegexp(`\.spec\.replicas of deployment/web (still belongs to "helm"|did not go to "git").*webhook or policy`))
+			Expect(r.stderr).To(MatchRegexp(`\.spec\.replicas of deployment/web (still belongs to "helm"|was not assigned to "git").*webhook or policy`))
 		}
 		for _, reason := range []string{"FieldTransferred", "FieldTaken", "FieldReleased"} {
 			Expect(eventsOf(ctx, reason)).To(BeEmpty())
@@ -75,7 +75,7 @@ var _ = Describe("The commands that change ownership", func() {
 			GinkgoHelper()
 			r := plugin(ctx, "take", "web", "--all", "--manager="+manager, "--yes")
 			Expect(r.code).To(BeZero(), r.stderr)
-			Expect(r.stderr).To(HavePrefix(`Warning: no manager "` + manager + `" owns anything`))
+			Expect(r.stderr).To(HavePrefix(`Warning: manager "` + manager + `" owns no field`))
 		}
 		createDeployment(ctx, "web")
 		succeeds(ctx, "import", "deployment/web", "--adopt", "--yes")

@@ -151,7 +151,7 @@ var _ = Describe("The guard", func() {
 		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"type":"NodePort"}}`)).To(
 			ContainSubstring("belongs in spec.expose of Application web"))
 		Expect(inNamespace(ctx, "patch", "service/web", "--type=merge", "--patch", `{"spec":{"selector":{"app":"other"}}}`)).To(
-			ContainSubstring("the selector of Service web leads to"))
+			ContainSubstring("the selector of Service web matches"))
 
 		By("making edits that the spec does not cover, or that agree with it")
 		for _, command := range [][]string{

@@ -119,7 +119,7 @@ var _ = Describe("When the CRD drops an API version, the operator", Ordered, fun
 		Eventually(notes).WithContext(ctx).WithArguments(namespace, "forgotten", v1alpha1.ReasonVersionDropped).Should(ConsistOf(And(
 			ContainSubstring("The API server rejects every apply to Application forgotten"),
 			ContainSubstring(`of "gitops" (Apply) at application.mycompany.io/v1alpha0 and "kubectl-annotate" (Update) at`))))
-		Expect(env.OperatorLog()).To(ContainSubstring("a version that managedFields name was dropped"))
+		Expect(env.OperatorLog()).To(ContainSubstring("it no longer has a version that managedFields refer to"))
 
 		By("counting the status applies")
 		begin := auditMark()

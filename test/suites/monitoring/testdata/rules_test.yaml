@@ -21,8 +21,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical}
       exp_annotations:
-        summary: "No operator answers"
-        description: "Nothing that an Application asks for is applied; pods that run are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
+        summary: "The operator is down"
+        description: "Changes to Applications are not applied. Running pods are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
         runbook_url: "#applicationoperatordown"
 - name: ApplicationOperatorDown fires for one of several operators
   interval: 1m
@@ -39,8 +39,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: application-operator-blue}
       exp_annotations: &down
-        summary: "No operator answers"
-        description: "Nothing that an Application asks for is applied; pods that run are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
+        summary: "The operator is down"
+        description: "Changes to Applications are not applied. Running pods are not affected. Begin with: kubectl get pods --all-namespaces --selector app.kubernetes.io/name=application-operator"
         runbook_url: "#applicationoperatordown"
 - name: ApplicationOperatorDown fires if no target is scraped
   interval: 1m
@@ -113,8 +113,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: critical, namespace: ops}
       exp_annotations:
-        summary: "No operator leads in ops"
-        description: "There are replicas, but none applies anything. Begin with: kubectl get lease --namespace ops --output yaml"
+        summary: "The operator has no leader in ops"
+        description: "Replicas are running, but none is the leader, so no changes are applied. Begin with: kubectl get lease --namespace ops --output yaml"
         runbook_url: "#applicationoperatorwithoutleader"
 - name: ApplicationOperatorReconcileErrors fires for one failure every five minutes, as a single Application causes
   interval: 1m
@@ -172,7 +172,7 @@ tests:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
         summary: "A reconcile hangs"
-        description: "One has been running for 10m 0s. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
+        description: "A reconcile has been running for 10m 0s. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationoperatorstuck"
 - name: ApplicationOperatorCertificateUnreadable fires while reading the certificate keeps failing
   interval: 1m
@@ -192,7 +192,7 @@ tests:
     - exp_labels: {severity: warning, job: application-operator-metrics, namespace: ops, pod: a}
       exp_annotations:
         summary: "A new certificate cannot be read"
-        description: "The old one is served on until it expires. Begin with: kubectl get secrets --namespace ops"
+        description: "The operator keeps serving the old certificate, which will expire. Begin with: kubectl get secrets --namespace ops"
         runbook_url: "#applicationoperatorcertificateunreadable"
 - name: ApplicationsNotSynced fires for Forbidden, but not for FieldConflict or Paused
   interval: 1m
@@ -242,7 +242,7 @@ tests:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
         summary: "2 Applications have failed"
-        description: "They do not roll out, or the API server refuses them. Begin with: kubectl get appl --all-namespaces --output wide"
+        description: "Their rollouts are stuck, or the API server rejects their children. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsfailed"
 - name: ApplicationsUnavailable fires for pods that crash after the rollout
   interval: 1m
@@ -262,7 +262,7 @@ tests:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
         summary: "Applications lack available pods"
-        description: "For a quarter of an hour, there have been Deployments with too few of them. Begin with: kubectl get appl --all-namespaces"
+        description: "Some Deployments have had too few available pods for most of the last 15 minutes. Begin with: kubectl get appl --all-namespaces"
         runbook_url: "#applicationsunavailable"
 - name: ApplicationsUnavailable fires for pods that are briefly available between crashes, but not for short-lived starts
   interval: 1m
@@ -292,7 +292,7 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
-        summary: "2 Applications held up by a conflict"
+        summary: "2 Applications are blocked by a conflict"
         description: "For an hour, other managers have owned fields that these Applications set, so their changes are not applied. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationfieldscontested"
 - name: ApplicationsThrottled fires instead of ApplicationsNotSynced if another client keeps undoing writes
@@ -314,8 +314,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops, reason: Throttled}
       exp_annotations:
-        summary: "3 Applications are being undone: Throttled"
-        description: "Another client keeps undoing what the operator writes, which has slowed down. Begin with: kubectl get appl --all-namespaces --output wide"
+        summary: "Writes for 3 Applications keep being reverted: Throttled"
+        description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
 - name: ApplicationDriftKeepsComing fires for repeated drift repairs
   interval: 1m
@@ -335,7 +335,7 @@ tests:
     - exp_labels: {severity: info, namespace: ops, kind: Service}
       exp_annotations:
         summary: "A Service keeps being changed back"
-        description: "59 times in an hour the operator has repaired what somebody changed or deleted. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
+        description: "In the last hour, the operator restored a changed or deleted child 59 times. Begin with: kubectl logs --namespace ops --selector app.kubernetes.io/name=application-operator --prefix --tail=1000"
         runbook_url: "#applicationdriftkeepscoming"
 - name: alerts keep their timers and counts when the leader crashes and another replica takes over
   interval: 1m
@@ -362,8 +362,8 @@ tests:
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops, reason: Throttled}
       exp_annotations:
-        summary: "2 Applications are being undone: Throttled"
-        description: "Another client keeps undoing what the operator writes, which has slowed down. Begin with: kubectl get appl --all-namespaces --output wide"
+        summary: "Writes for 2 Applications keep being reverted: Throttled"
+        description: "Another client keeps reverting the operator's writes, so the operator writes less often. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsthrottled"
   - eval_time: 15m
     alertname: ApplicationsNotSynced
@@ -379,14 +379,14 @@ tests:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
         summary: "2 Applications have failed"
-        description: "They do not roll out, or the API server refuses them. Begin with: kubectl get appl --all-namespaces --output wide"
+        description: "Their rollouts are stuck, or the API server rejects their children. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationsfailed"
   - eval_time: 60m
     alertname: ApplicationFieldsContested
     exp_alerts:
     - exp_labels: {severity: warning, namespace: ops}
       exp_annotations:
-        summary: "2 Applications held up by a conflict"
+        summary: "2 Applications are blocked by a conflict"
         description: "For an hour, other managers have owned fields that these Applications set, so their changes are not applied. Begin with: kubectl get appl --all-namespaces --output wide"
         runbook_url: "#applicationfieldscontested"
 - name: ApplicationsThrottled does not fire for a single sample
